@@ -8,6 +8,7 @@ package datapunk.lake.model;
  * @param inferred whether positions are computed by the source (a simplified path) rather than measured
  */
 public record Feed(String name, Precision precision, boolean inferred) {
+    private static final String LIVE = "live.";
 
     /** Precision of the times in a source. */
     public enum Precision {
@@ -20,5 +21,15 @@ public record Feed(String name, Precision precision, boolean inferred) {
     /** A feed of measured positions with times in milliseconds. */
     public static Feed measured(String name) {
         return new Feed(name, Precision.MILLISECOND, false);
+    }
+
+    /** The feed of all that one device sends live. @param device its id */
+    public static Feed live(String device) {
+        return measured(LIVE + device);
+    }
+
+    /** Whether the feed of this name is that of a device that sends live. */
+    public static boolean isLive(String name) {
+        return name.startsWith(LIVE);
     }
 }

@@ -1,0 +1,20 @@
+package datapunk.lake.model.live;
+
+import java.util.Map;
+
+/**
+ * What a device sent in one request or publication. It holds no credentials, because it may be kept in quarantine.
+ *
+ * @param body decompressed; must not be changed
+ * @param mediaType as the sender states it, with its parameters, or empty
+ * @param parameters of the query, and what path and headers say under the names that a query would use
+ * @param topic of MQTT, or empty
+ * @param app the protocol for which the address is meant, or {@link App#OTHER}; it decides only where the content cannot
+ * @param received UTC milliseconds; the time of records that state none
+ */
+public record Message(
+        byte[] body, String mediaType, Map<String, String> parameters, String topic, App app, long received) {
+    public Message {
+        parameters = Map.copyOf(parameters);
+    }
+}
