@@ -1,5 +1,10 @@
 package datapunk.lake.web.live;
 
+import datapunk.lake.bus.store.live.Event.Located;
+import datapunk.lake.bus.store.live.Event;
+import datapunk.lake.bus.store.live.EventApi.Events;
+import datapunk.lake.bus.store.live.EventApi;
+import datapunk.lake.bus.store.live.EventJson;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.ingest.IngestApi;
@@ -35,6 +40,7 @@ public final class LiveRoute {
     private final InstantSource clock;
     private final Set<Viewer> viewers = new LinkedHashSet<>();
     private final Map<UUID, ImportProgress> running = new LinkedHashMap<>();
+    private Runnable leaveEvents = () -> {};
 
     /** A route that subscribes to topics of this bus. */
     public LiveRoute(Bus bus, InstantSource clock) {
@@ -78,8 +84,15 @@ public final class LiveRoute {
     }
 
     private void welcome(Viewer viewer, ServerWebSocket socket) {
+        if (viewers.isEmpty()) {
+            leaveEvents = bus.subscribe(EventApi.HAPPENED, this::happened);
+        }
         viewers.add(viewer);
-        socket.closeHandler(closed -> viewers.remove(viewer));
+        socket.closeHandler(closed -> {
+            if (viewers.remove(viewer) && viewers.isEmpty()) {
+                leaveEvents.run();
+            }
+        });
         viewer.send(Frames.hello(running.values().stream()
                 .filter(progress -> viewer.belongsTo(progress.owner()))
                 .toList()));
@@ -101,6 +114,20 @@ public final class LiveRoute {
 
     private void changed(Change change) {
         forEachViewer(change.owner(), viewer -> viewer.changed(change));
+    }
+
+    /** A page shows only where each device is now. */
+    private void happened(Events happened) {
+        Map<String, Event> newest = new LinkedHashMap<>();
+        for (Event event : happened.events()) {
+            if (event instanceof Located located) {
+                newest.put(located.device(), located);
+            }
+        }
+        for (Event event : newest.values()) {
+            String frame = EventJson.of(event).encode();
+            forEachViewer(happened.owner(), viewer -> viewer.sendUnlessBusy(frame));
+        }
     }
 
     private void forEachViewer(Owner owner, Consumer<Viewer> what) {
