@@ -10,6 +10,7 @@ import datapunk.lake.bus.monitor.MonitorApi.Report;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.live.TailApi;
 import datapunk.lake.cache.admin.CacheAdmin;
 import datapunk.lake.cache.coherence.Coherence;
 import datapunk.lake.cache.coherence.Timing;
@@ -18,6 +19,7 @@ import datapunk.lake.cache.memory.MemoryTier;
 import datapunk.lake.cache.read.AnswerLoaders;
 import datapunk.lake.cache.read.ReadListener;
 import datapunk.lake.cache.read.ReadPath;
+import datapunk.lake.cache.read.TailGate;
 import datapunk.lake.model.Owner;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -93,7 +95,12 @@ final class CacheVerticle extends VerticleBase {
         var admin = new CacheAdmin(memory, notices, node, InstantSource.system());
         bus.subscribe(StoreApi.CHANGED, all.coherence()::changed);
         bus.subscribe(StoreApi.LOAD_MEASURED, all.warmerAdapter()::updateDatabaseLoad);
-        bus.answer(CacheApi.ANSWER, all.readPath()::answer);
+        var tail = new TailGate(owner -> bus.ask(TailApi.FOLD, new TailApi.FoldTail(owner)), all.readPath()::answer);
+        bus.subscribe(TailApi.GREW, tail::grew);
+        bus.subscribe(TailApi.FOLDED, tail::folded);
+        bus.answer(
+                CacheApi.ANSWER,
+                asked -> tail.answer(asked, memory.config(asked.question()).level()));
         admin.serveOn(bus);
         vertx.setPeriodic(0, TICK_MILLIS, timer -> all.coherence().tick());
         vertx.setPeriodic(WARMING_TICK_MILLIS, timer -> all.warmerAdapter().tick());

@@ -13,6 +13,7 @@ import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreApi.CatchUp;
 import datapunk.lake.bus.store.StoreApi.CaughtUp;
 import datapunk.lake.bus.store.StoreApi.MissedChanges;
+import datapunk.lake.bus.store.live.TailApi;
 import datapunk.lake.model.Owner;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -40,6 +41,7 @@ final class FakeStore {
     FakeStore(Bus bus, FakeDatabase database) {
         this.bus = bus;
         this.database = database;
+        bus.answer(TailApi.FOLD, _ -> Future.succeededFuture(Done.DONE));
         bus.answer(StoreApi.ANSWER, this::answer);
         bus.answer(StoreApi.PREFETCH, this::answer);
         bus.answer(StoreApi.CATCH_UP, this::catchUp);

@@ -14,6 +14,8 @@ import datapunk.lake.ingest.gather.GatherVerticle;
 import datapunk.lake.ingest.job.ImportContext;
 import datapunk.lake.ingest.job.ImportJobs;
 import datapunk.lake.ingest.job.ImportResumer;
+import datapunk.lake.ingest.live.LiveVerticle;
+import datapunk.lake.ingest.live.MessageStages;
 import datapunk.lake.ingest.pipeline.Pipeline;
 import datapunk.lake.ingest.pipeline.StageMetrics;
 import datapunk.lake.ingest.reread.RereadableFinder;
@@ -37,7 +39,7 @@ import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** The module ingest: everything between a file and its committed observations. */
+/** The module ingest: everything between a file or a message and its committed observations. */
 public final class IngestModule implements LakeModule {
     /** Most imports that run at the same time; others queue. */
     private static final int PARALLEL_IMPORTS = 2;
@@ -120,6 +122,8 @@ public final class IngestModule implements LakeModule {
                         deploy(new ImportVerticle(bus, jobs, resumer, new RereadableFinder(bus, config.readers()))))
                 .compose(_ ->
                         deploy(new FolderVerticle(bus, config.readers(), config.temporaryFiles(), FOLDERS_INTERVAL)))
+                .compose(_ ->
+                        deploy(new LiveVerticle(bus, () -> new MessageStages(config.clock(), localityOfCell, metrics))))
                 .onSuccess(_ -> reportTimer = vertx.setPeriodic(1, REPORT_MILLIS, _ -> report(jobs)));
     }
 

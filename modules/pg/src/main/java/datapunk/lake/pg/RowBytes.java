@@ -3,6 +3,7 @@ package datapunk.lake.pg;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -175,7 +176,9 @@ public final class RowBytes {
         length();
         @Nullable String[] values = new @Nullable String[arrayLength()];
         for (int i = 0; i < values.length; i++) {
-            values[i] = skipNull() ? null : text();
+            String value = skipNull() ? null : text();
+            // Neighbours are often equal, and share their memory then.
+            values[i] = i > 0 && Objects.equals(value, values[i - 1]) ? values[i - 1] : value;
         }
         return values;
     }

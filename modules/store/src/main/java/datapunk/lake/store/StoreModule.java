@@ -9,6 +9,12 @@ import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.store.change.ChangeLog;
 import datapunk.lake.store.change.ChangeLogVerticle;
 import datapunk.lake.store.change.PgHintSubscriber;
+import datapunk.lake.store.live.DeviceRows;
+import datapunk.lake.store.live.DeviceVerticle;
+import datapunk.lake.store.live.JournalRows;
+import datapunk.lake.store.live.JournalWriter;
+import datapunk.lake.store.live.Tail;
+import datapunk.lake.store.live.TailVerticle;
 import datapunk.lake.store.schema.Schema;
 import datapunk.lake.store.throttle.BackgroundThrottle;
 import datapunk.lake.store.write.StoreWriteVerticle;
@@ -30,6 +36,9 @@ public final class StoreModule implements LakeModule {
     /** Connections for prefetching. */
     private static final int PREFETCH_CONNECTIONS = 2;
 
+    /** Connections for what a device waits for: its key and the tail. */
+    private static final int TAIL_CONNECTIONS = 3;
+
     private final Vertx vertx;
     private final Bus bus;
     private final StoreConfig config;
@@ -40,6 +49,8 @@ public final class StoreModule implements LakeModule {
     private final Pool queryPool;
     private final Pool prefetchPool;
     private final Pool changeLogPool;
+    private final Pool tailPool;
+    private final WriteConnections journalConnections;
     private final BackgroundThrottle throttle = new BackgroundThrottle(System::nanoTime);
     private final List<String> deployments = new ArrayList<>();
 
@@ -56,6 +67,8 @@ public final class StoreModule implements LakeModule {
         this.queryPool = pool("lake", Math.max(1, config.pool() / 2), 1000, "25s");
         this.prefetchPool = pool("lake-prefetch", PREFETCH_CONNECTIONS, 16, "2s");
         this.changeLogPool = pool("lake", 1, 256, "2s");
+        this.tailPool = pool("lake-tail", TAIL_CONNECTIONS, 1000, "10s");
+        this.journalConnections = new WriteConnections(databaseAddress, JournalWriter.THREADS);
     }
 
     private Pool pool(String name, int size, int waiting, String timeout) {
@@ -91,6 +104,7 @@ public final class StoreModule implements LakeModule {
         Optional<PgHintSubscriber> subscriber =
                 config.hints() ? Optional.of(new PgHintSubscriber(vertx, options("lake", "25s"))) : Optional.empty();
         var changes = new ChangeLogVerticle(bus, new ChangeLog(changeLogPool), subscriber);
+        var journals = new JournalWriter(vertx, journalConnections, config.hints(), changes::publish);
         return vertx.executeBlocking(
                         () -> {
                             Schema.prepare(writeConnections);
@@ -104,6 +118,11 @@ public final class StoreModule implements LakeModule {
                 .compose(id -> vertx.deployVerticle(changes))
                 .onSuccess(deployments::add)
                 .compose(id -> vertx.deployVerticle(new StoreWriteVerticle(bus, writer, throttle, changes::publish)))
+                .onSuccess(deployments::add)
+                .compose(id -> vertx.deployVerticle(new TailVerticle(bus, new Tail(tailPool), journals)))
+                .onSuccess(deployments::add)
+                .compose(id -> vertx.deployVerticle(
+                        new DeviceVerticle(bus, new DeviceRows(pool, tailPool), new JournalRows(pool), journals)))
                 .onSuccess(deployments::add);
     }
 
@@ -126,9 +145,11 @@ public final class StoreModule implements LakeModule {
                 .eventually(queryPool::close)
                 .eventually(prefetchPool::close)
                 .eventually(changeLogPool::close)
+                .eventually(tailPool::close)
                 .onComplete(done -> {
                     writer.close();
                     writeConnections.close();
+                    journalConnections.close();
                 });
     }
 }

@@ -31,6 +31,11 @@ public final class ImportResumer {
     /** How often an import is taken up without getting further. */
     private static final int MAX_STARTS = 2;
 
+    /** While devices send there is always something to catch up with; the rest between is so many times the work. */
+    private static final int REST_FACTOR = 4;
+
+    private static final Duration LONGEST_REST = Duration.ofSeconds(10);
+
     private static final String SET_ASIDE = "The lake ended twice while it read these files, without getting further."
             + " The import was set aside, so that the lake can go on without it; what was read before is kept."
             + " Handing in the files again goes on from there; one by one, they show which one it cannot bear.";
@@ -41,6 +46,7 @@ public final class ImportResumer {
     private final RemoteProgressPublisher remoteProgress;
     private final Cancellation cancellation = new Cancellation();
     private final Set<Owner> catchingUp = ConcurrentHashMap.newKeySet();
+    private final Map<Owner, Long> restUntil = new ConcurrentHashMap<>();
     private final Set<UUID> toldPaused = new HashSet<>();
     private @Nullable UUID suspect;
     private @Nullable Thread thread;
@@ -119,10 +125,15 @@ public final class ImportResumer {
 
     /** Lets the store catch up, which may take minutes; resuming and cancelling do not wait for it. */
     private void catchUp(Owner owner) {
-        if (catchingUp.add(owner)) {
+        long begun = System.nanoTime();
+        if (begun - restUntil.getOrDefault(owner, begun) >= 0 && catchingUp.add(owner)) {
             context.bus()
                     .ask(StoreWriteApi.UPDATE_INDEX, new StoreWriteApi.UpdateIndex(owner, true))
-                    .onComplete(_ -> catchingUp.remove(owner));
+                    .onComplete(_ -> {
+                        long now = System.nanoTime();
+                        restUntil.put(owner, now + Math.min(REST_FACTOR * (now - begun), LONGEST_REST.toNanos()));
+                        catchingUp.remove(owner);
+                    });
         }
     }
 

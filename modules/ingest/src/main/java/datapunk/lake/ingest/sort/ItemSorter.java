@@ -3,6 +3,7 @@ package datapunk.lake.ingest.sort;
 import datapunk.lake.bus.store.Observations;
 import datapunk.lake.bus.store.StoreWriteApi.Append;
 import datapunk.lake.bus.store.StoreWriteApi.RejectedRecord;
+import datapunk.lake.bus.store.live.RejectFormat;
 import datapunk.lake.ingest.sort.TemporaryFile.Part;
 import datapunk.lake.model.Item;
 import java.io.DataInputStream;
@@ -94,7 +95,7 @@ public final class ItemSorter implements AutoCloseable {
             }));
             rejects.add(target.append(out -> {
                 for (RejectedRecord reject : chunk.rejects()) {
-                    ItemFormat.write(reject, out);
+                    RejectFormat.write(out, reject);
                 }
             }));
         } catch (IOException e) {

@@ -9,6 +9,8 @@ import datapunk.lake.pg.CopyWriter;
 import datapunk.lake.pg.RowBytes;
 import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Maps the days of one shape to rows of its table: one row, or one per UTC hour when the day is very dense. */
 public abstract class BlockRows<T extends DayTable<T>> {
@@ -46,15 +48,23 @@ public abstract class BlockRows<T extends DayTable<T>> {
      */
     public abstract void read(RowBytes row, T into);
 
-    /** Writes one row. */
-    abstract void write(CopyWriter out, int shard, long stream, int part, DaySlice<T> slice, byte[] hash)
+    /** Writes one row. @param part as {@link #parts} numbers it */
+    public abstract void write(CopyWriter out, int shard, long stream, int part, DaySlice<T> slice, byte[] hash)
             throws SQLException;
 
-    /** Writes a day as one or several rows; the same set always gives the same rows. */
+    /** Writes a day of a file as one or several rows. */
     public final void write(CopyWriter out, int shard, long stream, DaySlice<T> day, byte[] hash) throws SQLException {
-        if (day.size() <= MAX_UNSPLIT) {
-            write(out, shard, stream, 0, day, hash);
-            return;
+        for (var part : parts(day, MAX_UNSPLIT).entrySet()) {
+            write(out, shard, stream, part.getKey(), part.getValue(), hash);
+        }
+    }
+
+    /** The rows of a day: number 0 for all of it, or 1 to 24 for its hours. The same set always gives the same rows. */
+    public static <T extends DayTable<T>> Map<Integer, DaySlice<T>> parts(DaySlice<T> day, int maxUnsplit) {
+        Map<Integer, DaySlice<T>> parts = new TreeMap<>();
+        if (day.size() <= maxUnsplit) {
+            parts.put(0, day);
+            return parts;
         }
         int[] times = day.table().ints(0);
         int from = day.from();
@@ -64,9 +74,10 @@ public abstract class BlockRows<T extends DayTable<T>> {
             while (to < day.to() && times[to] / HOUR == hour) {
                 to++;
             }
-            write(out, shard, stream, hour + 1, new DaySlice<>(day.table(), from, to), hash);
+            parts.put(hour + 1, new DaySlice<>(day.table(), from, to));
             from = to;
         }
+        return parts;
     }
 
     /** The activity samples of a block of fixes: one for each, or none at all. @param size number of fixes */

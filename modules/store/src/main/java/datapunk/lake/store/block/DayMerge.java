@@ -1,6 +1,7 @@
 package datapunk.lake.store.block;
 
 import datapunk.lake.model.table.DayTable;
+import java.util.Arrays;
 import java.util.function.IntPredicate;
 
 /**
@@ -138,6 +139,16 @@ public final class DayMerge<T extends DayTable<T>> {
     /** Whether the day changed. */
     public boolean changed() {
         return stored + superseded > 0;
+    }
+
+    /** Whether some rows of the merged day hold an observation that was not stored before. */
+    public boolean addsTo(DaySlice<T> rows) {
+        return oldBefore(rows.to()) - oldBefore(rows.from()) < rows.size();
+    }
+
+    private int oldBefore(int row) {
+        int at = Arrays.binarySearch(oldPositions, row - merged.from());
+        return at < 0 ? -at - 1 : at;
     }
 
     /** New position of each observation that was stored before. */

@@ -43,7 +43,7 @@ final class FixRows extends BlockRows<FixTable> {
     }
 
     @Override
-    void write(CopyWriter out, int shard, long stream, int part, DaySlice<FixTable> s, byte[] hash)
+    public void write(CopyWriter out, int shard, long stream, int part, DaySlice<FixTable> s, byte[] hash)
             throws SQLException {
         out.row(COUNT).int4(shard).int8(stream).int4(s.day()).int2(part).int4(s.size());
         out.bytes(hash, hash.length);

@@ -38,7 +38,7 @@ final class MeasurementRows extends BlockRows<MeasurementTable> {
     }
 
     @Override
-    void write(CopyWriter out, int shard, long stream, int part, DaySlice<MeasurementTable> s, byte[] hash)
+    public void write(CopyWriter out, int shard, long stream, int part, DaySlice<MeasurementTable> s, byte[] hash)
             throws SQLException {
         out.row(COUNT).int4(shard).int8(stream).int4(s.day()).int2(part).int4(s.size());
         out.int4(s.countKeys()).bytes(hash, hash.length);

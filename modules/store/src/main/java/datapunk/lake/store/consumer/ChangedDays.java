@@ -37,7 +37,9 @@ public record ChangedDays(String name, int version, Collection<ObservationKind> 
             next.setInt(5, most);
             try (var rows = next.executeQuery()) {
                 while (rows.next()) {
-                    days.computeIfAbsent(Stream.of(rows.getLong(1), rows.getString(2)), s -> new ArrayList<>())
+                    days.computeIfAbsent(
+                                    Stream.of(rows.getLong(1), rows.getString(2), rows.getString(4)),
+                                    s -> new ArrayList<>())
                             .add(rows.getInt(3));
                 }
             }

@@ -15,9 +15,10 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Days that are stored as blocks: a day that changes is written anew. */
+/** Days that are stored as blocks: a day that changes is written anew, of a live stream only its changed hours. */
 public class BlockDays<T extends DayTable<T>> implements StoredDays<T> {
     private final Connection connection;
     private final int shard;
@@ -34,7 +35,7 @@ public class BlockDays<T extends DayTable<T>> implements StoredDays<T> {
         this.changeBuilder = changeBuilder;
     }
 
-    private record Written<T extends DayTable<T>>(DaySlice<T> slice, byte[] hash) {}
+    private record Written<T extends DayTable<T>>(Map<Integer, DaySlice<T>> parts, byte[] hash) {}
 
     /** Called for each day to which observations were added. */
     void onAdded(DayMerge<T> merge) {}
@@ -80,7 +81,11 @@ public class BlockDays<T extends DayTable<T>> implements StoredDays<T> {
 
     @Override
     public byte[] hash(DaySlice<T> day) {
-        return rows.hash(day);
+        return stream.live() ? Known.NOTHING.hash() : rows.hash(day);
+    }
+
+    private Map<Integer, DaySlice<T>> parts(DaySlice<T> day) {
+        return BlockRows.parts(day, stream.live() ? LiveDay.MAX_UNSPLIT : BlockRows.MAX_UNSPLIT);
     }
 
     @Override
@@ -89,10 +94,20 @@ public class BlockDays<T extends DayTable<T>> implements StoredDays<T> {
         List<Written<T>> written = new ArrayList<>();
         for (var day : days.entrySet()) {
             Merged<T> merged = day.getValue();
-            if (merged.existed()) {
+            Map<Integer, DaySlice<T>> parts = parts(merged.merge().merged());
+            if (stream.live()) {
+                LiveDay.requireRoom(merged.merge().merged());
+            }
+            if (stream.live() && merged.merge().oldPositions().length > LiveDay.MAX_UNSPLIT) {
+                parts.values().removeIf(hour -> !merged.merge().addsTo(hour));
+                delete(where(List.of(day.getKey()))
+                        + parts.keySet().stream()
+                                .map(String::valueOf)
+                                .collect(Collectors.joining(",", " and part in (", ")")));
+            } else if (merged.existed()) {
                 replaced.add(day.getKey());
             }
-            written.add(new Written<>(merged.merge().merged(), merged.hash()));
+            written.add(new Written<>(parts, merged.hash()));
             changeBuilder.day(stream, day.getKey());
             onAdded(merged.merge());
         }
@@ -121,7 +136,7 @@ public class BlockDays<T extends DayTable<T>> implements StoredDays<T> {
                 }
             }
             DaySlice<T> left = DaySlice.whole(rest);
-            written.add(new Written<>(left, rows.hash(left)));
+            written.add(new Written<>(parts(left), hash(left)));
         }
         delete(remaining.keySet());
         insert(written);
@@ -144,11 +159,14 @@ public class BlockDays<T extends DayTable<T>> implements StoredDays<T> {
     }
 
     private void delete(Collection<Integer> days) throws SQLException {
-        if (days.isEmpty()) {
-            return;
+        if (!days.isEmpty()) {
+            delete(where(days));
         }
+    }
+
+    private void delete(String condition) throws SQLException {
         try (var s = connection.createStatement()) {
-            s.execute("delete from " + rows.table() + " where " + where(days));
+            s.execute("delete from " + rows.table() + " where " + condition);
         }
     }
 
@@ -159,7 +177,9 @@ public class BlockDays<T extends DayTable<T>> implements StoredDays<T> {
         var copy = new CopyWriter(
                 connection, "copy " + rows.table() + "(" + rows.columns() + ") from stdin (format binary)");
         for (Written<T> day : days) {
-            rows.write(copy, shard, stream.id(), day.slice(), day.hash());
+            for (var part : day.parts().entrySet()) {
+                rows.write(copy, shard, stream.id(), part.getKey(), part.getValue(), day.hash());
+            }
         }
         copy.end();
     }

@@ -43,12 +43,12 @@ public final class DayUnion<T extends DayTable<T>> {
         }
 
         boolean differs() {
-            return existed() && !Arrays.equals(known.hash(), hash);
+            return existed() && (hash.length == 0 || !Arrays.equals(known.hash(), hash));
         }
 
-        /** Number of observations to be processed. */
+        /** Number of observations to be processed. A stored day without a hash is processed alone. */
         int weight() {
-            return slice.size() + (differs() ? known.n() : 0);
+            return existed() && hash.length == 0 ? OBSERVATIONS_AT_ONCE : slice.size() + (differs() ? known.n() : 0);
         }
 
         /** The union with what is stored. @param content null when that is the same, or nothing */

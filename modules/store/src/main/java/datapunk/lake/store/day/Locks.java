@@ -14,6 +14,7 @@ import java.util.TreeSet;
 public final class Locks {
     private static final String EXCLUSIVE = "select pg_advisory_xact_lock(?, ?)";
     private static final int DELETIONS = 1;
+    private static final int FOLD = 3;
 
     private Locks() {}
 
@@ -34,6 +35,12 @@ public final class Locks {
     /** Keeps the person from deleting anything for good until the transaction ends. Comes before all other locks. */
     public static void addition(Connection connection, int shard) throws SQLException {
         take(connection, "select pg_advisory_xact_lock_shared(?, ?)", shard, DELETIONS);
+    }
+
+    /** Makes this transaction the only one that changes journals. Comes before all other locks. */
+    public static void journals(Connection connection, int shard) throws SQLException {
+        addition(connection, shard);
+        take(connection, shard, FOLD);
     }
 
     /** Waits for all additions and keeps off others. Comes before all other locks. */

@@ -46,7 +46,10 @@ public interface StoredDays<T extends DayTable<T>> {
     /** The observations of those of these days that are stored. */
     Map<Integer, DaySlice<T>> contents(Collection<Integer> days) throws SQLException;
 
-    /** The hash of a day's content; equal sets of observations hash the same. */
+    /**
+     * The hash of a day's content; equal sets of observations hash the same. Empty for blocks of a live stream, whose
+     * earlier hours are not written again.
+     */
     byte[] hash(DaySlice<T> day);
 
     /** Writes days that changed. */

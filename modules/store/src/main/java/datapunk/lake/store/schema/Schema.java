@@ -30,7 +30,8 @@ public final class Schema {
             "V013_overview",
             "V014_ways",
             "V015_imports",
-            "V016_fillings");
+            "V016_fillings",
+            "V017_live");
 
     private Schema() {}
 

@@ -15,9 +15,11 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -51,10 +53,19 @@ final class DeviceDays {
      */
     TreeSet<Integer> update(Map<Stream, List<Integer>> changed) throws SQLException {
         Map<Integer, List<Device>> before = used();
+        Set<Long> ofOthers = new HashSet<>();
+        CopyReader.read(
+                connection,
+                "select id from stream_of_others where shard_key = " + shard,
+                row -> ofOthers.add(row.int8()));
         for (var days : changed.entrySet()) {
             for (int from = 0; from < days.getValue().size(); from += DAYS_AT_ONCE) {
                 int to = Math.min(from + DAYS_AT_ONCE, days.getValue().size());
-                replace(days.getKey().id(), days.getValue().subList(from, to));
+                List<Integer> some = days.getValue().subList(from, to);
+                delete(days.getKey().id(), some);
+                if (!ofOthers.contains(days.getKey().id())) {
+                    insert(days.getKey().id(), some);
+                }
             }
         }
         choose();
@@ -94,7 +105,7 @@ final class DeviceDays {
         return used;
     }
 
-    private void replace(long stream, Collection<Integer> days) throws SQLException {
+    private void delete(long stream, Collection<Integer> days) throws SQLException {
         try (var delete = connection.prepareStatement(
                 "delete from device_day where shard_key = ? and stream = ? and day = any (?)")) {
             delete.setInt(1, shard);
@@ -102,6 +113,9 @@ final class DeviceDays {
             delete.setArray(3, connection.createArrayOf("int", days.toArray()));
             delete.executeUpdate();
         }
+    }
+
+    private void insert(long stream, Collection<Integer> days) throws SQLException {
         Map<Long, List<DeviceDay>> found = new TreeMap<>();
         tracks.byDevice(stream, days).forEach((device, track) -> found.put(device, DeviceDay.of(device, track)));
         var copy = new CopyWriter(

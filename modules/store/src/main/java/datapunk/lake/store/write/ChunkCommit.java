@@ -6,40 +6,19 @@ import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.Ledger.Counts;
 import datapunk.lake.bus.store.Observations;
-import datapunk.lake.bus.store.Observations.FeedFixes;
-import datapunk.lake.bus.store.Observations.FeedMeasurements;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.StoreWriteApi.Append;
 import datapunk.lake.bus.store.StoreWriteApi.Appended;
 import datapunk.lake.bus.store.StoreWriteApi.FileEnd;
 import datapunk.lake.bus.store.StoreWriteApi.RejectedRecord;
-import datapunk.lake.model.Feed;
-import datapunk.lake.model.Item;
-import datapunk.lake.model.Locality;
-import datapunk.lake.model.ObservationKind;
-import datapunk.lake.model.table.DayTable;
-import datapunk.lake.model.table.ItemTable;
 import datapunk.lake.pg.CopyWriter;
 import datapunk.lake.pg.Sql;
-import datapunk.lake.store.block.BlockRows;
-import datapunk.lake.store.day.BlockDays;
-import datapunk.lake.store.day.DayUnion;
-import datapunk.lake.store.day.FixDays;
-import datapunk.lake.store.day.ItemDays;
-import datapunk.lake.store.day.Locks;
-import datapunk.lake.store.day.StoredDays;
-import datapunk.lake.store.day.Stream;
-import datapunk.lake.store.day.Supports;
 import datapunk.lake.store.index.PendingFixes;
 import datapunk.lake.store.write.LedgerWriter.Running;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -57,6 +36,7 @@ final class ChunkCommit {
     private final Running running;
     private final Readings readings;
     private final TransactionChange change;
+    private final ObservationWriter writer;
 
     /** @param running the import */
     ChunkCommit(Connection connection, Append append, Running running, boolean hint) {
@@ -67,6 +47,7 @@ final class ChunkCommit {
         this.shard = append.owner().shard();
         this.readings = new Readings(connection, shard);
         this.change = new TransactionChange(statements, append.owner(), hint);
+        this.writer = new ObservationWriter(connection, shard, change.builder());
     }
 
     private record Line(int ordinal, boolean running, long checkpoint, UUID reading) {}
@@ -93,18 +74,18 @@ final class ChunkCommit {
                 .filter(reading -> !reading.id().equals(line.reading()) && !reading.running())
                 .toList();
         if (append.end().isPresent() && !earlier.isEmpty()) {
-            readings.lock(known, ids(streams(append.observations()).keySet()));
+            readings.lock(known, ObservationWriter.streamIds(append.observations()));
         }
         Set<UUID> earlierIds = Set.copyOf(Readings.ids(earlier));
         var pending = new PendingFixes(append.localities());
-        DeletedTimes deletedTimes = DeletedTimes.read(statements, shard);
+        DeletedTimes deletedTimes = DeletedTimes.read(connection, shard);
         Observations observations = deletedTimes.without(append.observations());
         long deleted = append.observations().size() - observations.size();
         List<RejectedRecord> rejects = append.rejects().stream()
                 .filter(reject -> !reject.reason().equals(StoreWriteApi.LEFT_OUT))
                 .toList();
         long leftOut = append.rejects().size() - rejects.size();
-        Counts counts = observations(observations, pending, line.reading(), earlierIds)
+        Counts counts = writer.add(observations, pending, line.reading(), earlierIds)
                 .plus(rejects(rejects, line.reading()))
                 .plus(new Counts(deleted + leftOut, 0, 0, 0, deleted + leftOut));
         if (!rejects.isEmpty()) {
@@ -170,69 +151,6 @@ final class ChunkCommit {
         }
     }
 
-    /** What makes up a stream. */
-    private record FeedKind(Feed feed, ObservationKind kind) {}
-
-    /** The streams to which observations are added, with the names of their feeds. */
-    private static Map<Stream, String> streams(Observations observations) {
-        Set<FeedKind> found = new LinkedHashSet<>();
-        observations.fixes().forEach(f -> found.add(new FeedKind(f.feed(), ObservationKind.FIX)));
-        observations.measurements().forEach(m -> found.add(new FeedKind(m.feed(), m.kind())));
-        observations.items().forEach(i -> found.add(new FeedKind(i.feed(), i.kind())));
-        Map<Stream, String> streams = new LinkedHashMap<>();
-        found.forEach(f -> streams.put(Stream.of(f.feed(), f.kind()), f.feed().name()));
-        return streams;
-    }
-
-    private static List<Long> ids(Collection<Stream> streams) {
-        return streams.stream().map(Stream::id).toList();
-    }
-
-    private Counts observations(Observations observations, PendingFixes pending, UUID reading, Set<UUID> earlier)
-            throws SQLException {
-        Map<Stream, String> streams = streams(observations);
-        Locks.streams(connection, shard, ids(streams.keySet()));
-        for (var stream : streams.entrySet()) {
-            statements.update(
-                    "stream_known",
-                    shard,
-                    stream.getKey().id(),
-                    stream.getValue(),
-                    stream.getKey().kind().code());
-        }
-        Counts counts = Counts.ZERO;
-        for (FeedFixes f : observations.fixes()) {
-            Stream stream = Stream.of(f.feed(), ObservationKind.FIX);
-            var days = new FixDays(connection, shard, stream, change.builder(), pending);
-            counts = counts.plus(union(days, stream).add(f.fixes(), reading, earlier));
-        }
-        for (FeedMeasurements m : observations.measurements()) {
-            Stream stream = Stream.of(m.feed(), m.kind());
-            var days = new BlockDays<>(connection, shard, stream, BlockRows.MEASUREMENTS, change.builder());
-            counts = counts.plus(union(days, stream).add(m.measurements(), reading, earlier));
-        }
-        for (var items : byStream(observations.items()).entrySet()) {
-            var days = new ItemDays(connection, shard, items.getKey(), change.builder());
-            counts = counts.plus(union(days, items.getKey()).add(items.getValue(), reading, earlier));
-        }
-        return counts;
-    }
-
-    private static Map<Stream, ItemTable> byStream(List<Item> items) {
-        Map<FeedKind, ItemTable> tables = new LinkedHashMap<>();
-        for (Item item : items) {
-            tables.computeIfAbsent(new FeedKind(item.feed(), item.kind()), s -> new ItemTable(1024))
-                    .add(item);
-        }
-        Map<Stream, ItemTable> streams = new LinkedHashMap<>();
-        tables.forEach((f, table) -> streams.put(Stream.of(f.feed(), f.kind()), table));
-        return streams;
-    }
-
-    private <T extends DayTable<T>> DayUnion<T> union(StoredDays<T> days, Stream stream) {
-        return new DayUnion<>(days, new Supports(connection, shard, stream.id()));
-    }
-
     private Counts rejects(List<RejectedRecord> rejects, UUID reading) throws SQLException {
         if (rejects.isEmpty()) {
             return Counts.ZERO;
@@ -257,16 +175,7 @@ final class ChunkCommit {
     }
 
     private void writeNames() throws SQLException {
-        Map<Long, Locality> names = new TreeMap<>();
-        append.localities().values().forEach(locality -> names.put(locality.id(), locality));
-        try (var s = statements.prepare("locality_known")) {
-            for (Locality p : names.values()) {
-                Statements.bind(
-                        s, p.id(), p.countryCode(), p.country(), p.regionCode(), p.region(), p.timeZone(), p.town());
-                s.addBatch();
-            }
-            s.executeBatch();
-        }
+        writer.writeLocalities(append.localities().values());
         for (var device : new TreeMap<>(append.devices()).entrySet()) {
             statements.update("device_known", shard, device.getKey(), device.getValue());
         }

@@ -5,17 +5,20 @@ import datapunk.lake.bus.store.Observations.FeedFixes;
 import datapunk.lake.model.Item;
 import datapunk.lake.model.table.FixTable;
 import datapunk.lake.store.day.DeletedTime;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The times that a person has deleted for good. What an import states about them is not stored. */
-record DeletedTimes(List<DeletedTime> times) {
-    DeletedTimes {
+/** The times that a person has deleted for good. What a source states about them is not stored. */
+public record DeletedTimes(List<DeletedTime> times) {
+    public DeletedTimes {
         times = List.copyOf(times);
     }
 
-    static DeletedTimes read(Statements statements, int shard) throws SQLException {
+    /** Those of an account. */
+    public static DeletedTimes read(Connection connection, int shard) throws SQLException {
+        var statements = new Statements(connection);
         List<DeletedTime> times = new ArrayList<>();
         try (var s = statements.prepare("deleted_times", shard);
                 var found = s.executeQuery()) {
@@ -33,8 +36,15 @@ record DeletedTimes(List<DeletedTime> times) {
         }
     }
 
+    /** Clears the messages in quarantine that may tell of these times. That there were such messages stays. */
+    public void clearMessages(Connection connection, int shard) throws SQLException {
+        for (DeletedTime time : times) {
+            new Statements(connection).update("messages_deleted", shard, time.start(), time.end());
+        }
+    }
+
     /** The observations that are not deleted; the same object if that is all of them. */
-    Observations without(Observations observations) {
+    public Observations without(Observations observations) {
         if (times.isEmpty()) {
             return observations;
         }

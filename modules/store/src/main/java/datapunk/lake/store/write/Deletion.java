@@ -57,7 +57,9 @@ final class Deletion {
         for (var reading : removed.entrySet()) {
             statements.update("reading_deleted", reading.getValue(), shard, reading.getKey());
         }
-        new DeletedTimes(List.of(time)).clearRejects(statements, shard);
+        var deleted = new DeletedTimes(List.of(time));
+        deleted.clearRejects(statements, shard);
+        deleted.clearMessages(connection, shard);
         statements.update("corrections_deleted", shard, time.start() / 1000.0, time.end() / 1000.0);
         long observations = removed.values().stream().mapToLong(n -> n).sum();
         return new Outcome(observations, originals(removed), change.log());
@@ -69,7 +71,7 @@ final class Deletion {
         try (var s = statements.prepare("location_streams", shard, kinds);
                 var found = s.executeQuery()) {
             while (found.next()) {
-                streams.add(Stream.of(found.getLong(1), found.getString(2)));
+                streams.add(Stream.of(found.getLong(1), found.getString(2), found.getString(3)));
             }
         }
         return streams;

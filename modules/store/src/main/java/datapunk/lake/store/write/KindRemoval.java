@@ -3,6 +3,7 @@ package datapunk.lake.store.write;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.StoreWriteApi.RemoveKinds;
+import datapunk.lake.model.ObservationKind;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -15,7 +16,8 @@ import java.util.UUID;
 
 /**
  * Removes what imports state about some kinds, without the rest, within the caller's transaction. Afterwards the lake is
- * as if these imports had left out the kinds from the beginning.
+ * as if these imports had left out the kinds from the beginning. If no import is named, what devices have sent of
+ * these kinds goes too.
  */
 final class KindRemoval {
     private final Connection connection;
@@ -56,6 +58,12 @@ final class KindRemoval {
         }
         List<UUID> concerned = ids("kinds_lines", shard, statements.uuids(all));
         statements.update("kinds_left_out", kinds, shard, statements.uuids(all));
+        if (asked.id().isEmpty()) {
+            own.addAll(ids("kinds_journals", shard));
+            if (asked.kinds().contains(ObservationKind.FIX)) {
+                statements.update("messages_deleted", shard, Long.MIN_VALUE, Long.MAX_VALUE);
+            }
+        }
         long removed = new ReadingRemoval(connection, shard, change).removeKinds(own, kinds);
         statements.update("kinds_unwanted", kinds, shard, meant);
         return new Outcome(removed, concerned, change.log());

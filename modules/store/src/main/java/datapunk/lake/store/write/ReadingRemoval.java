@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /** Removes readings: every observation that no other reading states, their support and their rejects. */
-final class ReadingRemoval {
+public final class ReadingRemoval {
     /** Number of observations that are processed at a time, about; limits the memory. */
     private static final long OBSERVATIONS_AT_ONCE = 1 << 18;
 
@@ -26,7 +26,8 @@ final class ReadingRemoval {
     private final int shard;
     private final TransactionChange change;
 
-    ReadingRemoval(Connection connection, int shard, TransactionChange change) {
+    /** Removes from one account. A journal counts as a reading. */
+    public ReadingRemoval(Connection connection, int shard, TransactionChange change) {
         this.connection = connection;
         this.statements = new Statements(connection);
         this.shard = shard;
@@ -34,7 +35,7 @@ final class ReadingRemoval {
     }
 
     /** Removes the readings within the caller's transaction, which has locked them. @return removed observations */
-    long remove(Set<UUID> readings) throws SQLException {
+    public long remove(Set<UUID> readings) throws SQLException {
         if (readings.isEmpty()) {
             return 0;
         }
@@ -72,7 +73,7 @@ final class ReadingRemoval {
                 var found = s.executeQuery()) {
             long weight = 0;
             while (found.next()) {
-                var stream = Stream.of(found.getLong(1), found.getString(2));
+                var stream = Stream.of(found.getLong(1), found.getString(2), found.getString(5));
                 weight += found.getLong(4);
                 if (portions.isEmpty()
                         || !portions.getLast().stream().equals(stream)

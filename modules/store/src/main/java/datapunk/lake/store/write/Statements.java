@@ -11,20 +11,27 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the small SQL statements beside this class with positional values. */
-final class Statements {
+/** Runs small SQL statements from files, with positional values. */
+public final class Statements {
     private final Connection connection;
+    private final Class<?> beside;
 
     Statements(Connection connection) {
+        this(connection, Statements.class);
+    }
+
+    /** The statements in the package of a class. */
+    public Statements(Connection connection, Class<?> beside) {
         this.connection = connection;
+        this.beside = beside;
     }
 
     /**
      * Prepares a statement; the caller closes it. Values: Integer, Long, Boolean, String, UUID, byte[], int[], long[],
      * String[], Optional.
      */
-    PreparedStatement prepare(String name, Object... values) throws SQLException {
-        PreparedStatement statement = connection.prepareStatement(Sql.of(Statements.class, name));
+    public PreparedStatement prepare(String name, Object... values) throws SQLException {
+        PreparedStatement statement = connection.prepareStatement(Sql.of(beside, name));
         bind(statement, values);
         return statement;
     }
@@ -44,14 +51,14 @@ final class Statements {
     }
 
     /** Runs a statement. @return number of changed rows */
-    int update(String name, Object... values) throws SQLException {
+    public int update(String name, Object... values) throws SQLException {
         try (PreparedStatement s = prepare(name, values)) {
             return s.executeUpdate();
         }
     }
 
     /** Runs a query. @return whether it has a row */
-    boolean returnsRow(String name, Object... values) throws SQLException {
+    public boolean returnsRow(String name, Object... values) throws SQLException {
         try (PreparedStatement s = prepare(name, values);
                 var rows = s.executeQuery()) {
             return rows.next();
@@ -59,7 +66,7 @@ final class Statements {
     }
 
     /** Runs a query. @return the number in its first row */
-    long queryLong(String name, Object... values) throws SQLException {
+    public long queryLong(String name, Object... values) throws SQLException {
         try (PreparedStatement s = prepare(name, values);
                 var rows = s.executeQuery()) {
             rows.next();

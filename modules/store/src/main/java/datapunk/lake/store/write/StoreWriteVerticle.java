@@ -9,6 +9,8 @@ import datapunk.lake.bus.store.FolderStoreApi;
 import datapunk.lake.bus.store.RereadApi;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreWriteApi;
+import datapunk.lake.bus.store.live.TailApi;
+import datapunk.lake.model.Owner;
 import datapunk.lake.model.work.BackgroundWork;
 import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.store.throttle.BackgroundThrottle;
@@ -73,7 +75,7 @@ public final class StoreWriteVerticle extends VerticleBase {
         answer(StoreApi.REBUILD, writer::rebuild);
         bus.answer(
                 StoreApi.CORRECT,
-                correct -> blocking(() -> writer.correct(correct))
+                correct -> afterFolding(correct.owner(), () -> writer.correct(correct))
                         .compose(done ->
                                 afterPublishing(done.change(), new StoreApi.Corrected(done.ids(), done.deleted()))));
         bus.answer(
@@ -96,7 +98,7 @@ public final class StoreWriteVerticle extends VerticleBase {
                         .compose(done -> afterPublishing(done.change(), new StoreWriteApi.Undone(done.removed()))));
         bus.answer(
                 StoreWriteApi.REMOVE_KINDS,
-                remove -> blocking(() -> writer.removeKinds(remove))
+                remove -> afterFolding(remove.owner(), () -> writer.removeKinds(remove))
                         .compose(done -> afterPublishing(done.change(), done.removed())));
         return Future.succeededFuture();
     }
@@ -106,6 +108,11 @@ public final class StoreWriteVerticle extends VerticleBase {
         threads.shutdown();
         background.shutdown();
         return Future.succeededFuture();
+    }
+
+    /** Does work that has to find all that devices have sent so far. */
+    private <A> Future<A> afterFolding(Owner owner, Task<A> task) {
+        return bus.ask(TailApi.FOLD, new TailApi.FoldTail(owner)).compose(_ -> blocking(task));
     }
 
     /** The answer, after the change was published. */

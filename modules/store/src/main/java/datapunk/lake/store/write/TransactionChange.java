@@ -4,11 +4,12 @@ import datapunk.lake.bus.store.Change;
 import datapunk.lake.model.Owner;
 import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.index.PendingFixes;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 
 /** What one transaction changes for readers. It is logged under one generation. */
-final class TransactionChange {
+public final class TransactionChange {
     private final Statements statements;
     private final Owner owner;
     private final boolean hint;
@@ -23,20 +24,25 @@ final class TransactionChange {
         this.hint = hint;
     }
 
+    /** The change of the transaction on this connection. */
+    public TransactionChange(Connection connection, Owner owner, boolean hint) {
+        this(new Statements(connection), owner, hint);
+    }
+
     /** Collects days and cells. */
-    ChangeBuilder builder() {
+    public ChangeBuilder builder() {
         return builder;
     }
 
     /** Stores fixes that the index does not count yet, or still counts. */
-    void add(PendingFixes pending) throws SQLException {
+    public void add(PendingFixes pending) throws SQLException {
         if (pending.codes() > 0) {
             statements.update("pending_insert", owner.shard(), generation(), parts++, pending.codes(), pending.bytes());
         }
     }
 
     /** Writes the change into the change log, if anything changed. */
-    Optional<Change> log() throws SQLException {
+    public Optional<Change> log() throws SQLException {
         if (!builder.hasChanges()) {
             return Optional.empty();
         }

@@ -12,11 +12,11 @@ with asked as (
     from asked a
     join consumer c on c.shard_key = a.shard_key and c.name = a.name
 ), found as materialized (
-    select d.gen, d.stream, d.day, d.kind
+    select d.gen, d.stream, d.day, d.kind, d.feed
     from asked a
     cross join mark m
     cross join lateral (
-        select d.gen, d.stream, d.day, s.kind
+        select d.gen, d.stream, d.day, s.kind, s.feed
         from day_change d
         join stream s on s.shard_key = d.shard_key and s.id = d.stream and s.kind = any (a.kinds)
         where d.shard_key = a.shard_key and (d.gen, d.stream, d.day) > (m.gen, m.stream, m.day)
@@ -37,4 +37,4 @@ with asked as (
     from mark m
     where c.shard_key = m.shard_key and c.name = m.name
 )
-select stream, kind, day from found order by stream, day
+select stream, kind, day, feed from found order by stream, day

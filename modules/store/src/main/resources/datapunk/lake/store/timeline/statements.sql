@@ -11,4 +11,5 @@ from item i
 join stream s on s.shard_key = i.shard_key and s.id = i.stream
 where i.shard_key = ? and s.kind in ('stay', 'move') and i.t >= ? and i.t < ? and i.t_end > i.t
   and (i.geom is not null or s.kind = 'move')
+  and (s.shard_key, s.id) not in (select shard_key, id from stream_of_others)
 order by i.t, i.id, i.stated desc, i.payload desc

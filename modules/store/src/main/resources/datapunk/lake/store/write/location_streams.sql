@@ -1,1 +1,1 @@
-select id, kind from stream where shard_key = ? and kind = any (?) order by id
+select id, kind, feed from stream where shard_key = ? and kind = any (?) order by id

@@ -58,7 +58,7 @@ class ChangeBuilderTest {
 
     @Test
     void anyNumberOfDaysTakesBoundedMemory() {
-        var stream = new Stream(1, ObservationKind.FIX);
+        var stream = new Stream(1, ObservationKind.FIX, false);
         for (int day = 0; day < ChangeBuilder.MAX_DAYS; day++) {
             builder.day(stream, day);
             builder.day(stream, day);

@@ -45,6 +45,9 @@ public final class DeviceApi {
     /** Fault code of a key whose time is over. */
     public static final String KEY_EXPIRED = "key-expired";
 
+    /** Fault code of a device for which its account has no room. */
+    public static final String TOO_MANY = "too-many-devices";
+
     private DeviceApi() {}
 
     /** The secret with which a device may send. @param hash {@link DeviceKeys#hash} @param expires UTC milliseconds */

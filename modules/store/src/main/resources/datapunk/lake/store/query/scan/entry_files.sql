@@ -1,4 +1,4 @@
--- The files that state an item. A bit of their support says so, at the place of the item in the order of its day.
+-- The files and journals that state an item. A bit of their support says so, at the place of the item in the order of its day.
 -- $1: shard; $2: id; $3: its start.
 with stated as (
     select i.stream, i.t, i.id, i.payload,
@@ -15,11 +15,13 @@ with stated as (
           and b.t >= case when isfinite(stated.t) then to_timestamp(stated.day * 86400.0) else '-infinity' end)::int as place
     from stated
 )
-select distinct f.path
+select distinct coalesce(f.path, d.name || ', ' || j.day)
 from places p
 join support s on s.shard_key = $1 and s.stream = p.stream and s.day = p.day
-join reading r on r.shard_key = $1 and r.id = s.reading_id
-join import_file f on f.shard_key = $1 and f.content = r.content
-where s.members is null
-   or p.place < length(s.members) * 8 and get_bit(s.members, p.place) = 1
-order by f.path
+left join reading r on r.shard_key = $1 and r.id = s.reading_id
+left join import_file f on f.shard_key = $1 and f.content = r.content
+left join journal j on j.shard_key = $1 and j.id = s.reading_id
+left join live_device d on d.shard_key = $1 and d.id = j.device
+where (f.path is not null or d.id is not null)
+  and (s.members is null or p.place < length(s.members) * 8 and get_bit(s.members, p.place) = 1)
+order by 1

@@ -1,0 +1,111 @@
+package datapunk.lake.ingest.live;
+
+import datapunk.lake.bus.store.StoreWriteApi.RejectedRecord;
+import datapunk.lake.formats.Sink;
+import datapunk.lake.model.ItemRecord;
+import datapunk.lake.model.MeasurementRecord;
+import datapunk.lake.model.PositionRecord;
+import datapunk.lake.model.SourceRecord;
+import datapunk.lake.model.Span;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.function.LongPredicate;
+
+/** Collects what a reader finds in one message, by the sender that it names. */
+final class MessageRecords {
+    /** These limit the memory. What lies beyond them is one reject, and the message is kept. */
+    private static final int MOST_RECORDS = 100_000;
+
+    private static final int MOST_REJECTS = 20_000;
+    private static final int MOST_SENDERS = 500;
+    private static final int LONGEST_SENDER = 100;
+    private static final int LONGEST_ATTRIBUTES = 8192;
+
+    private final LongPredicate wanted;
+    private final Map<String, List<SourceRecord>> records = new LinkedHashMap<>();
+    private final List<RejectedRecord> rejects = new ArrayList<>();
+    private int size;
+    private long first;
+    private long last;
+    private long position;
+    private boolean overflowed;
+
+    /** @param received UTC milliseconds @param wanted the indexes of the elements that are collected */
+    MessageRecords(long received, LongPredicate wanted) {
+        this.wanted = wanted;
+        this.first = received;
+        this.last = received;
+    }
+
+    Map<String, List<SourceRecord>> bySender() {
+        return overflowed ? Map.of() : records;
+    }
+
+    List<RejectedRecord> rejects() {
+        return overflowed ? List.of(new RejectedRecord(0, "too-many-records", "", 0, "")) : rejects;
+    }
+
+    /** Whether the message is rejected as a whole. */
+    boolean overflowed() {
+        return overflowed;
+    }
+
+    /** From the first to the last time that the message states, or at which it came. */
+    Span tells() {
+        return Span.between(first, last);
+    }
+
+    /** The sink for the records of one sender. */
+    Sink of(String sender) {
+        String name = sender.substring(0, Math.min(sender.length(), LONGEST_SENDER));
+        return new Sink() {
+            @Override
+            public void record(SourceRecord record) {
+                add(name, record);
+            }
+
+            @Override
+            public void count(String element, long count) {}
+
+            @Override
+            public void reject(String reason, String field, long index, String fragment) {
+                addReject(reason, field, index, fragment);
+            }
+
+            @Override
+            public void partial(String why) {
+                addReject("message-damaged", "", size + rejects.size() == 0 ? 0 : position + 1, why);
+            }
+        };
+    }
+
+    private void add(String sender, SourceRecord record) {
+        position = record.position();
+        OptionalLong time = switch (record) {
+            case PositionRecord p -> OptionalLong.of(p.time());
+            case MeasurementRecord m -> m.span().start();
+            case ItemRecord i -> i.span().start();
+        };
+        first = Math.min(first, time.orElse(first));
+        last = Math.max(last, time.orElse(last));
+        overflowed |= ++size > MOST_RECORDS || records.size() > MOST_SENDERS;
+        if (record instanceof PositionRecord p
+                && Objects.toString(p.attributes()).length() > LONGEST_ATTRIBUTES) {
+            addReject("record-too-large", "", position, "");
+        } else if (!overflowed && wanted.test(position)) {
+            records.computeIfAbsent(sender, _ -> new ArrayList<>()).add(record);
+        }
+    }
+
+    private void addReject(String reason, String field, long index, String fragment) {
+        position = index;
+        overflowed |= rejects.size() >= MOST_REJECTS;
+        if (!overflowed && wanted.test(index)) {
+            rejects.add(new RejectedRecord(index, reason, field, index, fragment));
+        }
+    }
+}

@@ -1,0 +1,205 @@
+package datapunk.lake.ingest.live;
+
+import datapunk.lake.bus.store.StoreWriteApi.RejectedRecord;
+import datapunk.lake.bus.store.live.Delivery;
+import datapunk.lake.bus.store.live.Delivery.RejectedMessage;
+import datapunk.lake.bus.store.live.Device;
+import datapunk.lake.bus.store.live.TailApi.KeptMessage;
+import datapunk.lake.formats.live.MessageReader;
+import datapunk.lake.formats.live.Understood;
+import datapunk.lake.ingest.batch.BatchOrigin;
+import datapunk.lake.ingest.batch.EnrichedBatch;
+import datapunk.lake.ingest.batch.RawBatch;
+import datapunk.lake.ingest.enrich.Enricher;
+import datapunk.lake.ingest.pipeline.Stage;
+import datapunk.lake.ingest.pipeline.StageMetrics;
+import datapunk.lake.ingest.transform.Transformer;
+import datapunk.lake.ingest.validate.Validator;
+import datapunk.lake.model.Feed;
+import datapunk.lake.model.ItemRecord;
+import datapunk.lake.model.Locality;
+import datapunk.lake.model.MeasurementRecord;
+import datapunk.lake.model.PositionRecord;
+import datapunk.lake.model.SourceRecord;
+import datapunk.lake.model.live.Message;
+import java.time.Clock;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+
+/**
+ * Takes a message through the stages of an import: read, validate, transform, enrich. They are called directly, because
+ * for a single point the way over the bus costs more than all of them. Not thread-safe.
+ */
+public final class MessageStages {
+    private static final int CELL_CACHE_BITS = 12;
+    private static final UUID NO_IMPORT = new UUID(0, 0);
+
+    private final MessageReader reader = new MessageReader();
+    private final Transformer transformer = new Transformer();
+    private final Validator validator;
+    private final Enricher enricher;
+    private final StageMetrics metrics;
+
+    /** The stages with this gazetteer. @param clock tells which records lie in the future */
+    public MessageStages(Clock clock, LongFunction<Locality> gazetteer, StageMetrics metrics) {
+        this.validator = new Validator(clock);
+        this.enricher = new Enricher(gazetteer, CELL_CACHE_BITS);
+        this.metrics = metrics;
+    }
+
+    /** A message as it came, or from quarantine. @param day of its journal */
+    record Incoming(Device device, Message message, LocalDate day, Optional<KeptMessage> earlier) {
+        /** The elements that are not in the lake yet. */
+        LongPredicate wanted() {
+            if (earlier.isEmpty()) {
+                return _ -> true;
+            }
+            RejectedMessage before = earlier.get().rejected();
+            Set<Long> rejected =
+                    before.rejects().stream().map(RejectedRecord::position).collect(Collectors.toSet());
+            return index -> index >= before.elements() || rejected.contains(index);
+        }
+    }
+
+    /** A message that was read. */
+    record Read(Incoming incoming, Understood understood, MessageRecords records) {}
+
+    /** A message that is ready to be committed. @param elements number of those that were judged one by one */
+    record Staged(Understood understood, int elements, List<Delivery> deliveries, List<RejectedRecord> rejects) {}
+
+    Read read(Incoming incoming) {
+        var records = new MessageRecords(incoming.message().received(), incoming.wanted());
+        return new Read(
+                incoming,
+                reader.read(incoming.message(), incoming.device().profile().settings(), records::of),
+                records);
+    }
+
+    /**
+     * Makes the deliveries of a message. The device that sent it always has one, with all that was rejected.
+     *
+     * @param behind the devices behind a gateway, by sender; all other senders count for the device itself
+     */
+    Staged stage(Read read, Map<String, Device> behind) {
+        Incoming incoming = read.incoming();
+        Device device = incoming.device();
+        List<Delivery> deliveries = new ArrayList<>();
+        List<RejectedRecord> rejects = new ArrayList<>();
+        List<SourceRecord> own = new ArrayList<>();
+        read.records().bySender().forEach((sender, records) -> {
+            Device other = behind.get(sender);
+            if (other == null) {
+                own.addAll(attributed(records, device, sender));
+            } else {
+                EnrichedBatch batch = run(other, attributed(records, other, ""), List.of());
+                rejects.addAll(batch.batch().rejects());
+                deliveries.add(delivery(incoming, other, batch, Optional.empty(), OptionalLong.empty()));
+            }
+        });
+        EnrichedBatch batch = run(device, own, read.records().rejects());
+        rejects.addAll(batch.batch().rejects());
+        rejects.sort(Comparator.comparingLong(RejectedRecord::position));
+        int elements = read.records().overflowed() ? 1 : read.understood().elements();
+        deliveries.add(delivery(
+                incoming,
+                device,
+                batch,
+                rejects.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new RejectedMessage(
+                                incoming.message(),
+                                elements,
+                                rejects,
+                                read.records().tells())),
+                incoming.earlier().map(kept -> OptionalLong.of(kept.number())).orElse(OptionalLong.empty())));
+        if (incoming.earlier().isEmpty()) {
+            count(deliveries, read.records().rejects().size(), rejects.size());
+        }
+        return new Staged(read.understood(), elements, deliveries, rejects);
+    }
+
+    private EnrichedBatch run(Device device, List<SourceRecord> records, List<RejectedRecord> rejects) {
+        var origin = new BatchOrigin(device.owner(), NO_IMPORT, NO_IMPORT, 0, NO_IMPORT);
+        return enricher.enrich(transformer.transform(validator.validate(new RawBatch(origin, 0, records, rejects))));
+    }
+
+    private void count(List<Delivery> deliveries, int unreadable, int rejected) {
+        long records = rejected;
+        for (Delivery delivery : deliveries) {
+            records += delivery.observations().size();
+        }
+        metrics.count(Stage.READ, records, unreadable);
+        metrics.count(Stage.VALIDATE, records, rejected - unreadable);
+        metrics.count(Stage.TRANSFORM, records, 0);
+        metrics.count(Stage.ENRICH, records, 0);
+    }
+
+    private static Delivery delivery(
+            Incoming incoming,
+            Device device,
+            EnrichedBatch batch,
+            Optional<RejectedMessage> rejected,
+            OptionalLong replaces) {
+        Map<Long, String> senders = new HashMap<>();
+        batch.batch().devices().forEach((id, tag) -> senders.put(id, tag.substring(tag.indexOf('/') + 1)));
+        return new Delivery(
+                device.id(),
+                incoming.day(),
+                incoming.message().received(),
+                batch.batch().observations(),
+                batch.localities(),
+                senders,
+                rejected,
+                replaces);
+    }
+
+    /** The records in the feed of a device, whatever they say themselves: no key can write in the name of another. */
+    private static List<SourceRecord> attributed(List<SourceRecord> records, Device device, String sender) {
+        Feed feed = device.feed();
+        String tag = feed.name() + "/" + sender;
+        List<SourceRecord> attributed = new ArrayList<>(records.size());
+        for (SourceRecord record : records) {
+            attributed.add(
+                    switch (record) {
+                        case PositionRecord p ->
+                            new PositionRecord(
+                                    feed,
+                                    p.time(),
+                                    p.lonE9(),
+                                    p.latE9(),
+                                    p.measurements(),
+                                    p.method(),
+                                    tag,
+                                    p.samples(),
+                                    p.attributes(),
+                                    p.flags(),
+                                    p.position());
+                        case MeasurementRecord m ->
+                            new MeasurementRecord(feed, m.kind(), m.span(), m.value(), tag, m.position());
+                        case ItemRecord i ->
+                            new ItemRecord(
+                                    feed,
+                                    i.kind(),
+                                    i.span(),
+                                    i.shape(),
+                                    i.key(),
+                                    i.texts(),
+                                    i.attributes(),
+                                    i.parent(),
+                                    i.position());
+                    });
+        }
+        return attributed;
+    }
+}

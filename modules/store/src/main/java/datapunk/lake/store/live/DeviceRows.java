@@ -1,0 +1,234 @@
+package datapunk.lake.store.live;
+
+import datapunk.lake.bus.Done;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.store.live.Device;
+import datapunk.lake.bus.store.live.DeviceApi;
+import datapunk.lake.bus.store.live.DeviceApi.AddDevice;
+import datapunk.lake.bus.store.live.DeviceApi.FindKey;
+import datapunk.lake.bus.store.live.DeviceApi.ListDevices;
+import datapunk.lake.bus.store.live.DeviceApi.SetKey;
+import datapunk.lake.bus.store.live.DeviceApi.TaggedDevice;
+import datapunk.lake.bus.store.live.DeviceStatus;
+import datapunk.lake.geo.Gazetteer;
+import datapunk.lake.model.Fix;
+import datapunk.lake.model.Owner;
+import datapunk.lake.model.live.App;
+import datapunk.lake.model.live.MessageSettings;
+import datapunk.lake.model.live.SpeedUnit;
+import datapunk.lake.model.table.DayTable;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import io.vertx.sqlclient.Pool;
+import io.vertx.sqlclient.Row;
+import java.text.Normalizer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The table {@code live_device}. Failures are faults. */
+public final class DeviceRows {
+    private static final int MOST_DEVICES = 1000;
+    private static final int LONGEST_ID = 32;
+
+    /** Others may take the same id at the same moment; one of them succeeds each time. */
+    private static final int ATTEMPTS = 100;
+
+    private final Queries queries;
+    private final Queries urgent;
+
+    /** The devices in this database. @param urgent connections that no question takes, for what a sender waits for */
+    public DeviceRows(Pool pool, Pool urgent) {
+        this.queries = new Queries(pool);
+        this.urgent = new Queries(urgent);
+    }
+
+    static FaultException unknown() {
+        return Fault.missing("device-unknown", "There is no such device; the list of devices shows them all.")
+                .exception();
+    }
+
+    /** The beginning of the id of a device with this name. */
+    static String idOf(String name) {
+        String plain = Normalizer.normalize(name, Normalizer.Form.NFKD)
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("[\\p{M}'’]", "")
+                .replaceAll("[^a-z0-9]+", "-");
+        String id = plain.substring(0, Math.min(plain.length(), LONGEST_ID)).replaceAll("^-|-$", "");
+        return id.isEmpty() ? "device" : id;
+    }
+
+    Future<Device> add(AddDevice asked) {
+        return persistently(
+                ATTEMPTS,
+                () -> insert(
+                        "device_add",
+                        asked.owner(),
+                        asked.profile(),
+                        asked.key().hash(),
+                        expires(asked.key())));
+    }
+
+    Future<Device> tagged(TaggedDevice asked) {
+        String gateway = asked.gateway().orElse("");
+        String tag = Queries.storable(asked.tag());
+        return persistently(
+                ATTEMPTS,
+                () -> urgent.list(
+                                "device_tagged",
+                                DeviceRows::device,
+                                asked.owner().shard(),
+                                gateway,
+                                tag)
+                        .compose(found -> found.isEmpty()
+                                ? insert("device_add_tagged", asked.owner(), asked.profile(), gateway, tag)
+                                : Future.succeededFuture(found)));
+    }
+
+    private static Future<Device> persistently(int attempts, Supplier<Future<List<Device>>> attempt) {
+        if (attempts == 0) {
+            return Future.failedFuture(new Fault(
+                            Fault.Category.CAPACITY, "database-busy", "Too many devices are added at once; try again.")
+                    .exception());
+        }
+        return attempt.get()
+                .compose(added -> added.isEmpty()
+                        ? persistently(attempts - 1, attempt)
+                        : Future.succeededFuture(added.getFirst()));
+    }
+
+    /** Adds a device under the first free id, or none if another one was faster. The statement takes two more values. */
+    private Future<List<Device>> insert(
+            String statement, Owner owner, Device.Profile profile, String first, @Nullable Object second) {
+        return queries.list("device_ids", row -> Map.entry(row.getString(0), row.getBoolean(1)), owner.shard())
+                .compose(known -> {
+                    if (known.stream().filter(Map.Entry::getValue).count() >= MOST_DEVICES) {
+                        throw Fault.user(
+                                        DeviceApi.TOO_MANY,
+                                        "An account can have " + MOST_DEVICES + " devices; remove some first.")
+                                .exception();
+                    }
+                    Set<String> taken = known.stream().map(Map.Entry::getKey).collect(Collectors.toSet());
+                    String wanted = idOf(profile.name());
+                    String id = wanted;
+                    for (int n = 2; taken.contains(id); n++) {
+                        id = wanted + "-" + n;
+                    }
+                    return queries.list(
+                            statement,
+                            DeviceRows::device,
+                            owner.shard(),
+                            id,
+                            Queries.storable(profile.name()),
+                            profile.own(),
+                            profile.forwards(),
+                            profile.friends(),
+                            json(profile.settings()),
+                            first,
+                            second);
+                });
+    }
+
+    private static @Nullable Long expires(DeviceApi.Key key) {
+        return key.expires().isPresent() ? key.expires().getAsLong() : null;
+    }
+
+    Future<Done> setKey(SetKey asked) {
+        return queries.list(
+                        "device_key",
+                        _ -> Done.DONE,
+                        asked.owner().shard(),
+                        Queries.storable(asked.id()),
+                        asked.key().map(DeviceApi.Key::hash).orElse(null),
+                        asked.key().map(DeviceRows::expires).orElse(null))
+                .map(changed -> changed.stream().findAny().orElseThrow(DeviceRows::unknown));
+    }
+
+    Future<Device> find(FindKey asked) {
+        return urgent.list("device_find", DeviceRows::unexpired, asked.hash())
+                .map(found -> found.stream()
+                        .findAny()
+                        .orElseThrow(() -> Fault.user(
+                                        DeviceApi.KEY_UNKNOWN,
+                                        "No device has this key; make a new one on the page Devices.")
+                                .exception()));
+    }
+
+    private static Device unexpired(Row row) {
+        if (Queries.optional(row, "key_expires").orElse(Long.MAX_VALUE) <= System.currentTimeMillis()) {
+            throw Fault.user(DeviceApi.KEY_EXPIRED, "This key has expired; make a new one on the page Devices.")
+                    .exception();
+        }
+        return device(row);
+    }
+
+    Future<DeviceApi.Devices> list(ListDevices asked) {
+        long latest = System.currentTimeMillis() + LatestNews.AHEAD;
+        return queries.list("devices", DeviceRows::status, asked.owner().shard(), (int) (latest / Fix.DAY), (int)
+                        (latest % Fix.DAY))
+                .map(DeviceApi.Devices::new);
+    }
+
+    private static DeviceStatus status(Row row) {
+        return new DeviceStatus(
+                device(row),
+                row.getOffsetDateTime("created").toInstant().toEpochMilli(),
+                Optional.ofNullable(row.getString("key_hash"))
+                        .map(hash -> new DeviceApi.Key(hash, Queries.optional(row, "key_expires"))),
+                Queries.optional(row, "last"),
+                Queries.optional(row, "silence"),
+                Optional.ofNullable(row.getLong("time"))
+                        .map(time -> LatestNews.position(
+                                time,
+                                column -> Objects.requireNonNullElse(
+                                        row.getInteger(column.name().toLowerCase(Locale.ROOT)), DayTable.NONE),
+                                Gazetteer.load()::localityOfCell)),
+                Optional.ofNullable(row.getLong("battery_time"))
+                        .map(time -> new DeviceStatus.Battery(time, row.getDouble("battery"))),
+                Queries.counts(row));
+    }
+
+    /** The device in the columns of its table. */
+    static Device device(Row row) {
+        JsonObject json = row.getJsonObject("settings");
+        Map<String, String> mapping = new HashMap<>();
+        json.getJsonObject("mapping").forEach(field -> mapping.put(field.getKey(), (String) field.getValue()));
+        var settings = new MessageSettings(
+                App.of(json.getString("app")).orElse(App.OTHER),
+                SpeedUnit.of(json.getString("speedUnit")),
+                json.getString("secret"),
+                mapping);
+        return new Device(
+                new Owner(row.getInteger("shard_key")),
+                row.getString("id"),
+                Optional.ofNullable(row.getString("gateway")),
+                new Device.Profile(
+                        row.getString("name"),
+                        row.getBoolean("own"),
+                        row.getBoolean("forwards"),
+                        row.getBoolean("friends"),
+                        settings));
+    }
+
+    static JsonObject json(MessageSettings settings) {
+        var mapping = new JsonObject();
+        settings.mapping().forEach((field, pointer) -> mapping.put(Queries.storable(field), Queries.storable(pointer)));
+        return JsonObject.of(
+                "app",
+                settings.app().code(),
+                "speedUnit",
+                settings.speedUnit().map(SpeedUnit::code).orElse(""),
+                "secret",
+                Queries.storable(settings.secret()),
+                "mapping",
+                mapping);
+    }
+}

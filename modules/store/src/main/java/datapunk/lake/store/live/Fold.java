@@ -1,0 +1,281 @@
+package datapunk.lake.store.live;
+
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.store.Ledger.Counts;
+import datapunk.lake.bus.store.Observations;
+import datapunk.lake.bus.store.live.Delivery;
+import datapunk.lake.bus.store.live.Delivery.RejectedMessage;
+import datapunk.lake.model.Locality;
+import datapunk.lake.pg.CopyReader;
+import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.SqlFaults;
+import datapunk.lake.store.index.PendingFixes;
+import datapunk.lake.store.write.DeletedTimes;
+import datapunk.lake.store.write.ObservationWriter;
+import datapunk.lake.store.write.Statements;
+import datapunk.lake.store.write.TransactionChange;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Savepoint;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.logging.Logger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Moves rows of the tail into day blocks, journals and quarantine, within a transaction that holds the lock of the
+ * journals. So each delivery is counted once, whenever a process dies. What cannot be folded goes back into the tail as
+ * held, journal by journal, and hinders nothing else.
+ */
+final class Fold {
+    private static final Logger LOG = Logger.getLogger(Fold.class.getName());
+
+    private final Connection connection;
+    private final Statements statements;
+    private final int shard;
+    private final TransactionChange change;
+    private final ObservationWriter writer;
+    private final List<PendingFixes> pending = new ArrayList<>();
+    private final Set<Locality> localities = new HashSet<>();
+    private final Map<Long, Sender> senders = new TreeMap<>();
+    private final List<LatestNews.Sighting> sightings = new ArrayList<>();
+    private boolean rejectedAny;
+
+    Fold(Connection connection, int shard, TransactionChange change) {
+        this.connection = connection;
+        this.statements = new Statements(connection, Fold.class);
+        this.shard = shard;
+        this.change = change;
+        this.writer = new ObservationWriter(connection, shard, change.builder());
+    }
+
+    private record Sender(String device, String name) {}
+
+    /** What a fold adds to a journal. @param deleted those of the rejected records whose time the person has deleted */
+    private record Booked(long messages, Counts counts, long deleted) {}
+
+    /** Folds the rows that a statement takes out of the tail. @param row the number that it needs */
+    void run(String statement, long row) throws SQLException {
+        Map<JournalKey, List<Delivery>> journals = take(statement, row);
+        if (journals.isEmpty()) {
+            return;
+        }
+        Map<String, LatestNews> devices = devices(journals.keySet());
+        DeletedTimes deleted = DeletedTimes.read(connection, shard);
+        for (var journal : journals.entrySet()) {
+            LatestNews news = devices.get(journal.getKey().device());
+            if (news != null) { // else the person has forgotten the device, with all that it sent
+                foldOrHold(journal.getKey(), journal.getValue(), news, deleted);
+            }
+        }
+        if (rejectedAny) {
+            deleted.clearMessages(connection, shard);
+        }
+        writer.writeLocalities(localities);
+        writeSenders();
+        for (PendingFixes fixes : pending) {
+            change.add(fixes);
+        }
+    }
+
+    private Map<JournalKey, List<Delivery>> take(String statement, long row) throws SQLException {
+        List<byte[]> rows = new ArrayList<>();
+        CopyReader.read(
+                connection, Sql.of(Fold.class, statement).formatted(shard, row), found -> rows.add(found.bytes()));
+        Map<JournalKey, List<Delivery>> journals = new LinkedHashMap<>();
+        for (byte[] data : rows) {
+            try {
+                for (Delivery delivery : TailFormat.deliveries(data)) {
+                    journals.computeIfAbsent(new JournalKey(delivery.device(), delivery.day()), _ -> new ArrayList<>())
+                            .add(delivery);
+                }
+            } catch (RuntimeException e) {
+                hold(SqlFaults.of(e).fault(), Optional.empty(), data);
+            }
+        }
+        return journals;
+    }
+
+    private Map<String, LatestNews> devices(Set<JournalKey> journals) throws SQLException {
+        Map<String, LatestNews> devices = new HashMap<>();
+        String[] ids = journals.stream().map(JournalKey::device).toArray(String[]::new);
+        try (var s = statements.prepare("journals_last", shard, ids);
+                var found = s.executeQuery()) {
+            while (found.next()) {
+                devices.put(found.getString(1), new LatestNews(found.getString(1), found.getLong(2), found.getLong(3)));
+            }
+        }
+        return devices;
+    }
+
+    private void foldOrHold(JournalKey journal, List<Delivery> deliveries, LatestNews news, DeletedTimes deleted)
+            throws SQLException {
+        Savepoint before = connection.setSavepoint();
+        Booked booked;
+        try {
+            booked = fold(journal, deliveries, news, deleted);
+        } catch (SQLException | RuntimeException e) {
+            Fault fault = SqlFaults.of(e).fault();
+            if (fault.category() == Fault.Category.OUTSIDE || fault.category() == Fault.Category.CAPACITY) {
+                throw e;
+            }
+            connection.rollback(before);
+            hold(fault, Optional.of(journal.id()), TailFormat.bytes(deliveries));
+            booked = new Booked(0, Counts.ZERO, 0);
+        }
+        connection.releaseSavepoint(before);
+        if (!deliveries.isEmpty()) {
+            book(
+                    journal,
+                    deliveries.stream().mapToLong(Delivery::received).sorted().toArray(),
+                    booked,
+                    news);
+        }
+    }
+
+    private void hold(Fault why, Optional<UUID> journal, byte[] data) throws SQLException {
+        LOG.warning(() -> "event=tail-held reason=" + why.code());
+        statements.update("tail_hold", shard, why.detail(), journal, data);
+    }
+
+    private Booked fold(JournalKey journal, List<Delivery> deliveries, LatestNews news, DeletedTimes deleted)
+            throws SQLException {
+        long rejected = -takeReplaced(deliveries);
+        var gathered = new Observations.Builder(deliveries.size());
+        Map<Long, Locality> cells = new HashMap<>();
+        Map<Long, String> names = new HashMap<>();
+        for (Delivery delivery : deliveries) {
+            gathered.addAll(delivery.observations());
+            cells.putAll(delivery.localities());
+            names.putAll(delivery.senders());
+            if (delivery.rejected().isPresent()) {
+                rejected += keep(journal, delivery.rejected().get());
+            }
+        }
+        Observations stated = gathered.build();
+        Observations kept = deleted.without(stated);
+        long gone = stated.size() - kept.size();
+        if (gone > 0) {
+            cells.keySet().retainAll(cellsOf(kept));
+        }
+        var fixes = new PendingFixes(cells);
+        Counts counts = writer.add(kept, fixes, journal.id(), Set.of());
+        if (!kept.isEmpty()) {
+            sightings.addAll(news.sightings(kept, cells, deliveries.getLast().received()));
+            pending.add(fixes);
+            localities.addAll(cells.values());
+            names.forEach((id, name) -> senders.put(id, new Sender(journal.device(), name)));
+        }
+        return new Booked(
+                deliveries.stream()
+                        .filter(delivery -> delivery.replaces().isEmpty())
+                        .count(),
+                counts.plus(new Counts(rejected + gone, 0, 0, 0, rejected + gone)),
+                gone);
+    }
+
+    private static Set<Long> cellsOf(Observations observations) {
+        return observations.fixes().stream()
+                .flatMap(f -> IntStream.range(0, f.fixes().size())
+                        .mapToObj(row ->
+                                LatestNews.cell(f.fixes().lon(row), f.fixes().lat(row))))
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Takes the messages that were read again out of quarantine. The delivery of one that is gone is removed from the
+     * list: it was forgotten meanwhile, or another process has read it again too.
+     *
+     * @return number of their records that had been rejected
+     */
+    private long takeReplaced(List<Delivery> deliveries) throws SQLException {
+        long records = 0;
+        for (Iterator<Delivery> each = deliveries.iterator(); each.hasNext(); ) {
+            OptionalLong replaces = each.next().replaces();
+            if (replaces.isPresent()) {
+                long taken = statements.queryLong("message_take", shard, replaces.getAsLong());
+                records += taken;
+                if (taken == 0) {
+                    each.remove();
+                }
+            }
+        }
+        return records;
+    }
+
+    /** Puts a message into quarantine. @return number of its rejected records */
+    private int keep(JournalKey journal, RejectedMessage rejected) throws SQLException {
+        rejectedAny = true;
+        var rejects = new JsonArray();
+        rejected.rejects()
+                .forEach(r -> rejects.add(JsonObject.of(
+                        "index",
+                        r.position(),
+                        "reason",
+                        r.reason(),
+                        "field",
+                        Queries.storable(r.field()),
+                        "fragment",
+                        Queries.storable(r.fragment()))));
+        statements.update(
+                "message_keep",
+                shard,
+                journal.id(),
+                rejected.message().received(),
+                rejected.tells().start().orElseThrow(),
+                rejected.tells().end().orElseThrow(),
+                rejects.encode(),
+                TailFormat.bytes(rejected));
+        return rejects.size();
+    }
+
+    private void book(JournalKey journal, long[] received, Booked booked, LatestNews news) throws SQLException {
+        Counts counts = booked.counts();
+        statements.update(
+                "journal_add",
+                shard,
+                journal.id(),
+                journal.device(),
+                journal.day(),
+                received[0],
+                received[received.length - 1],
+                booked.messages(),
+                counts.stored(),
+                counts.duplicate(),
+                counts.superseded(),
+                counts.rejected(),
+                booked.deleted(),
+                news.longestSilence(received),
+                news.newest());
+    }
+
+    private void writeSenders() throws SQLException {
+        try (var s = statements.prepare(
+                        "senders_known",
+                        shard,
+                        senders.keySet().stream().mapToLong(id -> id).toArray(),
+                        senders.values().stream().map(Sender::device).toArray(String[]::new),
+                        senders.values().stream()
+                                .map(Sender::name)
+                                .map(Queries::storable)
+                                .toArray(String[]::new));
+                var added = s.executeQuery()) {
+            while (added.next()) {
+                statements.update("senders_label", shard, added.getString(1));
+            }
+        }
+    }
+}

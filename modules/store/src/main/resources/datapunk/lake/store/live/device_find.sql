@@ -1,0 +1,1 @@
+select * from live_device where key_hash = $1

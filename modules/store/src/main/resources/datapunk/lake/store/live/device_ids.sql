@@ -1,0 +1,1 @@
+select id, not removed from live_device where shard_key = $1

@@ -1,0 +1,1 @@
+delete from idempotency_key where used < now() - interval '1 day'

@@ -1,0 +1,1 @@
+select shard_key, count(*) - count(held), count(held), coalesce(max(held), '') from tail group by shard_key

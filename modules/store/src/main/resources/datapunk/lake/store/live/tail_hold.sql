@@ -1,0 +1,1 @@
+insert into tail (shard_key, held, journal, data) values (?, ?, ?, ?)

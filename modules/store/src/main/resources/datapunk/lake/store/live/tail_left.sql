@@ -1,0 +1,1 @@
+select from tail where shard_key = ? and held is null and id <= ? limit 1

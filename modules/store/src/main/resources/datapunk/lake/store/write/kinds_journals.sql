@@ -1,0 +1,1 @@
+select id from journal where shard_key = ?
