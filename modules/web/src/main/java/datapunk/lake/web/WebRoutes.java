@@ -13,6 +13,8 @@ import datapunk.lake.web.auth.SameOrigin;
 import datapunk.lake.web.auth.SessionRoutes;
 import datapunk.lake.web.auth.SignInHandler;
 import datapunk.lake.web.cache.CacheRoutes;
+import datapunk.lake.web.devices.DeviceRoutes;
+import datapunk.lake.web.devices.PhoneAddress;
 import datapunk.lake.web.live.LiveRoute;
 import datapunk.lake.web.page.PageRoutes;
 import datapunk.lake.web.page.SecurityHeaders;
@@ -24,8 +26,10 @@ import datapunk.lake.web.upload.UploadRoutes;
 import datapunk.lake.web.upload.Uploads;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -65,11 +69,14 @@ final class WebRoutes {
         var authenticator = new Authenticator(bus, WebConfig.OWNER, config.localKey(), InstantSource.system());
         var session = new SessionRoutes(bus, config.open(), config.version());
         var health = new HealthRoutes(bus, WebConfig.OWNER);
+        var devices = new DeviceRoutes(bus, this::phoneAddress, InstantSource.system());
+        devices.addPublic(router);
         health.addPublic(router);
         session.addPublic(router);
         guard(router, authenticator);
         session.add(router);
         health.add(router);
+        devices.add(router);
         addProtected(router);
         live.add(router, authenticator);
         router.route("/api/*").handler(ctx -> ctx.fail(404));
@@ -96,6 +103,11 @@ final class WebRoutes {
         tileServer.add(router);
         new CacheRoutes(bus, WebConfig.OWNER).add(router);
         router.get("/api/openapi.yaml").handler(WebRoutes::document);
+    }
+
+    private PhoneAddress phoneAddress(HttpServerRequest request) {
+        URI url = URI.create(request.scheme() + "://localhost:" + request.localAddress().port());
+        return new PhoneAddress(url, PhoneAddress.Reach.MACHINE, Optional.empty());
     }
 
     private static void document(RoutingContext ctx) {

@@ -15,6 +15,8 @@ tags:
     description: What is in the lake.
   - name: life
     description: What the person did, worked out from all of it.
+  - name: devices
+    description: Phones and trackers that send live, their keys and their journals.
   - name: imports
     description: Importing files and undoing imports.
   - name: maps
@@ -1107,6 +1109,183 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/KindsRemoved'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/live/devices:
+    get:
+      tags: [devices]
+      operationId: liveDevices
+      summary: The devices that send live, oldest first.
+      responses:
+        '200':
+          description: The last that is known of each.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LiveDevices'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      tags: [devices]
+      operationId: addDevice
+      summary: Add a device.
+      requestBody:
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewDevice'}
+      responses:
+        '201':
+          description: The key is in no later answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DeviceWithKey'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/live/devices/{id}:
+    parameters:
+      - {$ref: '#/components/parameters/DeviceId'}
+    get:
+      tags: [devices]
+      operationId: liveDevice
+      summary: One device.
+      responses:
+        '200':
+          description: The last that is known of it.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LiveDevice'}
+        default: {$ref: '#/components/responses/Problem'}
+    patch:
+      tags: [devices]
+      operationId: changeDevice
+      summary: Change what is named; the rest stays.
+      requestBody:
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/DeviceProfile'}
+      responses:
+        '200':
+          description: The device as it is now.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LiveDevice'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [devices]
+      operationId: removeDevice
+      summary: Remove a device, its key and the devices that send through it.
+      parameters:
+        - {name: forget, in: query, description: Whether all that it has sent goes too., schema: {type: boolean, default: false}}
+      responses:
+        '200':
+          description: It is gone.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Forgotten'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/live/devices/{id}/key:
+    parameters:
+      - {$ref: '#/components/parameters/DeviceId'}
+    post:
+      tags: [devices]
+      operationId: replaceKey
+      summary: Give a device a new key. The old one stops working.
+      requestBody:
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewKey'}
+      responses:
+        '201':
+          description: The key is in no later answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DeviceWithKey'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [devices]
+      operationId: revokeKey
+      summary: Revoke the key of a device. What it has sent stays.
+      responses:
+        '200':
+          description: The device as it is now.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LiveDevice'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/live/devices/{id}/journals:
+    parameters:
+      - {$ref: '#/components/parameters/DeviceId'}
+    get:
+      tags: [devices]
+      operationId: journals
+      summary: The balance of what a device sent on each day, newest first.
+      parameters:
+        - {name: before, in: query, schema: {type: string, format: date}}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+      responses:
+        '200':
+          description: All that was acknowledged so far.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Journals'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/live/devices/{id}/journals/{day}:
+    parameters:
+      - {$ref: '#/components/parameters/DeviceId'}
+      - {name: day, in: path, required: true, schema: {type: string, format: date}}
+    delete:
+      tags: [devices]
+      operationId: forgetJournal
+      summary: Forget what a device sent on one day.
+      responses:
+        '200':
+          description: What it also sent on another day stays.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Forgotten'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/live/devices/{id}/journals/{day}/rejects:
+    parameters:
+      - {$ref: '#/components/parameters/DeviceId'}
+      - {name: day, in: path, required: true, schema: {type: string, format: date}}
+    get:
+      tags: [devices]
+      operationId: journalRejects
+      summary: The rejected records of a journal, newest first.
+      parameters:
+        - {name: offset, in: query, schema: {type: integer, minimum: 0, default: 0}}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+      responses:
+        '200':
+          description: One page of them.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/JournalRejects'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/live/devices/{id}/reread:
+    parameters:
+      - {$ref: '#/components/parameters/DeviceId'}
+    post:
+      tags: [devices]
+      operationId: rereadMessages
+      summary: Read the rejected messages of a device again, with its present settings.
+      responses:
+        '200':
+          description: They are read.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Recovered'}
+        default: {$ref: '#/components/responses/Problem'}
+  /setup/{key}/lake.properties:
+    get:
+      tags: [devices]
+      operationId: gpsLoggerProfile
+      summary: A profile that makes GPSLogger send with this key. It does not tell whether a device has the key.
+      security: []
+      parameters:
+        - {name: key, in: path, required: true, schema: {type: string}}
+      responses:
+        '200':
+          description: Java properties.
+          content:
+            text/plain:
+              schema: {type: string}
+        default: {$ref: '#/components/responses/Problem'}
   /api/folders:
     get:
       tags: [imports]
@@ -1548,6 +1727,7 @@ components:
       in: path
       required: true
       schema: {$ref: '#/components/schemas/DataKind'}
+    DeviceId: {name: id, in: path, required: true, schema: {type: string}}
     ImportId:
       name: id
       in: path
@@ -2408,6 +2588,150 @@ components:
                     path: {type: string, description: Within the folder.}
                     state: {type: string, enum: [growing, incomplete, in_cloud, not_read, imported]}
                     at: {type: string, format: date-time}
+    DeviceProfile:
+      type: object
+      properties:
+        name: {type: string, minLength: 1, maxLength: 60}
+        app:
+          type: string
+          enum: [owntracks, overland, gpslogger, traccar-client, osmand, traccar-server, home-assistant, phonetrack, ulogger, colota, dawarich, api, webhook, other]
+        own: {type: boolean, description: Whether it tells where the person is. A new device does.}
+        forwards: {type: boolean, description: Whether each sender that its messages name becomes a device. A new Traccar server does.}
+        friends: {type: boolean, description: Whether it sees and is seen by the other devices that allow the same.}
+        speedUnit: {type: [string, 'null'], enum: [m/s, km/h, mph, kn, null], description: Null for the usual one of the app.}
+        secret: {type: [string, 'null'], writeOnly: true, description: With which the app encrypts. Null removes it.}
+        mapping: {type: [object, 'null'], additionalProperties: {type: string}, description: A JSON Pointer for each field of a webhook.}
+    NewKey:
+      type: object
+      properties:
+        key: {type: string, pattern: '^[A-Za-z0-9_-]{16,128}$', description: A key that the app has already. Without it the lake makes one.}
+        expires: {type: [string, 'null'], format: date-time}
+    NewDevice:
+      allOf:
+        - {$ref: '#/components/schemas/DeviceProfile'}
+        - {$ref: '#/components/schemas/NewKey'}
+      required: [name]
+      examples:
+        - {"name": "My phone", "app": "owntracks"}
+    LiveDevice:
+      allOf:
+        - {$ref: '#/components/schemas/DeviceProfile'}
+      required: [id, name, app, feed, own, forwards, friends, encrypted, created, keyState, lastMessage, silent, counts]
+      properties:
+        id: {type: string, description: Made from its first name; never changes.}
+        feed: {type: string}
+        gateway: {type: [string, 'null'], description: The device through which it sends.}
+        encrypted: {type: boolean, description: Whether it has a secret.}
+        created: {type: string, format: date-time}
+        keyState: {type: string, enum: [valid, expired, none]}
+        expires: {type: [string, 'null'], format: date-time}
+        lastMessage: {type: [string, 'null'], format: date-time}
+        usualSilenceSeconds: {type: [integer, 'null'], description: The median of the longest silences of its last days.}
+        silent: {type: boolean, description: 'No message for twice as long as usual: an hour at least, two days at most.'}
+        position:
+          type: [object, 'null']
+          required: [time, lon, lat, town, countryCode]
+          properties:
+            time: {type: string, format: date-time}
+            lon: {type: number}
+            lat: {type: number}
+            accuracy: {type: [number, 'null'], description: Metres.}
+            town: {type: string}
+            countryCode: {type: string}
+        battery:
+          type: [object, 'null']
+          required: [time, percent]
+          properties:
+            time: {type: string, format: date-time}
+            percent: {type: integer}
+        counts: {$ref: '#/components/schemas/JournalCounts'}
+    LiveDevices:
+      type: object
+      required: [devices, address]
+      properties:
+        devices: {type: array, items: {$ref: '#/components/schemas/LiveDevice'}}
+        address: {$ref: '#/components/schemas/PhoneAddress'}
+    PhoneAddress:
+      type: object
+      required: [url, reach]
+      properties:
+        url: {type: string}
+        reach: {type: string, enum: [configured, network, machine], description: 'It is `lake.url`, works in this network, or works for no phone.'}
+    DeviceWithKey:
+      type: object
+      required: [device, key, setup]
+      properties:
+        device: {$ref: '#/components/schemas/LiveDevice'}
+        key: {type: string}
+        setup:
+          allOf:
+            - {$ref: '#/components/schemas/PhoneAddress'}
+          required: [ways]
+          properties:
+            ways: {type: array, items: {$ref: '#/components/schemas/SetupWay'}}
+    SetupWay:
+      type: object
+      required: [via, values]
+      properties:
+        via: {type: string, enum: [http, mqtt]}
+        values: {type: object, additionalProperties: {type: string}, description: What to type into the app.}
+        code:
+          type: object
+          required: [scan, text, rows]
+          properties:
+            scan: {type: string, enum: [camera, app, copy], description: 'A link that opens the app, a code for the scanner in the app, or text to paste.'}
+            text: {type: string}
+            rows: {type: array, items: {type: string}, description: The text as a QR code; 1 is dark.}
+    JournalCounts:
+      type: object
+      description: Observations. `read` is the sum of the others. A position with the charge of the battery is two.
+      required: [read, stored, duplicate, superseded, rejected]
+      additionalProperties: {type: integer}
+    Journals:
+      type: object
+      required: [journals, more]
+      properties:
+        more: {type: boolean, description: Whether there are earlier ones; ask with the last day as `before`.}
+        journals:
+          type: array
+          items:
+            type: object
+            required: [day, first, last, messages, counts, rejects]
+            properties:
+              day: {type: string, format: date, description: 'On which it was received, in the time zone of the lake.'}
+              first: {type: string, format: date-time}
+              last: {type: string, format: date-time}
+              messages: {type: integer}
+              counts: {$ref: '#/components/schemas/JournalCounts'}
+              rejects:
+                type: array
+                items: {type: object, required: [reason, count], properties: {reason: {type: string}, count: {type: integer}}}
+    JournalRejects:
+      type: object
+      required: [rejects, total]
+      properties:
+        total: {type: integer}
+        rejects:
+          type: array
+          items:
+            type: object
+            required: [received, index, reason, field, fragment]
+            properties:
+              received: {type: string, format: date-time}
+              index: {type: integer, description: 'Its place in its message, from 0.'}
+              reason: {type: string}
+              field: {type: string}
+              fragment: {type: string}
+    Forgotten:
+      type: object
+      required: [removed]
+      properties:
+        removed: {type: integer, description: Number of observations that are gone.}
+    Recovered:
+      type: object
+      required: [recovered]
+      properties:
+        recovered: {type: integer, description: Number of messages that are understood better now.}
     DataKind:
       type: string
       description: A kind of data as people call it; `GET /api/kinds` says what belongs to it.

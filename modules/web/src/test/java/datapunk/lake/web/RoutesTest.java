@@ -28,7 +28,7 @@ class RoutesTest {
     private static final Set<String> METHODS = Set.of("get", "head", "post", "put", "patch", "delete");
 
     /** Routes that need no token, besides health. */
-    static final List<Route> PUBLIC = List.of(new Route(HttpMethod.POST, "/api/session"));
+    static final List<Route> PUBLIC = List.of(new Route(HttpMethod.POST, "/api/session"), new Route(HttpMethod.GET, "/setup/{key}/lake.properties"));
 
     @TempDir
     Path folder;

@@ -131,7 +131,8 @@ public final class LedgerJson {
         return new JsonObject().put("files", files).put("bytes", bytes);
     }
 
-    private static JsonArray reasons(Map<String, Long> rejects) {
+    /** Numbers of rejected records by reason, the most frequent first. */
+    public static JsonArray reasons(Map<String, Long> rejects) {
         var array = new JsonArray();
         rejects.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder())

@@ -26,6 +26,7 @@ public record Problem(int status, String code, String detail) {
             Map.entry("origin-foreign", 403),
             Map.entry("method-unknown", 405),
             Map.entry("name-taken", 409),
+            Map.entry("key-taken", 409),
             Map.entry("import-running", 409),
             Map.entry("import-not-running", 409),
             Map.entry("originals-missing", 409),

@@ -1,0 +1,154 @@
+package datapunk.lake.web.devices;
+
+import datapunk.lake.bus.store.live.Device;
+import datapunk.lake.model.live.App;
+import datapunk.lake.web.api.LedgerJson;
+import io.nayuki.qrcodegen.QrCode;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+
+/**
+ * What an app has to be told so that it sends to the lake: a code to scan where the app knows one, and values to type.
+ *
+ * <p>The codes are those of the apps: OwnTracks' inline configuration, the setup links of Overland and Colota,
+ * GPSLogger's link to a profile, and what the scanners in Traccar Client and the Dawarich app read.
+ */
+final class AppSetup {
+    private static final int OWNTRACKS_MQTT = 0;
+    private static final int OWNTRACKS_HTTP = 3;
+    /** Apps insist on a user; the lake looks at the password only. */
+    private static final String USER = "lake";
+
+    private final PhoneAddress address;
+    private final Device device;
+    private final String key;
+    private final String in;
+    private final String inWithKey;
+
+    AppSetup(PhoneAddress address, Device device, String key) {
+        this.address = address;
+        this.device = device;
+        this.key = key;
+        this.in = address.url() + "/in";
+        this.inWithKey = in + "/" + key;
+    }
+
+    /** The profile that GPSLogger fetches: it starts by itself, and keeps positions while it is offline. */
+    static String gpsLoggerProfile(PhoneAddress address, String key) {
+        return """
+                log_customurl_enabled=true
+                log_customurl_url=%s/in?%%ALL
+                log_customurl_method=GET
+                log_customurl_body=
+                log_customurl_headers=Authorization: Bearer %s
+                log_customurl_discard_offline_locations_enabled=false
+                startonapplaunch=true
+                startonbootup=true
+                """.formatted(address.url(), key);
+    }
+
+    /** The usual way first; OwnTracks has a second one if the broker is on. */
+    JsonObject json() {
+        App app = device.profile().settings().app();
+        var ways = new JsonArray().add(overHttp(app).put("via", "http"));
+        if (app == App.OWNTRACKS) {
+            address.broker().ifPresent(broker -> ways.add(overMqtt(broker).put("via", "mqtt")));
+        }
+        return of(address).put("ways", ways);
+    }
+
+    static JsonObject of(PhoneAddress address) {
+        return JsonObject.of("url", address.url().toString(), "reach", LedgerJson.status(address.reach()));
+    }
+
+    private JsonObject overHttp(App app) {
+        String lake = address.url().toString();
+        return switch (app) {
+            case OWNTRACKS -> link(
+                    ownTracks(JsonObject.of("mode", OWNTRACKS_HTTP, "url", in)),
+                    JsonObject.of("mode", "HTTP", "url", in, "user", USER, "password", key));
+            case OVERLAND -> link(
+                    "overland://setup?url=" + escaped(in) + "&token=" + key + "&device_id=" + device.id(),
+                    JsonObject.of("url", in, "token", key));
+            case GPSLOGGER -> link(
+                    "gpslogger://properties/" + lake + "/setup/" + key + "/lake.properties",
+                    JsonObject.of("url", inWithKey + "?%ALL"));
+            case COLOTA -> link(colota(), JsonObject.of("url", in, "token", key));
+            case TRACCAR_CLIENT -> code("app", inWithKey + "?id=" + device.id(), JsonObject.of("url", inWithKey));
+            case DAWARICH -> code(
+                    "app",
+                    JsonObject.of("server_url", lake + "/", "api_key", key).encode(),
+                    JsonObject.of("url", lake, "key", key));
+            case OSMAND -> copied(inWithKey + "?lat={0}&lon={1}&timestamp={2}&hdop={3}&altitude={4}&speed={5}&bearing={6}");
+            case PHONETRACK -> copied(inWithKey + "?lat=%LAT&lon=%LON&timestamp=%TIMESTAMP&alt=%ALT&acc=%ACC&speed=%SPD&bearing=%DIR&bat=%BATT");
+            case ULOGGER -> code("copy", inWithKey, JsonObject.of("url", inWithKey, "user", USER, "password", USER));
+            case TRACCAR_SERVER -> typed(JsonObject.of("forward.enable", "true", "forward.type", "json", "forward.url", inWithKey, "forward.retry.enable", "true"));
+            case API -> typed(JsonObject.of("url", lake + "/api/observations", "token", key));
+            case HOME_ASSISTANT, WEBHOOK -> typed(JsonObject.of("url", inWithKey));
+            case OTHER -> copied(inWithKey);
+        };
+    }
+
+    private JsonObject overMqtt(PhoneAddress.Broker broker) {
+        String host = address.url().getHost();
+        return link(
+                ownTracks(JsonObject.of("mode", OWNTRACKS_MQTT, "host", host, "port", broker.port(), "tls", broker.tls(), "ws", false)),
+                JsonObject.of("mode", broker.tls() ? "MQTT, TLS" : "MQTT", "host", host, "port", String.valueOf(broker.port()), "user", USER, "password", key));
+    }
+
+    private String ownTracks(JsonObject connection) {
+        String id = device.id();
+        return "owntracks:///config?inline=" + packed(JsonObject.of("_type", "configuration")
+                .mergeIn(connection)
+                .put("auth", true)
+                .put("username", USER)
+                .put("password", key)
+                .put("deviceId", id)
+                .put("tid", id.substring(0, Math.min(2, id.length()))));
+    }
+
+    private String colota() {
+        JsonObject auth = JsonObject.of("type", "bearer", "bearerToken", key);
+        return "colota://setup?config=" + packed(JsonObject.of("endpoint", in, "apiTemplate", "custom", "isOfflineMode", false, "auth", auth));
+    }
+
+    private static JsonObject link(String link, JsonObject values) {
+        return code("camera", link, values);
+    }
+
+    private static JsonObject copied(String url) {
+        return code("copy", url, JsonObject.of("url", url));
+    }
+
+    private static JsonObject code(String scan, String text, JsonObject values) {
+        return typed(values).put("code", JsonObject.of("scan", scan, "text", text, "rows", rows(text)));
+    }
+
+    private static JsonObject typed(JsonObject values) {
+        return new JsonObject().put("values", values);
+    }
+
+    private static JsonArray rows(String text) {
+        QrCode code = QrCode.encodeText(text, QrCode.Ecc.LOW);
+        var rows = new JsonArray();
+        for (int y = 0; y < code.size; y++) {
+            var row = new StringBuilder();
+            for (int x = 0; x < code.size; x++) {
+                row.append(code.getModule(x, y) ? '1' : '0');
+            }
+            rows.add(row.toString());
+        }
+        return rows;
+    }
+
+    private static String packed(JsonObject json) {
+        return escaped(Base64.getEncoder().encodeToString(json.toBuffer().getBytes()));
+    }
+
+    private static String escaped(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+}

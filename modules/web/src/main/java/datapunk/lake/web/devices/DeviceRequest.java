@@ -1,0 +1,186 @@
+package datapunk.lake.web.devices;
+
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.store.live.Device;
+import datapunk.lake.model.live.App;
+import datapunk.lake.model.live.MessageSettings;
+import datapunk.lake.model.live.SpeedUnit;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The body of a request that adds or changes a device or its key. What is wrong in it is a fault that names the member. */
+final class DeviceRequest {
+    /** A key needs no escaping in an address, a header or a profile. */
+    static final Pattern KEY = Pattern.compile("[A-Za-z0-9_-]{16,128}");
+
+    static final List<String> OF_PROFILE =
+            List.of("name", "app", "own", "forwards", "friends", "speedUnit", "secret", "mapping");
+    static final List<String> OF_KEY = List.of("key", "expires");
+    static final List<String> OF_BOTH = Stream.concat(OF_PROFILE.stream(), OF_KEY.stream()).toList();
+
+    private static final Pattern NAME = Pattern.compile("[^\\p{Cc}\\p{Cs}]{1,60}");
+    private static final Pattern MAPPED = Pattern.compile("[^\\p{Cc}\\p{Cs}]{0,200}");
+    private static final int MOST_MAPPED = 50;
+    /** The size of a key of libsodium's secret box, which OwnTracks uses. */
+    private static final int SECRET_BYTES = 32;
+
+    private static final int KEY_BYTES = 16;
+    private static final Instant LATEST = Instant.parse("9999-12-31T00:00:00Z");
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private final JsonObject json;
+
+    /** @param members the only ones that it may have */
+    DeviceRequest(@Nullable Buffer body, List<String> members) {
+        json = parse(body);
+        for (String member : json.fieldNames()) {
+            if (!members.contains(member)) {
+                throw malformed("The body may only have the members " + String.join(", ", members) + ".");
+            }
+        }
+    }
+
+    private static JsonObject parse(@Nullable Buffer body) {
+        try {
+            if (body == null || body.length() == 0) {
+                return new JsonObject();
+            }
+            if (Json.decodeValue(body) instanceof JsonObject object) {
+                return object;
+            }
+        } catch (DecodeException e) {
+            // Answered below.
+        }
+        throw malformed("Send a JSON object such as {\"name\": \"My phone\", \"app\": \"owntracks\"}.");
+    }
+
+    /** The profile of a new device. A Traccar server forwards unless the request says otherwise. */
+    Device.Profile profile() {
+        App app = app().orElse(App.OTHER);
+        return change(new Device.Profile("", true, app == App.TRACCAR_SERVER, false, MessageSettings.of(app)));
+    }
+
+    /** A profile with what the request names replaced. */
+    Device.Profile change(Device.Profile before) {
+        MessageSettings settings = before.settings();
+        return new Device.Profile(
+                json.containsKey("name") || before.name().isEmpty() ? name() : before.name(),
+                flag("own", before.own()),
+                flag("forwards", before.forwards()),
+                flag("friends", before.friends()),
+                new MessageSettings(
+                        app().orElse(settings.app()),
+                        json.containsKey("speedUnit") ? speedUnit() : settings.speedUnit(),
+                        json.containsKey("secret") ? secret() : settings.secret(),
+                        json.containsKey("mapping") ? mapping() : settings.mapping()));
+    }
+
+    /** The key that the person brings, or else a new one. */
+    String key() {
+        String key = text("key").map(String::strip).orElseGet(DeviceRequest::newKey);
+        if (!KEY.matcher(key).matches()) {
+            throw malformed("A key has 16 to 128 letters, digits, hyphens or underscores. Leave it out to get one.");
+        }
+        return key;
+    }
+
+    private static String newKey() {
+        byte[] bytes = new byte[KEY_BYTES];
+        RANDOM.nextBytes(bytes);
+        return "lk_" + HexFormat.of().formatHex(bytes);
+    }
+
+    /** When the key ends, UTC milliseconds. */
+    OptionalLong expires(Instant now) {
+        Optional<String> text = text("expires");
+        if (text.isEmpty()) {
+            return OptionalLong.empty();
+        }
+        try {
+            Instant end = Instant.parse(text.get());
+            if (end.isAfter(now) && end.isBefore(LATEST)) {
+                return OptionalLong.of(end.toEpochMilli());
+            }
+        } catch (DateTimeException e) {
+            // Answered below.
+        }
+        throw malformed("expires must be a time in the future, written like 2040-01-31T00:00:00Z.");
+    }
+
+    private String name() {
+        return text("name")
+                .map(String::strip)
+                .filter(NAME.asMatchPredicate())
+                .orElseThrow(() -> malformed("A device needs a name of 1 to 60 characters in one line."));
+    }
+
+    private Optional<App> app() {
+        return text("app").map(code -> App.of(code).orElseThrow(() -> notAmong("app", Stream.of(App.values()).map(App::code))));
+    }
+
+    private Optional<SpeedUnit> speedUnit() {
+        return text("speedUnit").map(code -> SpeedUnit.of(code)
+                .orElseThrow(() -> notAmong("speedUnit", Stream.of(SpeedUnit.values()).map(SpeedUnit::code))));
+    }
+
+    private String secret() {
+        String secret = text("secret").orElse("");
+        if (secret.getBytes(StandardCharsets.UTF_8).length > SECRET_BYTES || secret.indexOf(0) >= 0) {
+            throw malformed("The secret may have " + SECRET_BYTES + " bytes at most. Choose a shorter one in the app too.");
+        }
+        return secret;
+    }
+
+    private Map<String, String> mapping() {
+        Object given = Objects.requireNonNullElseGet(json.getValue("mapping"), JsonObject::new);
+        if (given instanceof JsonObject fields && fields.size() <= MOST_MAPPED && fields.stream().allMatch(DeviceRequest::isMapped)) {
+            return fields.fieldNames().stream().collect(Collectors.toMap(field -> field, fields::getString));
+        }
+        throw malformed("mapping gives a JSON Pointer for each field, such as {\"lat\": \"/gps/0\"}.");
+    }
+
+    private static boolean isMapped(Map.Entry<String, Object> field) {
+        return field.getValue() instanceof String pointer
+                && (pointer.isEmpty() || pointer.startsWith("/"))
+                && MAPPED.matcher(field.getKey() + pointer).matches();
+    }
+
+    private boolean flag(String member, boolean otherwise) {
+        if (json.getValue(member, otherwise) instanceof Boolean value) {
+            return value;
+        }
+        throw malformed(member + " must be true or false.");
+    }
+
+    private Optional<String> text(String member) {
+        return switch (json.getValue(member)) {
+            case null -> Optional.empty();
+            case String text -> Optional.of(text);
+            default -> throw malformed(member + " must be text.");
+        };
+    }
+
+    private static RuntimeException notAmong(String member, Stream<String> codes) {
+        return malformed(member + " must be one of " + codes.collect(Collectors.joining(", ")) + ".");
+    }
+
+    private static RuntimeException malformed(String sentence) {
+        return Fault.user("device-malformed", sentence).exception();
+    }
+}

@@ -1,0 +1,206 @@
+package datapunk.lake.web.devices;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.ingest.LiveApi;
+import datapunk.lake.bus.store.live.DeviceApi;
+import datapunk.lake.bus.store.live.DeviceKeys;
+import datapunk.lake.bus.store.live.DeviceStatus;
+import datapunk.lake.bus.store.live.JournalApi;
+import datapunk.lake.model.Owner;
+import datapunk.lake.web.api.Params;
+import datapunk.lake.web.auth.Caller;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.BodyHandler;
+import java.time.DateTimeException;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Adds, lists, changes and removes devices, their keys and their journals. */
+public final class DeviceRoutes {
+    private static final String ALL = "/api/live/devices";
+    private static final String ONE = ALL + "/:id";
+    private static final int BODY_LIMIT = 1 << 16;
+
+    private final Bus bus;
+    private final Function<HttpServerRequest, PhoneAddress> address;
+    private final InstantSource clock;
+
+    /** @param address where phones find the lake that has got a request */
+    public DeviceRoutes(Bus bus, Function<HttpServerRequest, PhoneAddress> address, InstantSource clock) {
+        this.bus = bus;
+        this.address = address;
+        this.clock = clock;
+    }
+
+    /** Adds the profile for GPSLogger. It repeats the key in its address and does not tell whether a device has it. */
+    public void addPublic(Router router) {
+        router.get("/setup/:key/lake.properties").handler(ctx -> {
+            String key = Params.path(ctx, "key");
+            if (!DeviceRequest.KEY.matcher(key).matches()) {
+                throw Params.malformed("key", "is not the key of a device. Scan the code again.");
+            }
+            ctx.response()
+                    .putHeader(HttpHeaders.CONTENT_TYPE, "text/plain; charset=utf-8")
+                    .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
+                    .end(AppSetup.gpsLoggerProfile(address.apply(ctx.request()), key));
+        });
+    }
+
+    /** Adds the routes that need a sign-in. */
+    public void add(Router router) {
+        BodyHandler body = BodyHandler.create(false).setBodyLimit(BODY_LIMIT);
+        router.get(ALL).handler(answer(200, this::list));
+        router.post(ALL).handler(body).handler(answer(201, this::create));
+        router.get(ONE).handler(answer(200, this::show));
+        router.patch(ONE).handler(body).handler(answer(200, this::change));
+        router.delete(ONE).handler(answer(200, this::remove));
+        router.post(ONE + "/key").handler(body).handler(answer(201, this::replaceKey));
+        router.delete(ONE + "/key").handler(answer(200, this::revokeKey));
+        router.get(ONE + "/journals").handler(answer(200, this::journals));
+        router.delete(ONE + "/journals/:day").handler(answer(200, this::forget));
+        router.get(ONE + "/journals/:day/rejects").handler(answer(200, this::rejects));
+        router.post(ONE + "/reread").handler(answer(200, this::reread));
+    }
+
+    private static Handler<RoutingContext> answer(int status, Function<RoutingContext, Future<JsonObject>> work) {
+        return ctx -> work.apply(ctx).onFailure(ctx::fail).onSuccess(json -> {
+            ctx.response().setStatusCode(status).putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+            ctx.json(json);
+        });
+    }
+
+    private Future<JsonObject> list(RoutingContext ctx) {
+        return devices(ctx).map(devices -> JsonObject.of(
+                "devices", devices.stream().map(this::json).toList(),
+                "address", AppSetup.of(address.apply(ctx.request()))));
+    }
+
+    private Future<JsonObject> show(RoutingContext ctx) {
+        return status(ctx, id(ctx)).map(this::json);
+    }
+
+    private Future<JsonObject> create(RoutingContext ctx) {
+        var request = new DeviceRequest(ctx.body().buffer(), DeviceRequest.OF_BOTH);
+        String key = request.key();
+        return bus.ask(DeviceApi.ADD, new DeviceApi.AddDevice(owner(ctx), request.profile(), hashed(key, request)))
+                .compose(device -> withKey(ctx, device.id(), key));
+    }
+
+    private Future<JsonObject> change(RoutingContext ctx) {
+        var request = new DeviceRequest(ctx.body().buffer(), DeviceRequest.OF_PROFILE);
+        return status(ctx, id(ctx))
+                .map(before -> request.change(before.device().profile()))
+                .compose(profile -> bus.ask(DeviceApi.CHANGE, new DeviceApi.ChangeDevice(owner(ctx), id(ctx), profile)))
+                .compose(_ -> show(ctx));
+    }
+
+    private Future<JsonObject> remove(RoutingContext ctx) {
+        String forget = new Params(ctx.queryParams()).text("forget").orElse("false");
+        if (!forget.matches("true|false")) {
+            throw Params.malformed("forget", "must be true or false.");
+        }
+        return bus.ask(DeviceApi.REMOVE, new DeviceApi.RemoveDevice(owner(ctx), id(ctx), Boolean.parseBoolean(forget)))
+                .map(undone -> JsonObject.of("removed", undone.removed()));
+    }
+
+    private Future<JsonObject> replaceKey(RoutingContext ctx) {
+        var request = new DeviceRequest(ctx.body().buffer(), DeviceRequest.OF_KEY);
+        String key = request.key();
+        return bus.ask(DeviceApi.SET_KEY, new DeviceApi.SetKey(owner(ctx), id(ctx), Optional.of(hashed(key, request))))
+                .compose(_ -> withKey(ctx, id(ctx), key));
+    }
+
+    private Future<JsonObject> revokeKey(RoutingContext ctx) {
+        return bus.ask(DeviceApi.SET_KEY, new DeviceApi.SetKey(owner(ctx), id(ctx), Optional.empty()))
+                .compose(_ -> show(ctx));
+    }
+
+    private Future<JsonObject> journals(RoutingContext ctx) {
+        var params = new Params(ctx.queryParams());
+        Optional<LocalDate> before = params.text("before").map(text -> day("before", text));
+        int limit = params.integer("limit", 100, 1, 1000);
+        return bus.ask(JournalApi.LIST, new JournalApi.ListJournals(owner(ctx), id(ctx), before, limit + 1))
+                .map(found -> JsonObject.of(
+                        "journals", found.journals().stream().limit(limit).map(DeviceJson::of).toList(),
+                        "more", found.journals().size() > limit));
+    }
+
+    private Future<JsonObject> forget(RoutingContext ctx) {
+        return bus.ask(JournalApi.FORGET, new JournalApi.ForgetJournal(owner(ctx), id(ctx), day(ctx)))
+                .map(undone -> JsonObject.of("removed", undone.removed()));
+    }
+
+    private Future<JsonObject> rejects(RoutingContext ctx) {
+        var params = new Params(ctx.queryParams());
+        int offset = params.integer("offset", 0, 0, Integer.MAX_VALUE);
+        int limit = params.integer("limit", 100, 1, 1000);
+        return bus.ask(JournalApi.QUARANTINE, new JournalApi.ReadQuarantine(owner(ctx), id(ctx), day(ctx), offset, limit))
+                .map(page -> JsonObject.of("rejects", page.rejects().stream().map(DeviceJson::of).toList(), "total", page.total()));
+    }
+
+    private Future<JsonObject> reread(RoutingContext ctx) {
+        return status(ctx, id(ctx))
+                .compose(_ -> bus.ask(LiveApi.REREAD, new LiveApi.RereadMessages(owner(ctx), id(ctx))))
+                .map(recovered -> JsonObject.of("recovered", recovered.messages()));
+    }
+
+    private DeviceApi.Key hashed(String key, DeviceRequest request) {
+        return new DeviceApi.Key(DeviceKeys.hash(key), request.expires(clock.instant()));
+    }
+
+    /** The only answer that ever holds a key. */
+    private Future<JsonObject> withKey(RoutingContext ctx, String id, String key) {
+        return status(ctx, id).map(status -> new JsonObject()
+                .put("device", json(status))
+                .put("key", key)
+                .put("setup", new AppSetup(address.apply(ctx.request()), status.device(), key).json()));
+    }
+
+    private Future<List<DeviceStatus>> devices(RoutingContext ctx) {
+        return bus.ask(DeviceApi.LIST, new DeviceApi.ListDevices(owner(ctx))).map(DeviceApi.Devices::devices);
+    }
+
+    private Future<DeviceStatus> status(RoutingContext ctx, String id) {
+        return devices(ctx).map(devices -> devices.stream()
+                .filter(status -> status.device().id().equals(id))
+                .findAny()
+                .orElseThrow(() -> Fault.missing("device-unknown", "There is no such device; ./lake devices lists them.").exception()));
+    }
+
+    private JsonObject json(DeviceStatus status) {
+        return DeviceJson.of(status, clock.millis());
+    }
+
+    private static Owner owner(RoutingContext ctx) {
+        return Caller.of(ctx).owner();
+    }
+
+    private static String id(RoutingContext ctx) {
+        return Params.path(ctx, "id");
+    }
+
+    private static LocalDate day(RoutingContext ctx) {
+        return day("day", Params.path(ctx, "day"));
+    }
+
+    private static LocalDate day(String name, String text) {
+        try {
+            if (text.matches("\\d{4}-.*")) {
+                return LocalDate.parse(text);
+            }
+        } catch (DateTimeException e) {
+            // Answered below.
+        }
+        throw Params.malformed(name, "must be a day such as 2026-03-31.");
+    }
+}

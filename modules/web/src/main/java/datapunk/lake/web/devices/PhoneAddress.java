@@ -1,0 +1,25 @@
+package datapunk.lake.web.devices;
+
+import java.net.URI;
+import java.util.Optional;
+
+/**
+ * Where a phone finds the lake.
+ *
+ * @param url without a slash at its end
+ * @param broker the MQTT broker of the lake, if it is on
+ */
+public record PhoneAddress(URI url, Reach reach, Optional<Broker> broker) {
+    /** From where the address works. */
+    public enum Reach {
+        /** From wherever the person has arranged it: it is their {@code lake.url}. */
+        CONFIGURED,
+        /** From the network of this machine. */
+        NETWORK,
+        /** From this machine only, so from no phone. */
+        MACHINE
+    }
+
+    /** The TCP port of the broker, and whether it speaks TLS. */
+    public record Broker(int port, boolean tls) {}
+}
