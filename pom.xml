@@ -23,6 +23,7 @@
     <module>modules/warming</module>
     <module>modules/cache</module>
     <module>modules/simulator</module>
+    <module>modules/edge</module>
     <module>modules/monitor</module>
     <module>modules/web</module>
     <module>modules/backup</module>
@@ -53,6 +54,7 @@
     <metadata-extractor.version>2.22.0</metadata-extractor.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <caffeine.version>3.3.1</caffeine.version>
+    <bucket4j.version>8.21.0</bucket4j.version>
     <xz.version>1.12</xz.version>
     <caffeine-simulator.version>3.2.4</caffeine-simulator.version>
     <lake.test.args/>
@@ -158,6 +160,11 @@
         </exclusions>
       </dependency>
       <dependency>
+        <groupId>com.bucket4j</groupId>
+        <artifactId>bucket4j_jdk17-core</artifactId>
+        <version>${bucket4j.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.tukaani</groupId>
         <artifactId>xz</artifactId>
         <version>${xz.version}</version>
@@ -245,6 +252,11 @@
       <dependency>
         <groupId>datapunk.lake</groupId>
         <artifactId>lake-simulator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>datapunk.lake</groupId>
+        <artifactId>lake-edge</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -13,6 +13,10 @@
   <dependencies>
     <dependency>
       <groupId>datapunk.lake</groupId>
+      <artifactId>lake-edge</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
       <artifactId>lake-bus</artifactId>
     </dependency>
     <dependency>

@@ -51,13 +51,14 @@ class ArchitectureTest {
             Map.entry("cache", Set.of("warming", "bus", "model")),
             Map.entry("simulator", Set.of("cache", "warming", "bus", "geo", "model")),
             Map.entry("monitor", Set.of("bus", "model")),
-            Map.entry("web", Set.of("bus", "model")),
+            Map.entry("edge", Set.of("bus", "model")),
+            Map.entry("web", Set.of("edge", "bus", "model")),
             Map.entry("backup", Set.of("store", "servers", "pg", "bus", "model")),
             Map.entry(
                     "app",
                     Set.of(
-                            "model", "bus", "formats", "geo", "store", "ingest", "cache", "monitor", "web", "servers",
-                            "sample", "pg", "backup")),
+                            "model", "bus", "formats", "geo", "store", "ingest", "cache", "monitor", "edge", "web",
+                            "servers", "sample", "pg", "backup")),
             Map.entry("testkit", Set.of("servers")),
             Map.entry(
                     "bench",

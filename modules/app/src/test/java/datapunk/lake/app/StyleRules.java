@@ -23,27 +23,28 @@ final class StyleRules {
     private static final Pattern UNFINISHED = Pattern.compile("\\b(TODO|FIXME|XXX)\\b");
 
     /** Classes that may catch every exception, and why. */
-    private static final Map<String, String> MAY_CATCH_ALL = Map.of(
-            "bus/Bus.java",
-            "turns what a handler throws into a fault",
-            "app/run/RunningLake.java",
-            "stops what has started when a module fails to start, and all modules at the end",
-            "app/run/Umask.java",
-            "Java declares that a C function may throw anything",
-            "formats/archive/UnpackGuard.java",
-            "the library for archives throws unchecked exceptions at damaged bytes",
-            "formats/xml/XmlCursor.java",
-            "the parser of the JDK throws unchecked exceptions at damaged bytes",
-            "ingest/job/ImportJob.java",
-            "a mistake in a reader is damage of one file; a failed run ends as failed, once",
-            "store/live/Fold.java",
-            "what one device has sent must not hinder the others",
-            "store/consumer/Consumers.java",
-            "a consumer that fails must not hinder the others",
-            "store/write/StoreWriteVerticle.java",
-            "an uncertain commit has to be published as a change of everything",
-            "testkit/TestHome.java",
-            "stops every server at the end of the tests, whatever one of them does");
+    private static final Map<String, String> MAY_CATCH_ALL = Map.ofEntries(
+            Map.entry(
+                    "app/run/RunningLake.java",
+                    "stops what has started when a module fails to start, and all modules at the end"),
+            Map.entry("app/run/Umask.java", "Java declares that a C function may throw anything"),
+            Map.entry("bus/Bus.java", "turns what a handler throws into a fault"),
+            Map.entry("edge/PemPair.java", "Vert.x declares that reading a key may throw anything"),
+            Map.entry(
+                    "formats/archive/UnpackGuard.java",
+                    "the library for archives throws unchecked exceptions at damaged bytes"),
+            Map.entry(
+                    "formats/xml/XmlCursor.java", "the parser of the JDK throws unchecked exceptions at damaged bytes"),
+            Map.entry(
+                    "ingest/job/ImportJob.java",
+                    "a mistake in a reader is damage of one file; a failed run ends as failed, once"),
+            Map.entry("store/consumer/Consumers.java", "a consumer that fails must not hinder the others"),
+            Map.entry("store/live/Fold.java", "what one device has sent must not hinder the others"),
+            Map.entry(
+                    "store/write/StoreWriteVerticle.java",
+                    "an uncertain commit has to be published as a change of everything"),
+            Map.entry(
+                    "testkit/TestHome.java", "stops every server at the end of the tests, whatever one of them does"));
 
     /** Packages and classes that may write to the terminal. */
     private static final Set<String> MAY_PRINT = Set.of("/app/cli/", "/app/output/Terminal.java", "/lake/bench/");

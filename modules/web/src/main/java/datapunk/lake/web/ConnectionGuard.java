@@ -1,5 +1,7 @@
 package datapunk.lake.web;
 
+import datapunk.lake.edge.EdgeModule;
+import datapunk.lake.web.auth.Client;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.net.SocketAddress;
@@ -16,10 +18,17 @@ final class ConnectionGuard {
     private static final long CHECK_MILLIS = 1_000;
 
     private final InstantSource clock;
+    private final EdgeModule edge;
     private final OpenConnections<HttpConnection> connections = new OpenConnections<>(ROOM, HEADERS.toMillis());
 
-    ConnectionGuard(InstantSource clock) {
+    ConnectionGuard(InstantSource clock, EdgeModule edge) {
         this.clock = clock;
+        this.edge = edge;
+    }
+
+    /** What else guards connections: the certificate and the rate limits. */
+    EdgeModule edge() {
+        return edge;
     }
 
     /** Looks every second for connections whose headers take too long. @return what ends this */
@@ -37,7 +46,7 @@ final class ConnectionGuard {
 
     /** Receives each request as soon as its headers have arrived. */
     void asked(RoutingContext ctx) {
-        connections.asked(ctx.request().connection());
+        connections.asked(ctx.request().connection(), Client.of(ctx).address());
         ctx.next();
     }
 

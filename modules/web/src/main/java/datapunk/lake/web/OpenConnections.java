@@ -41,12 +41,12 @@ final class OpenConnections<C> {
         return surplus(strangers);
     }
 
-    /** Remembers that the headers of a request have arrived. */
-    synchronized void asked(C connection) {
+    /** Remembers that the headers of a request have arrived. @param address its sender, whom a proxy may have named */
+    synchronized void asked(C connection, String address) {
         for (Map<C, Visit> visits : List.of(strangers, signedIn)) {
             Visit visit = visits.remove(connection);
             if (visit != null) {
-                visits.put(connection, new Visit(visit.address(), visit.openedMillis(), true));
+                visits.put(connection, new Visit(address, visit.openedMillis(), true));
             }
         }
     }

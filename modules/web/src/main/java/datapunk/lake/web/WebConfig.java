@@ -1,6 +1,8 @@
 package datapunk.lake.web;
 
+import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.model.Owner;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
@@ -11,6 +13,7 @@ import java.util.Set;
  * @param host address to listen on; only a loopback address may be combined with {@code open}
  * @param port TCP port, 0 for any free one
  * @param open whether everyone who can reach the port is treated as the owner
+ * @param edge how other machines reach the lake
  * @param localKey random secret, new at every start: the token of the owner on this machine; at least 32 characters
  * @param uploads folder of uploaded files, created when absent
  * @param maps folder of street maps, created when absent
@@ -23,6 +26,7 @@ public record WebConfig(
         String host,
         int port,
         boolean open,
+        EdgeConfig edge,
         String localKey,
         Path uploads,
         Path maps,
@@ -44,6 +48,12 @@ public record WebConfig(
                 "lake.open lets everyone in who reaches the port, so lake.host must be 127.0.0.1, ::1 or localhost, not "
                         + host
                         + "; leave lake.open out and sign in with a token instead.");
+        require(
+                !open
+                        || (edge.proxies().isEmpty()
+                                && edge.url().stream().map(URI::getHost).allMatch(LOOPBACK::contains)),
+                "An open lake (lake.open, --open, the demo) would let in everyone who comes by lake.url or lake.proxies;"
+                        + " leave these two out, or start with ./lake up and sign in.");
         require(localKey.length() >= 32, "The local key must have at least 32 characters.");
         require(uploadLimit > 0, "lake.upload.bytes must be a number of bytes above 0, not " + uploadLimit + ".");
         uploads = uploads.toAbsolutePath().normalize();

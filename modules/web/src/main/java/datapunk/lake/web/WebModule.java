@@ -2,6 +2,7 @@ package datapunk.lake.web;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.LakeModule;
+import datapunk.lake.edge.EdgeModule;
 import datapunk.lake.web.upload.NeededOriginals;
 import datapunk.lake.web.upload.Uploads;
 import io.vertx.core.DeploymentOptions;
@@ -20,12 +21,19 @@ public final class WebModule implements LakeModule {
     private final Vertx vertx;
     private final Bus bus;
     private final WebConfig config;
+    private final EdgeModule edge;
     private long cleaning = -1;
-    private volatile int port;
+    private volatile WebVerticle.Ports ports = new WebVerticle.Ports(0, 0);
     private volatile Optional<String> deployment = Optional.empty();
 
-    /** The web module on this bus. */
+    /** The web module on this bus, as the only listener of a lake. */
     public WebModule(Vertx vertx, Bus bus, WebConfig config) {
+        this(vertx, bus, config, new EdgeModule(vertx, bus, config.edge(), Optional.empty()));
+    }
+
+    /** The web module on this bus. @param edge what it shares with other listeners */
+    public WebModule(Vertx vertx, Bus bus, WebConfig config, EdgeModule edge) {
+        this.edge = edge;
         this.vertx = vertx;
         this.bus = bus;
         this.config = config;
@@ -40,18 +48,18 @@ public final class WebModule implements LakeModule {
     @Override
     public Future<?> start() {
         var uploads = new Uploads(vertx, config.uploads(), config.uploadLimit(), WebConfig.OWNER);
-        var guard = new ConnectionGuard(InstantSource.system());
+        var guard = new ConnectionGuard(InstantSource.system(), edge);
         var webRoutes = new WebRoutes(vertx, bus, config, uploads, guard);
         var needed = new NeededOriginals(bus);
         return vertx.deployVerticle(
-                        () -> new WebVerticle(bus, config, webRoutes, guard, bound -> port = bound),
+                        () -> new WebVerticle(bus, config, webRoutes, guard, bound -> ports = bound),
                         new DeploymentOptions().setInstances(loops()))
                 .onSuccess(id -> {
                     deployment = Optional.of(id);
                     cleaning = vertx.setPeriodic(
                             1, CLEANING_INTERVAL.toMillis(), _ -> uploads.deleteForgotten(needed::hashes));
                     LOG.info(() ->
-                            "event=web-listening host=" + config.host() + " port=" + port + " open=" + config.open());
+                            "event=web-listening host=" + config.host() + " port=" + port() + " open=" + config.open());
                 });
     }
 
@@ -62,7 +70,12 @@ public final class WebModule implements LakeModule {
 
     /** The port it listens on, once started. */
     public int port() {
-        return port;
+        return ports.main();
+    }
+
+    /** The port of plain HTTP on 127.0.0.1 that a lake with a certificate has for its commands; 0 without one. */
+    public int commandPort() {
+        return ports.commands();
     }
 
     @Override

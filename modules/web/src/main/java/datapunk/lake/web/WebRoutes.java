@@ -9,6 +9,7 @@ import datapunk.lake.web.api.ImportRoutes;
 import datapunk.lake.web.api.KindRoutes;
 import datapunk.lake.web.api.QuestionRoutes;
 import datapunk.lake.web.auth.Authenticator;
+import datapunk.lake.web.auth.Client;
 import datapunk.lake.web.auth.SameOrigin;
 import datapunk.lake.web.auth.SessionRoutes;
 import datapunk.lake.web.auth.SignInHandler;
@@ -62,10 +63,11 @@ final class WebRoutes {
     Router router(LiveRoute live) {
         Router router = Router.router(vertx);
         new FailureHandler().guard(router);
+        router.route().handler(Client.behind(config.edge().proxies()));
         router.route().handler(connections::asked);
         router.route().handler(new SecurityHeaders());
         router.route().handler(new AddressCheck());
-        router.route().handler(new SameOrigin(config.open()));
+        router.route().handler(new SameOrigin(config.open(), config.edge().url()));
         var authenticator = new Authenticator(bus, WebConfig.OWNER, config.localKey(), InstantSource.system());
         var session = new SessionRoutes(bus, config.open(), config.version());
         var health = new HealthRoutes(bus, WebConfig.OWNER);
@@ -106,7 +108,8 @@ final class WebRoutes {
     }
 
     private PhoneAddress phoneAddress(HttpServerRequest request) {
-        URI url = URI.create(request.scheme() + "://localhost:" + request.localAddress().port());
+        URI url = URI.create(
+                request.scheme() + "://localhost:" + request.localAddress().port());
         return new PhoneAddress(url, PhoneAddress.Reach.MACHINE, Optional.empty());
     }
 

@@ -2,17 +2,20 @@ package datapunk.lake.web;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.edge.Certificate;
 import datapunk.lake.web.live.LiveRoute;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.ext.web.Router;
 import java.net.BindException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntConsumer;
+import java.util.function.Consumer;
 
 /** Serves all routes on one event loop. */
 final class WebVerticle extends VerticleBase {
@@ -25,16 +28,21 @@ final class WebVerticle extends VerticleBase {
     private static final int MAX_BODY_PART = 256 * 1024;
 
     private static final int MAX_FRAME_BYTES = 64 * 1024;
+    /** Vert.x gives all servers that ask for the same negative port the same free one. */
+    private static final int SHARED_FREE_PORT = -1;
 
     private final Bus bus;
     private final WebConfig config;
     private final WebRoutes webRoutes;
     private final ConnectionGuard guard;
-    private final IntConsumer onListening;
+    private final Consumer<Ports> onListening;
     private List<Runnable> subscriptions = List.of();
 
-    /** @param listening receives the port */
-    WebVerticle(Bus bus, WebConfig config, WebRoutes webRoutes, ConnectionGuard guard, IntConsumer listening) {
+    /** @param commands see {@link WebModule#commandPort} */
+    record Ports(int main, int commands) {}
+
+    /** @param listening receives the ports */
+    WebVerticle(Bus bus, WebConfig config, WebRoutes webRoutes, ConnectionGuard guard, Consumer<Ports> listening) {
         this.bus = bus;
         this.config = config;
         this.webRoutes = webRoutes;
@@ -47,11 +55,7 @@ final class WebVerticle extends VerticleBase {
         var live = new LiveRoute(bus, InstantSource.system());
         subscriptions = new ArrayList<>(live.listen(vertx));
         subscriptions.add(guard.watch(vertx));
-        return vertx.createHttpServer(options())
-                .connectionHandler(guard::opened)
-                .requestHandler(webRoutes.router(live))
-                .listen()
-                .map(HttpServer::actualPort)
+        return listen(webRoutes.router(live))
                 .onSuccess(onListening::accept)
                 .recover(error -> Future.failedFuture(toFault(error)));
     }
@@ -60,6 +64,28 @@ final class WebVerticle extends VerticleBase {
     public Future<?> stop() {
         subscriptions.forEach(Runnable::run);
         return Future.succeededFuture();
+    }
+
+    private Future<Ports> listen(Router router) {
+        Optional<Certificate> certificate = guard.edge().certificate();
+        if (certificate.isEmpty()) {
+            return listen(router, options()).map(port -> new Ports(port, 0));
+        }
+        return listen(
+                        router,
+                        options()
+                                .setSsl(true)
+                                .setKeyCertOptions(certificate.get().options()))
+                .compose(port -> listen(router, options().setHost("127.0.0.1").setPort(SHARED_FREE_PORT))
+                        .map(commands -> new Ports(port, commands)));
+    }
+
+    private Future<Integer> listen(Router router, HttpServerOptions options) {
+        return vertx.createHttpServer(options)
+                .connectionHandler(guard::opened)
+                .requestHandler(router)
+                .listen()
+                .map(HttpServer::actualPort);
     }
 
     private HttpServerOptions options() {

@@ -27,7 +27,7 @@ class OpenConnectionsTest {
         open("person", "proxy");
         open("flood-1", "proxy");
         open("flood-2", "proxy");
-        connections.asked("person");
+        connections.asked("person", "proxy");
         assertEquals(Optional.of("flood-1"), open("flood-3", "proxy"));
     }
 
@@ -57,7 +57,7 @@ class OpenConnectionsTest {
         open("slow", "home");
         open("asked", "home");
         open("signed-in", "home");
-        connections.asked("asked");
+        connections.asked("asked", "home");
         connections.signedIn("signed-in");
         assertEquals(List.of(), connections.overdue(100));
         assertEquals(List.of("slow"), connections.overdue(101));

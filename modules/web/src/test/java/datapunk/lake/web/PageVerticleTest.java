@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.web.WebRig.Reply;
 import datapunk.lake.web.page.PageRoutes;
 import io.vertx.core.Vertx;
@@ -123,7 +124,17 @@ class PageVerticleTest {
     @Test
     void aTakenPortIsNamed() {
         var config = new WebConfig(
-                "127.0.0.1", rig.port(), false, WebRig.LOCAL_KEY, folder, folder, 1, true, Optional.empty(), "0.1.0");
+                "127.0.0.1",
+                rig.port(),
+                false,
+                EdgeConfig.DIRECT,
+                WebRig.LOCAL_KEY,
+                folder,
+                folder,
+                1,
+                true,
+                Optional.empty(),
+                "0.1.0");
         var vertx = Vertx.vertx();
         try {
             var second = new WebModule(vertx, Bus.of(vertx), config);

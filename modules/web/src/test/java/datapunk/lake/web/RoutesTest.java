@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.edge.EdgeConfig;
+import datapunk.lake.edge.EdgeModule;
 import datapunk.lake.web.live.LiveRoute;
 import datapunk.lake.web.upload.Uploads;
 import io.vertx.core.Vertx;
@@ -28,7 +30,8 @@ class RoutesTest {
     private static final Set<String> METHODS = Set.of("get", "head", "post", "put", "patch", "delete");
 
     /** Routes that need no token, besides health. */
-    static final List<Route> PUBLIC = List.of(new Route(HttpMethod.POST, "/api/session"), new Route(HttpMethod.GET, "/setup/{key}/lake.properties"));
+    static final List<Route> PUBLIC = List.of(
+            new Route(HttpMethod.POST, "/api/session"), new Route(HttpMethod.GET, "/setup/{key}/lake.properties"));
 
     @TempDir
     Path folder;
@@ -61,8 +64,19 @@ class RoutesTest {
         try {
             var bus = Bus.of(vertx);
             var config = new WebConfig(
-                    "127.0.0.1", 0, false, WebRig.LOCAL_KEY, folder, folder, 1, true, Optional.empty(), "0.1.0");
-            var guard = new ConnectionGuard(InstantSource.system());
+                    "127.0.0.1",
+                    0,
+                    false,
+                    EdgeConfig.DIRECT,
+                    WebRig.LOCAL_KEY,
+                    folder,
+                    folder,
+                    1,
+                    true,
+                    Optional.empty(),
+                    "0.1.0");
+            var guard = new ConnectionGuard(
+                    InstantSource.system(), new EdgeModule(vertx, bus, config.edge(), Optional.empty()));
             var webRoutes = new WebRoutes(vertx, bus, config, new Uploads(vertx, folder, 1, WebConfig.OWNER), guard);
             Set<String> served = webRoutes.router(new LiveRoute(bus, InstantSource.system())).getRoutes().stream()
                     .filter(route -> !route.isRegexPath() || isParameterised(route))

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.edge.EdgeConfig;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,17 @@ class WebConfigTest {
 
     private static WebConfig of(String host, int port, boolean open, String key, long limit) {
         return new WebConfig(
-                host, port, open, key, Path.of("uploads"), Path.of("maps"), limit, true, Optional.empty(), "0.1.0");
+                host,
+                port,
+                open,
+                EdgeConfig.DIRECT,
+                key,
+                Path.of("uploads"),
+                Path.of("maps"),
+                limit,
+                true,
+                Optional.empty(),
+                "0.1.0");
     }
 
     @Test

@@ -26,6 +26,7 @@ import datapunk.lake.bus.store.StoreApi.Account;
 import datapunk.lake.bus.store.StoreApi.Imports;
 import datapunk.lake.bus.store.StoreApi.Reject;
 import datapunk.lake.bus.store.StoreApi.Rejects;
+import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.hash.Sha256;
 import io.vertx.core.Future;
@@ -89,10 +90,15 @@ public final class WebRig implements AutoCloseable {
     private final WebModule web;
 
     public WebRig(Path folder, boolean open, long uploadLimit) {
+        this(folder, open, uploadLimit, EdgeConfig.DIRECT);
+    }
+
+    public WebRig(Path folder, boolean open, long uploadLimit, EdgeConfig edge) {
         var config = new WebConfig(
                 "127.0.0.1",
                 0,
                 open,
+                edge,
                 LOCAL_KEY,
                 folder.resolve("uploads"),
                 folder.resolve("maps"),

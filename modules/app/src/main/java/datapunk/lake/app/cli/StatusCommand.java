@@ -59,7 +59,7 @@ final class StatusCommand implements Callable<Integer> {
         var all = new JsonArray();
         for (RunningProcess one : processes) {
             all.add(new JsonObject()
-                    .put("url", one.url().toString())
+                    .put("url", one.listening().toString())
                     .put("port", one.port())
                     .put("pid", one.pid())
                     .put("role", one.joined() ? "joined" : "main")
@@ -97,7 +97,8 @@ final class StatusCommand implements Callable<Integer> {
 
     private void print(RunningProcess runningProcess, JsonObject health, Optional<JsonObject> summary) {
         Terminal out = options.terminal();
-        out.say(runningProcess.url() + "  " + health.getString("status") + "  (process " + runningProcess.pid() + ")");
+        out.say(runningProcess.listening() + "  " + health.getString("status") + "  (process " + runningProcess.pid()
+                + ")");
         for (Object o : health.getJsonArray("parts")) {
             if (o instanceof JsonObject part) {
                 out.say(String.format(

@@ -1,5 +1,7 @@
 package datapunk.lake.app.config;
 
+import datapunk.lake.edge.EdgeConfig;
+import datapunk.lake.edge.Proxies;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +14,7 @@ import java.util.logging.Level;
  * @param host address to listen on
  * @param port port to listen on; 0 takes a free one
  * @param open whether the API can be used without a token
+ * @param edge how other machines reach the lake
  * @param databaseUrl PostgreSQL to use; a private one when empty
  * @param databasePool number of connections for questions
  * @param redisUrl Redis to use; a private one when empty
@@ -26,6 +29,7 @@ public record LakeConfig(
         String host,
         int port,
         boolean open,
+        EdgeConfig edge,
         Optional<String> databaseUrl,
         int databasePool,
         Optional<String> redisUrl,
@@ -68,6 +72,7 @@ public record LakeConfig(
                 s.text(Setting.HOST).orElse("127.0.0.1"),
                 (int) s.number(Setting.PORT, 0, 65_535),
                 s.flag(Setting.OPEN),
+                edge(s, data),
                 s.text(Setting.DATABASE_URL),
                 (int) s.number(Setting.DATABASE_POOL, 1, 100),
                 s.text(Setting.REDIS_URL),
@@ -80,6 +85,27 @@ public record LakeConfig(
                         (int) s.number(Setting.BACKUP_KEEP, 0, 1000),
                         true),
                 s.text(Setting.LOG_LEVEL).orElse("INFO"));
+    }
+
+    private static EdgeConfig edge(Settings s, Path data) {
+        Optional<Path> certificate = s.text(Setting.TLS_CERTIFICATE).map(data::resolve);
+        Optional<Path> key = s.text(Setting.TLS_KEY).map(data::resolve);
+        if (certificate.isPresent() != key.isPresent()) {
+            throw new ConfigException(
+                    "Set both lake.tls.certificate and lake.tls.key, or neither; they may name one file.");
+        }
+        try {
+            return new EdgeConfig(
+                    certificate.map(file -> new EdgeConfig.Tls(file, key.orElseThrow())),
+                    s.text(Setting.URL).map(EdgeConfig::parseUrl),
+                    Proxies.parse(s.text(Setting.PROXIES).orElse("")),
+                    EdgeConfig.Limits.parse(
+                            s.text(Setting.LIMIT_KEY).orElse(""),
+                            s.text(Setting.LIMIT_ADDRESS).orElse(""),
+                            s.text(Setting.LIMIT_WRONG).orElse("")));
+        } catch (IllegalArgumentException e) {
+            throw new ConfigException(String.valueOf(e.getMessage()));
+        }
     }
 
     /**
@@ -98,6 +124,7 @@ public record LakeConfig(
                 host,
                 port,
                 open,
+                edge,
                 databaseUrl,
                 databasePool,
                 redisUrl,
@@ -115,6 +142,7 @@ public record LakeConfig(
                 host,
                 port,
                 true,
+                edge,
                 databaseUrl,
                 databasePool,
                 redisUrl,
@@ -132,6 +160,7 @@ public record LakeConfig(
                 host,
                 other,
                 open,
+                edge,
                 databaseUrl,
                 databasePool,
                 redisUrl,

@@ -1,5 +1,6 @@
 package datapunk.lake.app.config;
 
+import datapunk.lake.edge.EdgeConfig.Limits;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +16,20 @@ public enum Setting {
     PORT("lake.port", "8080"),
     /** Whether the API can be used without a token; only on a loopback address. */
     OPEN("lake.open", "false"),
+    /** Address by which phones and browsers reach the lake. */
+    URL("lake.url", ""),
+    /** PEM file with the certificate and those of its issuers. */
+    TLS_CERTIFICATE("lake.tls.certificate", ""),
+    /** PEM file with the key of the certificate. */
+    TLS_KEY("lake.tls.key", ""),
+    /** Addresses and networks of the reverse proxies whose forwarded headers are believed. */
+    PROXIES("lake.proxies", ""),
+    /** Requests with one key. */
+    LIMIT_KEY("lake.limit.key", Limits.KEY),
+    /** Requests with valid keys from one address. */
+    LIMIT_ADDRESS("lake.limit.address", Limits.ADDRESS),
+    /** Wrong keys from one address. */
+    LIMIT_WRONG("lake.limit.wrong", Limits.WRONG),
     /** PostgreSQL to use instead of a private one. */
     DATABASE_URL("lake.database.url", ""),
     /** Number of connections for questions. */

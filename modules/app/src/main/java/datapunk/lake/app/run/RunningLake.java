@@ -9,6 +9,8 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.LakeModule;
 import datapunk.lake.cache.CacheConfig;
 import datapunk.lake.cache.CacheModule;
+import datapunk.lake.edge.Certificate;
+import datapunk.lake.edge.EdgeModule;
 import datapunk.lake.ingest.IngestModule;
 import datapunk.lake.monitor.MonitorModule;
 import datapunk.lake.pg.DatabaseAddress;
@@ -21,6 +23,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -68,6 +71,8 @@ public final class RunningLake implements AutoCloseable {
             Umask.ownerOnly();
             String key = AccessTokens.create();
             WebConfig webConfig = web(config, key, sample, version);
+            Optional<String> certified =
+                    config.edge().tls().map(Certificate::new).flatMap(Certificate::hostName);
             LakeRestore.settle(config.data());
             Optional<FolderLock> first = startMode == StartMode.FIRST
                     ? Optional.of(FolderLock.acquire(config.data()))
@@ -87,16 +92,16 @@ public final class RunningLake implements AutoCloseable {
             Vertx vertx = Vertx.vertx(new VertxOptions().setPreferNativeTransport(true));
             closeables.push(() -> Futures.await(vertx.close()));
             Bus bus = Bus.of(vertx);
-            var web = new WebModule(vertx, bus, webConfig);
+            var edge = new EdgeModule(vertx, bus, config.edge(), backends.redisUrl());
+            var web = new WebModule(vertx, bus, webConfig, edge);
             CacheConfig cache = cache(config, backends, steps);
             var modules = new ArrayList<>(modules(config, backends, cache, vertx, bus, web));
+            modules.add(modules.indexOf(web), edge);
             modules.add(backups(vertx, bus, backedUp, config.backup()));
             startModules(modules, closeables, steps);
             Optional<String> token = OwnerAccount.createIfAbsent(bus);
             RunningProcess.forgetDead(config.data());
-            long pid = ProcessHandle.current().pid();
-            var runningProcess =
-                    new RunningProcess(pid, config.host(), web.port(), key, config.open(), first.isEmpty());
+            RunningProcess runningProcess = describe(webConfig, web, certified, first.isEmpty());
             runningProcess.write(config.data());
             closeables.push(() -> runningProcess.remove(config.data()));
             return new RunningLake(runningProcess, closeables, bus, token);
@@ -104,6 +109,19 @@ public final class RunningLake implements AutoCloseable {
             stop(closeables);
             throw e;
         }
+    }
+
+    /** @param certified the name in the certificate, which leads to the lake only if it listens to the network */
+    private static RunningProcess describe(
+            WebConfig config, WebModule web, Optional<String> certified, boolean joined) {
+        Optional<URI> named = config.edge()
+                .url()
+                .or(() -> certified
+                        .filter(_ -> !RunningProcess.LOOPBACK.contains(config.host()))
+                        .map(name -> URI.create("https://" + name + ":" + web.port())));
+        long pid = ProcessHandle.current().pid();
+        return new RunningProcess(
+                pid, config.host(), web.port(), config.localKey(), config.open(), joined, web.commandPort(), named);
     }
 
     private static void closeToOthers(Path data, StepPrinter steps) {
@@ -170,6 +188,7 @@ public final class RunningLake implements AutoCloseable {
                 config.host(),
                 config.port(),
                 config.open(),
+                config.edge(),
                 key,
                 uploads(config),
                 config.data().resolve("maps"),

@@ -27,19 +27,38 @@ import java.util.stream.Stream;
  * @param key local key of the owner on this machine; new at every start
  * @param open whether the API can be used without a token
  * @param joined whether it joined a running lake
+ * @param commandPort plain HTTP on 127.0.0.1 for commands, if {@code port} speaks TLS; else 0
+ * @param named its address for people, if the settings or the certificate name one
  */
-public record RunningProcess(long pid, String host, int port, String key, boolean open, boolean joined) {
-    private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "::1", "localhost");
+public record RunningProcess(
+        long pid,
+        String host,
+        int port,
+        String key,
+        boolean open,
+        boolean joined,
+        int commandPort,
+        Optional<URI> named) {
+    static final Set<String> LOOPBACK = Set.of("127.0.0.1", "::1", "localhost");
     private static final String FOLDER = "run";
     private static final String MAIN = "server.properties";
     private static final String JOINED = "joined-";
     private static final String ENDING = ".properties";
 
-    /** Its address on this machine. */
+    /** Its address for commands, which work whatever name the certificate has and whoever has signed it. */
     public URI url() {
+        return commandPort == 0 ? listening() : URI.create("http://127.0.0.1:" + commandPort);
+    }
+
+    private String scheme() {
+        return commandPort == 0 ? "http://" : "https://";
+    }
+
+    /** Its address on this machine. */
+    public URI listening() {
         return switch (host) {
-            case "0.0.0.0", "::", "127.0.0.1" -> URI.create("http://127.0.0.1:" + port);
-            default -> URI.create("http://" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port);
+            case "0.0.0.0", "::", "127.0.0.1" -> URI.create(scheme() + "127.0.0.1:" + port);
+            default -> URI.create(scheme() + (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port);
         };
     }
 
@@ -50,12 +69,12 @@ public record RunningProcess(long pid, String host, int port, String key, boolea
             case "0.0.0.0", "::" -> NetworkAddress.ofThisMachine();
             default -> host.indexOf(':') >= 0 ? "[" + host + "]" : host;
         };
-        return URI.create("http://" + name + ":" + port);
+        return named.orElseGet(() -> URI.create(scheme() + name + ":" + port));
     }
 
     /** Whether other devices can reach it. */
     public boolean inNetwork() {
-        return !LOOPBACK.contains(host);
+        return !LOOPBACK.contains(named.map(URI::getHost).orElse(host));
     }
 
     private Path file(Path data) {
@@ -71,6 +90,8 @@ public record RunningProcess(long pid, String host, int port, String key, boolea
         properties.setProperty("host", host);
         properties.setProperty("port", Integer.toString(port));
         properties.setProperty("key", key);
+        properties.setProperty("commandPort", Integer.toString(commandPort));
+        named.ifPresent(address -> properties.setProperty("url", address.toString()));
         properties.setProperty("open", Boolean.toString(open));
         try {
             Files.createDirectories(file.getParent());
@@ -155,7 +176,9 @@ public record RunningProcess(long pid, String host, int port, String key, boolea
                         Integer.parseInt(properties.getProperty("port", "0")),
                         properties.getProperty("key", ""),
                         Boolean.parseBoolean(properties.getProperty("open", "false")),
-                        !note.endsWith(MAIN)))
+                        !note.endsWith(MAIN),
+                        Integer.parseInt(properties.getProperty("commandPort", "0")),
+                        Optional.ofNullable(properties.getProperty("url")).map(URI::create)))
                 : Optional.empty();
     }
 }

@@ -10,6 +10,7 @@ import datapunk.lake.app.e2e.Takeout;
 import datapunk.lake.app.run.RunningLake;
 import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.app.run.StepPrinter;
+import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
 import java.nio.file.Path;
@@ -50,6 +51,7 @@ final class RestartableLake implements AutoCloseable {
                 "127.0.0.1",
                 FreePorts.one(),
                 false,
+                EdgeConfig.DIRECT,
                 Optional.of(database.url()),
                 4,
                 Optional.of(TestServers.redisUrl() + "/" + redis),

@@ -6,6 +6,7 @@ import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.run.RunningLake;
 import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.app.run.StepPrinter;
+import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;
@@ -38,6 +39,7 @@ final class LakeUnderTest implements AutoCloseable {
                 "127.0.0.1",
                 0,
                 false,
+                EdgeConfig.DIRECT,
                 databaseUrl,
                 4,
                 Optional.of(redis),

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,12 +32,12 @@ class NetworkAddressTest {
 
     @Test
     void aLakeForTheNetworkIsShownWithAnAddressThatAPhoneCanOpen() {
-        var process = new RunningProcess(1, "0.0.0.0", 8080, "key", false, false);
+        var process = new RunningProcess(1, "0.0.0.0", 8080, "key", false, false, 0, Optional.empty());
         assertEquals(
                 "http://" + NetworkAddress.ofThisMachine() + ":8080",
                 process.address().toString());
         assertEquals("http://127.0.0.1:8080", process.url().toString(), "commands stay on the machine");
-        var local = new RunningProcess(1, "127.0.0.1", 8080, "key", false, false);
+        var local = new RunningProcess(1, "127.0.0.1", 8080, "key", false, false, 0, Optional.empty());
         assertEquals("http://localhost:8080", local.address().toString());
     }
 }

@@ -1,8 +1,8 @@
 package datapunk.lake.web.page;
 
+import datapunk.lake.web.auth.Client;
 import io.vertx.core.Handler;
 import io.vertx.core.MultiMap;
-import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.RoutingContext;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +12,7 @@ public final class SecurityHeaders implements Handler<RoutingContext> {
     @Override
     public void handle(RoutingContext ctx) {
         MultiMap headers = ctx.response().headers();
-        headers.set("Content-Security-Policy", policy(ctx.request().getHeader(HttpHeaders.HOST)))
+        headers.set("Content-Security-Policy", policy(Client.of(ctx).host()))
                 .set("X-Content-Type-Options", "nosniff")
                 .set("X-Frame-Options", "DENY")
                 .set("Referrer-Policy", "no-referrer")

@@ -3,6 +3,7 @@ package datapunk.lake.web.auth;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import datapunk.lake.bus.Fault;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,6 +31,9 @@ class SameOriginTest {
     void foreignHostsAndPagesAreRefused(boolean open, String host, String origin, String code) {
         assertEquals(
                 code,
-                new SameOrigin(open).objection(host, origin).map(Fault::code).orElse(null));
+                new SameOrigin(open, Optional.empty())
+                        .objection(new Client("127.0.0.1", false, host == null ? "" : host), origin)
+                        .map(Fault::code)
+                        .orElse(null));
     }
 }

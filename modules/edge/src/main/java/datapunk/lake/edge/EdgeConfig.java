@@ -1,0 +1,68 @@
+package datapunk.lake.edge;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * How other machines reach the lake.
+ *
+ * @param tls the certificate; without one the lake speaks plain HTTP
+ * @param url the address by which phones and browsers reach the lake: scheme, host and perhaps port, without a slash
+ * @param proxies whose forwarded headers are believed
+ * @param limits how much senders may ask
+ */
+public record EdgeConfig(Optional<Tls> tls, Optional<URI> url, Proxies proxies, Limits limits) {
+    /** Plain HTTP without a proxy, and the usual limits. */
+    public static final EdgeConfig DIRECT =
+            new EdgeConfig(Optional.empty(), Optional.empty(), Proxies.NONE, Limits.USUAL);
+
+    /** PEM files. @param certificate that of the lake, then those of its issuers @param key without a password */
+    public record Tls(Path certificate, Path key) {}
+
+    /**
+     * Rate limits; an empty one is off.
+     *
+     * @param key requests with one valid key
+     * @param address requests with valid keys from one address
+     * @param wrong wrong keys from one address
+     */
+    public record Limits(Optional<Rate> key, Optional<Rate> address, Optional<Rate> wrong) {
+        /** Lets a phone send a week of one point a second at any speed. */
+        public static final String KEY = "1000000/10m";
+
+        /** Ten such phones behind one router. */
+        public static final String ADDRESS = "10000000/10m";
+
+        /** Enough for somebody who mistypes a key. */
+        public static final String WRONG = "30/1m";
+
+        /** The defaults. */
+        public static final Limits USUAL = parse(KEY, ADDRESS, WRONG);
+
+        /** Reads the settings {@code lake.limit.*}; see {@link Rate#parse}. */
+        public static Limits parse(String key, String address, String wrong) {
+            return new Limits(
+                    Rate.parse("lake.limit.key", key),
+                    Rate.parse("lake.limit.address", address),
+                    Rate.parse("lake.limit.wrong", wrong));
+        }
+    }
+
+    /** Reads the setting {@code lake.url}. @throws IllegalArgumentException with a sentence for people */
+    public static URI parseUrl(String text) {
+        String wanted = "lake.url must look like https://lake.example.org or http://10.8.0.1:8080, without a path:"
+                + " the lake needs a name or a port of its own.";
+        String plain = text.toLowerCase(Locale.ROOT).replaceFirst("/$", "");
+        if (!plain.matches("https?://[^/?#@]+")) {
+            throw new IllegalArgumentException(wanted);
+        }
+        try {
+            return new URI(plain).parseServerAuthority();
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException(wanted, e);
+        }
+    }
+}
