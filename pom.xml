@@ -48,6 +48,8 @@
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <zxing.version>3.5.4</zxing.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <zstd.version>1.5.7-28</zstd.version>
     <jsoup.version>1.24.1</jsoup.version>
     <biweekly.version>0.6.8</biweekly.version>
     <mime4j.version>0.8.15</mime4j.version>
@@ -126,6 +128,16 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcprov-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.luben</groupId>
+        <artifactId>zstd-jni</artifactId>
+        <version>${zstd.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jsoup</groupId>

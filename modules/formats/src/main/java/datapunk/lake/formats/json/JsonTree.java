@@ -4,10 +4,12 @@ import datapunk.lake.formats.xml.DecimalNumbers;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * An immutable JSON value. Getters are lenient: a value that is missing or of another kind counts as absent, and a
@@ -247,6 +249,15 @@ public sealed interface JsonTree {
     /** This object with one more value; anything else becomes an object with this value only. */
     default JsonTree with(String name, JsonTree value) {
         return ObjectNode.EMPTY.with(name, value);
+    }
+
+    /** An object of these texts. */
+    static JsonTree ofTexts(Map<String, String> texts) {
+        Map<String, JsonTree> sorted = new TreeMap<>();
+        texts.forEach(
+                (name, text) -> sorted.put(JsonTextDecoder.clean(name), new TextNode(JsonTextDecoder.clean(text))));
+        return new ObjectNode(
+                FieldNames.of(List.copyOf(sorted.keySet())), sorted.values().toArray(JsonTree[]::new));
     }
 
     /** An object without names. */

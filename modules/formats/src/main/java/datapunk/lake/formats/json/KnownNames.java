@@ -78,6 +78,9 @@ final class KnownNames {
         }
         int hash = to - from;
         for (int i = from; i < to; i++) {
+            if (names[i].length() > MAX_NAME_BYTES) {
+                return sorted(Arrays.copyOfRange(names, from, to));
+            }
             hash = 31 * hash + names[i].hashCode();
         }
         int slot = (hash ^ hash >>> 10) & ROOM - 1;

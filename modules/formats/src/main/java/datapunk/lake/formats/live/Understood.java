@@ -2,11 +2,41 @@ package datapunk.lake.formats.live;
 
 import datapunk.lake.model.live.App;
 import datapunk.lake.model.live.Reply;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 
-/** What a message turned out to be. @param elements number of its records as the sender counts them */
+/**
+ * What a message turned out to be.
+ *
+ * @param elements number of its records as the sender counts them
+ * @param encrypted whether it was opened with the secret of its device
+ */
 public record Understood(App protocol, int elements, boolean encrypted) {
-    /** What the app has to be told. */
+    /** What the app has to be told. Traccar Client would take any text for a command. */
     public Reply reply() {
-        return new Reply(200, "text/plain", "");
+        return switch (protocol) {
+            case OWNTRACKS -> json("[]");
+            case OVERLAND, COLOTA, API, WEBHOOK, OTHER -> json("{\"result\":\"ok\"}");
+            case DAWARICH -> json("{\"data\":[]}");
+            case HOME_ASSISTANT -> json("{}");
+            case PHONETRACK -> json("{\"done\":1,\"friends\":[]}");
+            case ULOGGER -> json("{\"error\":false,\"trackid\":1}");
+            case GPSLOGGER -> new Reply(200, "text/plain", "OK");
+            case TRACCAR_CLIENT, TRACCAR_SERVER, OSMAND -> new Reply(200, "text/plain", "");
+        };
+    }
+
+    /** The reply to OwnTracks that tells where friends are. @param secret encrypts it, if the message was encrypted */
+    public Reply reply(List<Friend> friends, String secret) {
+        String messages = Friend.messages(friends);
+        return json(
+                encrypted && !friends.isEmpty()
+                        ? "{\"_type\":\"encrypted\",\"data\":\""
+                                + new SecretBox(secret).seal(messages.getBytes(StandardCharsets.UTF_8)) + "\"}"
+                        : messages);
+    }
+
+    private static Reply json(String body) {
+        return new Reply(200, "application/json", body);
     }
 }

@@ -13,6 +13,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.PositionRecord;
 import datapunk.lake.model.Shape;
 import datapunk.lake.model.Span;
+import datapunk.lake.model.live.SpeedUnit;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the features of Overland into records. */
-final class FeatureParser {
+public final class FeatureParser {
     /** iOS writes a year far away where a visit has not ended, or its beginning was not seen. */
     private static final long FIRST = Instant.parse("1990-01-01T00:00:00Z").toEpochMilli();
 
@@ -37,13 +38,17 @@ final class FeatureParser {
             "device_id");
 
     private final Sink sink;
+    private final SpeedUnit speedUnit;
     private final StatedPosition position = new StatedPosition();
 
-    FeatureParser(Sink sink) {
+    /** Sends the records to this sink. */
+    public FeatureParser(Sink sink, SpeedUnit speedUnit) {
+        this.speedUnit = speedUnit;
         this.sink = sink;
     }
 
-    void feature(JsonElement element) {
+    /** Emits what a feature says. */
+    public void feature(JsonElement element) {
         sink.count("features");
         JsonTree feature = element.tree();
         if (element.rejectReason().isPresent()) {
@@ -96,7 +101,7 @@ final class FeatureParser {
                         nonNegative(p, "horizontal_accuracy"),
                         nonNegative(p, "vertical_accuracy"),
                         p.get("altitude").number().orElse(Double.NaN),
-                        nonNegative(p, "speed"),
+                        speedUnit.toMetresPerSecond(nonNegative(p, "speed")),
                         nonNegative(p, "course")),
                 null,
                 device(p),

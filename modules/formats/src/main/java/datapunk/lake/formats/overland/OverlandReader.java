@@ -9,6 +9,7 @@ import datapunk.lake.formats.json.JsonElement;
 import datapunk.lake.formats.json.JsonElementReader;
 import datapunk.lake.formats.json.JsonOutline;
 import datapunk.lake.model.Feed;
+import datapunk.lake.model.live.SpeedUnit;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
@@ -44,7 +45,7 @@ public final class OverlandReader implements FormatReader {
     @Override
     public void read(Content content, Sink sink) throws IOException {
         var elements = new JsonElementReader(content.bytes(), Set.of(LOCATIONS), Set.of());
-        var features = new FeatureParser(sink);
+        var features = new FeatureParser(sink, SpeedUnit.METRES_PER_SECOND);
         for (Optional<JsonElement> next = elements.next(); next.isPresent(); next = elements.next()) {
             features.feature(next.get());
         }

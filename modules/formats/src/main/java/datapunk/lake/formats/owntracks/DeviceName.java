@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Finds out which device sent a message, as {@code user/device} in small letters. The Recorder writes the names of its
  * folders in small letters, and a message must name the same device whether it was received or read from a file.
  */
-final class DeviceName {
+public final class DeviceName {
     /** Last parts of a topic that say what a message is about. */
     private static final Set<String> SUBJECTS =
             Set.of("event", "waypoint", "waypoints", "step", "beacon", "dump", "status", "info", "cmd");
@@ -20,7 +20,7 @@ final class DeviceName {
     private DeviceName() {}
 
     /** The device in a topic such as {@code owntracks/jane/phone/event}, or null. */
-    static @Nullable String ofTopic(String topic) {
+    public static @Nullable String ofTopic(String topic) {
         List<String> parts = Arrays.asList(topic.split("/"));
         int end = parts.size() > 2 && SUBJECTS.contains(parts.getLast()) ? parts.size() - 1 : parts.size();
         return end < 2 ? null : name(parts.get(end - 2), parts.get(end - 1));

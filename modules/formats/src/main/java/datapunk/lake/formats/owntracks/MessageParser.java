@@ -14,6 +14,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.PositionRecord;
 import datapunk.lake.model.Shape;
 import datapunk.lake.model.Span;
+import datapunk.lake.model.live.SpeedUnit;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -26,18 +27,17 @@ import org.jspecify.annotations.Nullable;
  * Turns the messages of OwnTracks into records. The app sends a message again until it is acknowledged, so whatever only
  * concerns the sending is left out: then a repeated message states the same.
  */
-final class MessageParser {
+public final class MessageParser {
     /** Messages received and messages read from files are the same. */
     static final Feed FEED = new Feed("owntracks", Feed.Precision.SECOND, false);
 
-    private static final double KILOMETRE_PER_HOUR = 1 / 3.6;
     private static final Set<String> SENDING = Set.of("_type", "topic", "created_at", "_http", "_id", "face", "image");
     private static final Set<String> OF_FIX = Stream.concat(
                     SENDING.stream(), Stream.of("type", "lat", "lon", "tst", "acc", "alt", "vac", "vel", "cog", "batt"))
             .collect(Collectors.toUnmodifiableSet());
     private static final Set<String> OF_ITEM = Set.of("lat", "lon", "desc");
     /** What a person tells the app and not the app the person; it may hold passwords. */
-    private static final Set<String> COMMANDS = Set.of("cmd", "configuration", "dump", "request");
+    public static final Set<String> COMMANDS = Set.of("cmd", "configuration", "dump", "request");
 
     private static final Set<String> COUNTED = Set.of(
             "transition",
@@ -55,6 +55,7 @@ final class MessageParser {
             "request");
 
     private final Sink sink;
+    private final SpeedUnit speedUnit;
     private final String countOfLocations;
     private final @Nullable String deviceOfPath;
     private final StatedPosition position = new StatedPosition();
@@ -66,13 +67,23 @@ final class MessageParser {
      * @param deviceOfPath device that the path of the content names, or null
      */
     MessageParser(Sink sink, String countOfLocations, @Nullable String deviceOfPath) {
+        this(sink, countOfLocations, deviceOfPath, SpeedUnit.KILOMETRES_PER_HOUR);
+    }
+
+    /** For messages that are received. Other apps send them too, some with another unit in {@code vel}. */
+    public MessageParser(Sink sink, SpeedUnit speedUnit) {
+        this(sink, "points", null, speedUnit);
+    }
+
+    private MessageParser(Sink sink, String countOfLocations, @Nullable String deviceOfPath, SpeedUnit speedUnit) {
         this.sink = sink;
+        this.speedUnit = speedUnit;
         this.countOfLocations = countOfLocations;
         this.deviceOfPath = deviceOfPath;
     }
 
     /** Emits what a message says. @param offset where it begins in the content */
-    void message(JsonElement element, long offset) {
+    public void message(JsonElement element, long offset) {
         JsonTree tree = element.tree();
         if (element.rejectReason().isPresent()) {
             sink.reject(element.rejectReason().get(), "", offset, element.fragment());
@@ -118,7 +129,7 @@ final class MessageParser {
                         nonNegative(m, "acc"),
                         nonNegative(m, "vac"),
                         m.get("alt").number().orElse(Double.NaN),
-                        nonNegative(m, "vel") * KILOMETRE_PER_HOUR,
+                        speedUnit.toMetresPerSecond(nonNegative(m, "vel")),
                         nonNegative(m, "cog")),
                 null,
                 device,
