@@ -9,7 +9,7 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 
 /** A random 24-byte password in a file that only its owner may read. */
-final class SecretFile {
+public final class SecretFile {
     private SecretFile() {}
 
     /** The password in the file; creates the file when it is absent. */
@@ -28,7 +28,7 @@ final class SecretFile {
     }
 
     /** Writes a text so that the file is never readable for others and never half written. */
-    static void writePrivately(Path file, String text) throws IOException {
+    public static void writePrivately(Path file, String text) throws IOException {
         Path beside = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(beside);
         Files.createFile(beside, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));

@@ -6,17 +6,19 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Runs short commands and waits for their end. For platform threads. */
-final class Shell {
+public final class Shell {
     private Shell() {}
 
     /** What a command printed (both streams) and how it ended; 127 when it could not be started. */
-    record Result(int status, String output) {
-        boolean ok() {
+    public record Result(int status, String output) {
+        /** Whether it succeeded. */
+        public boolean ok() {
             return status == 0;
         }
     }
 
-    static Result run(List<String> command) {
+    /** Runs a program with its arguments. */
+    public static Result run(List<String> command) {
         try {
             Process process = withoutServerVariables(new ProcessBuilder(command))
                     .redirectErrorStream(true)
@@ -35,7 +37,8 @@ final class Shell {
         }
     }
 
-    static Result run(String... command) {
+    /** Runs a program with its arguments. */
+    public static Result run(String... command) {
         return run(List.of(command));
     }
 

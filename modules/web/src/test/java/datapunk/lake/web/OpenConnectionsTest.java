@@ -32,6 +32,15 @@ class OpenConnectionsTest {
     }
 
     @Test
+    void behindANamedProxyTheSenderWithTheMostConnectionsLosesOne() {
+        for (String name : List.of("person", "flood-1", "flood-2")) {
+            open(name, "proxy");
+            connections.asked(name, name.equals("person") ? "10.0.0.1" : "10.0.0.9");
+        }
+        assertEquals(Optional.of("flood-1"), open("flood-3", "proxy"));
+    }
+
+    @Test
     void strangersNeverTakeTheRoomOfThoseWhoSignedIn() {
         for (String person : List.of("a", "b", "c")) {
             open(person, "home");

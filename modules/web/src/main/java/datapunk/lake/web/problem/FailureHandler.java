@@ -2,6 +2,7 @@ package datapunk.lake.web.problem;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.edge.LimitException;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -43,6 +44,9 @@ public final class FailureHandler implements Handler<RoutingContext> {
     public void handle(RoutingContext ctx) {
         if (isAnswered(ctx.response())) {
             return;
+        }
+        if (ctx.failure() instanceof LimitException limited) {
+            LimitHeaders.put(ctx.response(), limited.allowance());
         }
         Problem problem = Problem.of(fault(ctx));
         if (ctx.request().isEnded()) {
@@ -92,6 +96,9 @@ public final class FailureHandler implements Handler<RoutingContext> {
         @Nullable Throwable failure = ctx.failure();
         if (failure instanceof FaultException known) {
             return known.fault();
+        }
+        if (failure instanceof LimitException limited) {
+            return limited.fault();
         }
         String path = ctx.request().path();
         return switch (ctx.statusCode()) {

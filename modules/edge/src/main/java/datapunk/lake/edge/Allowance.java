@@ -1,0 +1,10 @@
+package datapunk.lake.edge;
+
+/**
+ * What a limit says about one request.
+ *
+ * @param limit {@code key}, {@code address} or {@code wrong}, as in the settings
+ * @param remaining requests that may follow at once
+ * @param resetSeconds until all that was used has come back; if the request is refused, until the next may come
+ */
+public record Allowance(String limit, Rate rate, boolean granted, long remaining, long resetSeconds) {}
