@@ -31,6 +31,7 @@ public final class CommandErrorHandler implements IExecutionExceptionHandler {
             case ServerException e ->
                 e.mend().map(mend -> e.getMessage() + " " + mend).orElse(e.getMessage());
             case UncheckedIOException e when e.getCause() instanceof IOException cause -> disk(cause);
+            case IOException e -> disk(e);
             case IllegalArgumentException e -> e.getMessage();
             default -> {
                 Logger.getLogger(CommandErrorHandler.class.getName()).log(Level.SEVERE, "event=command-failed", error);

@@ -7,6 +7,7 @@ import datapunk.lake.app.cli.imports.RemoveCommand;
 import datapunk.lake.app.cli.imports.RereadCommand;
 import datapunk.lake.app.cli.imports.UndoCommand;
 import datapunk.lake.app.cli.imports.WatchCommand;
+import datapunk.lake.app.cli.service.ServiceCommand;
 import datapunk.lake.app.run.Version;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ScopeType;
@@ -26,6 +27,7 @@ import picocli.CommandLine.ScopeType;
             LinkCommand.class,
             StopCommand.class,
             StatusCommand.class,
+            ServiceCommand.class,
             ImportCommand.class,
             ImportsCommand.class,
             WatchCommand.class,

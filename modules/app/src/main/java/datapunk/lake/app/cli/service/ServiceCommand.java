@@ -1,0 +1,110 @@
+package datapunk.lake.app.cli.service;
+
+import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.config.LakeConfig;
+import datapunk.lake.app.output.Terminal;
+import datapunk.lake.app.run.Logs;
+import datapunk.lake.app.run.RunningLake;
+import datapunk.lake.app.run.ShutdownHook;
+import datapunk.lake.app.run.StartMode;
+import datapunk.lake.app.run.StepPrinter;
+import datapunk.lake.app.run.Version;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** The commands about the service. */
+@Command(
+        name = "service",
+        description = "Start the lake at every boot: install, uninstall, status.",
+        synopsisSubcommandLabel = "COMMAND",
+        subcommands = InstallCommand.class)
+public final class ServiceCommand {
+    @Command(name = "status", description = "Say whether the service is installed and serves; exit code 1 if not.")
+    int status(@Mixin GlobalOptions options, @Mixin Systemd systemd) throws IOException {
+        return report(options, systemd) ? 0 : 1;
+    }
+
+    @Command(name = "uninstall", description = "Stop the service and remove it. All data stays.")
+    void uninstall(@Mixin GlobalOptions options, @Mixin Systemd systemd) throws IOException {
+        Path data = options.config().data();
+        ServiceUnit unit = systemd.unit();
+        boolean installed = unit.isInstalledFor(data);
+        if (installed) {
+            systemd.order("stop");
+            systemd.order("disable");
+            unit.delete();
+            Systemd.reload();
+        }
+        options.terminal()
+                .say("The service " + unit.name()
+                        + (installed
+                                ? " is stopped and removed. Your data stays in " + data + "."
+                                : " is not installed."));
+        if (options.json) {
+            System.out.println(new JsonObject().put("removed", installed).encode());
+        }
+    }
+
+    @Command(name = "run", description = "What the service runs: like up, but builds nothing and prints no secret.")
+    void run(@Mixin GlobalOptions options) throws InterruptedException {
+        Terminal out = options.terminal();
+        try (RunningLake lake = start(options.config(), out);
+                var _ = new ShutdownHook(lake::close)) {
+            out.say("Serving at " + lake.process().address() + ". Sign in with: ./lake link");
+            new CountDownLatch(1).await();
+        }
+    }
+
+    static RunningLake start(LakeConfig config, Terminal out) {
+        Logs.toFiles(config.data(), config.logLevel(), StartMode.FIRST);
+        return RunningLake.start(config, Version.text(), new StepPrinter(out::say));
+    }
+
+    /** Prints how the service is. @return whether it serves */
+    static boolean report(GlobalOptions options, Systemd systemd) throws IOException {
+        Terminal out = options.terminal();
+        ServiceUnit unit = systemd.unit();
+        boolean installed = unit.isInstalledFor(options.config().data());
+        String state = installed ? systemd.state() : "absent";
+        boolean atBoot = installed && systemd.startsAtBoot();
+        Optional<String> url = options.process()
+                .filter(_ -> state.equals("running"))
+                .map(process -> process.address().toString());
+        out.say("The service " + unit.name() + " "
+                + url.map(address -> "serves at " + address).orElseGet(() -> words(state, systemd)));
+        if (installed) {
+            String mend = Systemd.lingers() ? systemd.command("systemctl", "enable") : Systemd.lingerCommand();
+            out.say(atBoot ? "It starts at every boot." : "It does NOT start at boot until you run: " + mend);
+            out.say("  unit       " + unit.file());
+            out.say("  variables  " + unit.settingsFile());
+            out.say("  messages   " + systemd.command("journalctl", "-u"));
+        }
+        if (options.json) {
+            System.out.println(new JsonObject()
+                    .put("name", unit.name())
+                    .put("installed", installed)
+                    .put("state", state)
+                    .put("atBoot", atBoot)
+                    .put("url", url.orElse(null))
+                    .encode());
+        }
+        return url.isPresent();
+    }
+
+    private static String words(String state, Systemd systemd) {
+        return switch (state) {
+            case "absent" ->
+                Systemd.isPresent()
+                        ? "is not installed. Install it with: ./lake service install"
+                        : "is not installed, and this machine does not run systemd. See docs/always-on.md.";
+            case "running", "start" -> "is starting.";
+            case "dead" -> "is stopped. Start it with: " + systemd.command("systemctl", "start");
+            default -> state.startsWith("stop") ? "is stopping." : "has failed; its messages say why.";
+        };
+    }
+}
