@@ -3,6 +3,7 @@ package datapunk.lake.edge;
 import datapunk.lake.bus.monitor.MonitorApi.Metric;
 import datapunk.lake.bus.monitor.MonitorApi.Report;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
+import io.netty.handler.ssl.util.KeyManagerFactoryWrapper;
 import io.vertx.core.net.KeyCertOptions;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -30,7 +31,7 @@ public final class Certificate {
     public Certificate(EdgeConfig.Tls files) {
         this.files = files;
         this.keys = new ServerKeys(PemPair.read(files));
-        this.options = KeyCertOptions.wrap(keys);
+        this.options = KeyCertOptions.wrap(new KeyManagerFactoryWrapper(keys)); // that of Vert.x needs SLF4J
     }
 
     /** For {@code setKeyCertOptions} of any server, which then shows renewed certificates by itself. */
