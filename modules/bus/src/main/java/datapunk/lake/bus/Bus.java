@@ -9,6 +9,8 @@ import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -20,6 +22,7 @@ public final class Bus {
     private static final Logger LOG = Logger.getLogger(Bus.class.getName());
     private final EventBus wire;
     private final List<CallListener> callListeners;
+    private final Map<MessageConsumer<?>, String> subscriptions = new ConcurrentHashMap<>();
 
     private Bus(EventBus wire, List<CallListener> watches) {
         this.wire = wire;
@@ -128,6 +131,15 @@ public final class Bus {
     public <E extends BusMessage> Runnable subscribe(Topic<E> topic, Consumer<E> listener) {
         MessageConsumer<E> consumer = wire.localConsumer(topic.address());
         consumer.handler(message -> listener.accept(message.body()));
-        return consumer::unregister;
+        subscriptions.put(consumer, topic.address());
+        return () -> {
+            subscriptions.remove(consumer);
+            consumer.unregister();
+        };
+    }
+
+    /** Whether a topic has a subscription that nobody has ended, so that its events are worth making. */
+    public boolean hasSubscribers(Topic<?> topic) {
+        return subscriptions.containsValue(topic.address());
     }
 }

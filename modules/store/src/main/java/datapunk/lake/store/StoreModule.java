@@ -9,6 +9,7 @@ import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.store.change.ChangeLog;
 import datapunk.lake.store.change.ChangeLogVerticle;
 import datapunk.lake.store.change.PgHintSubscriber;
+import datapunk.lake.store.event.EventVerticle;
 import datapunk.lake.store.live.DeviceRows;
 import datapunk.lake.store.live.DeviceVerticle;
 import datapunk.lake.store.live.JournalRows;
@@ -50,6 +51,7 @@ public final class StoreModule implements LakeModule {
     private final Pool prefetchPool;
     private final Pool changeLogPool;
     private final Pool tailPool;
+    private final Pool eventPool;
     private final WriteConnections journalConnections;
     private final BackgroundThrottle throttle = new BackgroundThrottle(System::nanoTime);
     private final List<String> deployments = new ArrayList<>();
@@ -67,6 +69,7 @@ public final class StoreModule implements LakeModule {
         this.queryPool = pool("lake", Math.max(1, config.pool() / 2), 1000, "25s");
         this.prefetchPool = pool("lake-prefetch", PREFETCH_CONNECTIONS, 16, "2s");
         this.changeLogPool = pool("lake", 1, 256, "2s");
+        this.eventPool = pool("lake-events", 1, 1000, "5s");
         this.tailPool = pool("lake-tail", TAIL_CONNECTIONS, 1000, "10s");
         this.journalConnections = new WriteConnections(databaseAddress, JournalWriter.THREADS);
     }
@@ -117,6 +120,8 @@ public final class StoreModule implements LakeModule {
                 .onSuccess(deployments::add)
                 .compose(id -> vertx.deployVerticle(changes))
                 .onSuccess(deployments::add)
+                .compose(id -> vertx.deployVerticle(new EventVerticle(bus, eventPool)))
+                .onSuccess(deployments::add)
                 .compose(id -> vertx.deployVerticle(new StoreWriteVerticle(bus, writer, throttle, changes::publish)))
                 .onSuccess(deployments::add)
                 .compose(id -> vertx.deployVerticle(new TailVerticle(bus, new Tail(tailPool), journals)))
@@ -146,6 +151,7 @@ public final class StoreModule implements LakeModule {
                 .eventually(prefetchPool::close)
                 .eventually(changeLogPool::close)
                 .eventually(tailPool::close)
+                .eventually(eventPool::close)
                 .onComplete(done -> {
                     writer.close();
                     writeConnections.close();

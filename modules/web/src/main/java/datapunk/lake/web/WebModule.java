@@ -3,6 +3,7 @@ package datapunk.lake.web;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.LakeModule;
 import datapunk.lake.edge.EdgeModule;
+import datapunk.lake.web.events.WebhookVerticle;
 import datapunk.lake.web.upload.NeededOriginals;
 import datapunk.lake.web.upload.Uploads;
 import io.vertx.core.DeploymentOptions;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 
 /** HTTP and WebSocket of the lake. */
 public final class WebModule implements LakeModule {
@@ -23,6 +25,7 @@ public final class WebModule implements LakeModule {
     private final WebConfig config;
     private final EdgeModule edge;
     private long cleaning = -1;
+    private volatile Optional<String> webhooks = Optional.empty();
     private volatile WebVerticle.Ports ports = new WebVerticle.Ports(0, 0);
     private volatile Optional<String> deployment = Optional.empty();
 
@@ -54,6 +57,7 @@ public final class WebModule implements LakeModule {
         return vertx.deployVerticle(
                         () -> new WebVerticle(bus, config, webRoutes, guard, bound -> ports = bound),
                         new DeploymentOptions().setInstances(loops()))
+                .compose(id -> deliverWebhooks().map(id))
                 .onSuccess(id -> {
                     deployment = Optional.of(id);
                     cleaning = vertx.setPeriodic(
@@ -61,6 +65,11 @@ public final class WebModule implements LakeModule {
                     LOG.info(() ->
                             "event=web-listening host=" + config.host() + " port=" + port() + " open=" + config.open());
                 });
+    }
+
+    private Future<String> deliverWebhooks() {
+        return vertx.deployVerticle(new WebhookVerticle(bus, WebConfig.OWNER))
+                .onSuccess(id -> webhooks = Optional.of(id));
     }
 
     private int loops() {
@@ -81,6 +90,8 @@ public final class WebModule implements LakeModule {
     @Override
     public Future<?> stop() {
         vertx.cancelTimer(cleaning);
-        return deployment.map(vertx::undeploy).orElseGet(Future::succeededFuture);
+        return Future.join(Stream.concat(deployment.stream(), webhooks.stream())
+                .map(vertx::undeploy)
+                .toList());
     }
 }

@@ -16,6 +16,9 @@ import datapunk.lake.web.auth.SignInHandler;
 import datapunk.lake.web.cache.CacheRoutes;
 import datapunk.lake.web.devices.DeviceRoutes;
 import datapunk.lake.web.devices.PhoneAddress;
+import datapunk.lake.web.events.EventRoute;
+import datapunk.lake.web.events.WebhookClient;
+import datapunk.lake.web.events.WebhookRoutes;
 import datapunk.lake.web.live.LiveRoute;
 import datapunk.lake.web.page.PageRoutes;
 import datapunk.lake.web.page.SecurityHeaders;
@@ -81,6 +84,7 @@ final class WebRoutes {
         devices.add(router);
         addProtected(router);
         live.add(router, authenticator);
+        new EventRoute(vertx, bus, authenticator).add(router);
         router.route("/api/*").handler(ctx -> ctx.fail(404));
         new PageRoutes(PageRoutes.ROOT).add(router);
         return router;
@@ -101,6 +105,7 @@ final class WebRoutes {
         new ImportRoutes(bus, uploads, config.keepOriginals(), config.sample(), InstantSource.system()).add(router);
         new KindRoutes(bus).add(router);
         new FolderRoutes(bus).add(router);
+        new WebhookRoutes(bus, new WebhookClient(vertx, WebConfig.OWNER)).add(router);
         new StreetMapRoutes(vertx, config.maps(), uploads, WebConfig.OWNER).add(router);
         tileServer.add(router);
         new CacheRoutes(bus, WebConfig.OWNER).add(router);

@@ -19,6 +19,8 @@ tags:
     description: Phones and trackers that send live, their keys and their journals.
   - name: imports
     description: Importing files and undoing imports.
+  - name: events
+    description: Subscriptions and webhooks.
   - name: maps
     description: Street maps that the person added.
   - name: session
@@ -1317,6 +1319,98 @@ paths:
       responses:
         '200': {$ref: '#/components/responses/Folders'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/events:
+    get:
+      tags: [events]
+      operationId: subscribe
+      summary: Positions, ended imports and changed days as they happen, as Server-Sent Events or on a WebSocket.
+      description: |
+        `hello` comes first, and `heartbeat` every 15 seconds. Every message has an id after which one can resume. `gap` says
+        that the log does not have the id that was asked for. `device` and `bbox` narrow the positions only.
+      parameters:
+        - name: type
+          in: query
+          description: Some of position, import and days, with commas. Without it all, or position if a device or box is named.
+          schema: {type: string}
+        - {name: device, in: query, description: 'Ids of live devices, with commas.', schema: {type: string}}
+        - $ref: '#/components/parameters/Box'
+        - {name: after, in: query, description: The last id that is known; 0 for all that is kept., schema: {type: integer, minimum: 0}}
+        - {name: Last-Event-ID, in: header, description: Takes the place of `after`., schema: {type: integer, minimum: 0}}
+      responses:
+        '101':
+          description: The connection is a WebSocket now, with one `Event` in each text frame.
+        '200':
+          description: A stream without end; each `data` is one event.
+          content:
+            text/event-stream:
+              schema: {$ref: '#/components/schemas/Event'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/webhooks:
+    get:
+      tags: [events]
+      operationId: listWebhooks
+      summary: The addresses to which events are posted, and how that goes.
+      responses:
+        '200':
+          description: Oldest first.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [webhooks]
+                properties:
+                  webhooks: {type: array, items: {$ref: '#/components/schemas/Webhook'}}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      tags: [events]
+      operationId: addWebhook
+      summary: Post events to an address from now on, signed as Standard Webhooks, in order and at least once.
+      description: The filters are those of `/api/events`. Only the owner may name a private address (`address-forbidden`, 403).
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [url]
+              additionalProperties: false
+              properties:
+                url: {type: string, description: A user and password in it are sent as Basic authorization.}
+                type: {type: array, items: {type: string, enum: [position, import, days]}}
+                device: {type: array, items: {type: string}}
+                bbox: {type: array, items: {type: number}, description: 'West, south, east, north.'}
+      responses:
+        '201':
+          description: The only answer that has the secret.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Webhook'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/webhooks/{id}:
+    delete:
+      tags: [events]
+      operationId: removeWebhook
+      summary: Post nothing more to an address.
+      parameters:
+        - {name: id, in: path, required: true, description: As it is listed., schema: {type: string, format: uuid}}
+      responses:
+        '204':
+          description: It is gone.
+        default: {$ref: '#/components/responses/Problem'}
+  /api/webhooks/{id}/test:
+    post:
+      tags: [events]
+      operationId: testWebhook
+      summary: Post a signed test now. If it arrives, what waits follows at once.
+      parameters:
+        - {name: id, in: path, required: true, description: As it is listed., schema: {type: string, format: uuid}}
+      responses:
+        '200':
+          description: How it went is in `last`.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Webhook'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/kinds:
     get:
       tags: [imports]
@@ -1666,7 +1760,8 @@ paths:
         The server sends `Hello` at once, then `ProgressFrame`, `FinishedFrame` and `ChangedFrame`. Progress is left out
         when the client reads too slowly; the end of an import never is. The client may send `{"type":"ping"}` and gets
         `{"type":"pong"}`. Browsers cannot set a header here; they offer the subprotocols `lake` and
-        `lake.secret.SECRET`, with the secret of their session. The socket closes when the session ends.
+        `lake.secret.SECRET`, with the secret of their session. The socket closes when the session ends. The newest
+        position of each device comes as an `Event`.
       responses:
         '101':
           description: The connection is a WebSocket now.
@@ -1775,6 +1870,62 @@ components:
       headers: {Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}}
       description: The answer that the client has is still correct.
   schemas:
+    Event:
+      type: object
+      description: The type says which fields it has. What is not known is left out.
+      required: [type, id]
+      properties:
+        type: {type: string, enum: [position, import, days, hello, heartbeat, gap]}
+        id: {type: integer, description: Grows in the order of commits.}
+        device: {type: string}
+        name: {type: string}
+        own: {type: boolean}
+        time: {type: string, format: date-time}
+        lon: {type: number}
+        lat: {type: number}
+        accuracy: {type: number, description: Metres.}
+        altitude: {type: number, description: Metres.}
+        speed: {type: number, description: Metres per second.}
+        course: {type: number, description: Degrees from north.}
+        battery: {type: number, description: Percent.}
+        town: {type: string}
+        country: {type: string}
+        countryCode: {type: string}
+        timeZone: {type: string}
+        import: {type: string, format: uuid}
+        status: {type: string}
+        read: {type: integer}
+        stored: {type: integer}
+        duplicate: {type: integer}
+        superseded: {type: integer}
+        rejected: {type: integer}
+        from: {type: string, format: date, description: The first UTC day that changed; absent if any may have.}
+        to: {type: string, format: date, description: The day after the last one.}
+        days: {type: array, items: {type: string, format: date}, description: Each of them if they are at most 31.}
+    Webhook:
+      type: object
+      required: [id, url, type, device, bbox, delivered, waiting, missed, failures]
+      properties:
+        id: {type: string, format: uuid}
+        url: {type: string, description: Without user and password.}
+        secret: {type: string}
+        type: {type: array, items: {type: string}}
+        device: {type: array, items: {type: string}}
+        bbox: {type: array, items: {type: number}}
+        delivered: {type: integer}
+        waiting: {type: integer, description: Events of any kind whose turn has not come.}
+        missed: {type: integer, description: Events of any kind that left the log before their turn.}
+        failures: {type: integer, description: Attempts that have failed in a row.}
+        nextAttempt: {type: string, format: date-time}
+        last:
+          type: object
+          required: [at, outcome, status]
+          properties:
+            at: {type: string, format: date-time}
+            outcome:
+              type: string
+              enum: [delivered, refused, redirected, timeout, unreachable, host-unknown, tls-failed, address-forbidden]
+            status: {type: integer, description: Of HTTP; 0 without an answer.}
     Problem:
       type: object
       examples:

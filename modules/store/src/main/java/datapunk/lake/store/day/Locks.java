@@ -9,7 +9,7 @@ import java.util.TreeSet;
  * Advisory locks that a transaction holds until it ends. They are always taken in this order: the row of the import,
  * rows of files ascending, the import's line of the file, streams ascending, localities and devices
  * ascending, then the row of the owner's generation. The lock of a consumer is never held together with
- * them, but two of consumers may be, and then the row of the generation.
+ * them, but two of consumers may be, and then the row of the generation. The row of the event log comes last of all.
  */
 public final class Locks {
     private static final String EXCLUSIVE = "select pg_advisory_xact_lock(?, ?)";

@@ -51,7 +51,6 @@ final class Fold {
     private final List<PendingFixes> pending = new ArrayList<>();
     private final Set<Locality> localities = new HashSet<>();
     private final Map<Long, Sender> senders = new TreeMap<>();
-    private final List<LatestNews.Sighting> sightings = new ArrayList<>();
     private boolean rejectedAny;
 
     Fold(Connection connection, int shard, TransactionChange change) {
@@ -174,7 +173,9 @@ final class Fold {
         var fixes = new PendingFixes(cells);
         Counts counts = writer.add(kept, fixes, journal.id(), Set.of());
         if (!kept.isEmpty()) {
-            sightings.addAll(news.sightings(kept, cells, deliveries.getLast().received()));
+            for (var seen : news.sightings(kept, cells, deliveries.getLast().received())) {
+                change.events().located(seen.device(), journal.day(), seen.position(), seen.battery());
+            }
             pending.add(fixes);
             localities.addAll(cells.values());
             names.forEach((id, name) -> senders.put(id, new Sender(journal.device(), name)));

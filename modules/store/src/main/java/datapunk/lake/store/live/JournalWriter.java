@@ -82,6 +82,7 @@ public final class JournalWriter {
         int shard = asked.owner().shard();
         return write(asked.owner(), (c, change) -> {
             Set<UUID> journals = takeJournals(c, shard, asked.device(), Optional.of(asked.day()));
+            change.events().forgetJournals(asked.device(), Optional.of(asked.day()));
             if (journals.isEmpty()) {
                 throw Fault.missing(
                                 "journal-unknown", "This device sent nothing on that day; its journals list the days.")
@@ -110,6 +111,7 @@ public final class JournalWriter {
             Set<UUID> journals = new HashSet<>();
             for (String device : devices) {
                 journals.addAll(takeJournals(c, shard, device, Optional.empty()));
+                change.events().forgetJournals(device, Optional.empty());
                 statements(c).update("device_forget", shard, device);
             }
             return new Undone(removeObservations(c, shard, change, journals));

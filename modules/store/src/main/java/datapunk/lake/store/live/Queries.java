@@ -17,11 +17,15 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the statements beside this class on a pool, without blocking. Failures are faults. */
-record Queries(Pool pool) {
+/** Runs the statements beside a class on a pool, without blocking. Failures are faults. */
+public record Queries(Pool pool, Class<?> beside) {
+    Queries(Pool pool) {
+        this(pool, Queries.class);
+    }
+
     /** The rows of a statement, each made into a value. */
-    <T> Future<List<T>> list(String name, Function<Row, T> value, @Nullable Object... parameters) {
-        return pool.preparedQuery(Sql.of(Queries.class, name))
+    public <T> Future<List<T>> list(String name, Function<Row, T> value, @Nullable Object... parameters) {
+        return pool.preparedQuery(Sql.of(beside, name))
                 .execute(Tuple.wrap(Arrays.asList(parameters)))
                 .map(rows -> rows.stream().map(value).toList())
                 .recover(error -> Future.failedFuture(fault(error)));
@@ -41,7 +45,7 @@ record Queries(Pool pool) {
     }
 
     /** The balance in the columns of its names. */
-    static Counts counts(Row row) {
+    public static Counts counts(Row row) {
         long stored = row.getLong("stored");
         long duplicate = row.getLong("duplicate");
         long superseded = row.getLong("superseded");

@@ -31,7 +31,8 @@ public final class Schema {
             "V014_ways",
             "V015_imports",
             "V016_fillings",
-            "V017_live");
+            "V017_live",
+            "V018_events");
 
     private Schema() {}
 

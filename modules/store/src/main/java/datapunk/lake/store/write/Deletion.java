@@ -60,6 +60,7 @@ final class Deletion {
         var deleted = new DeletedTimes(List.of(time));
         deleted.clearRejects(statements, shard);
         deleted.clearMessages(connection, shard);
+        change.events().forgetTime(time.start(), time.end());
         statements.update("corrections_deleted", shard, time.start() / 1000.0, time.end() / 1000.0);
         long observations = removed.values().stream().mapToLong(n -> n).sum();
         return new Outcome(observations, originals(removed), change.log());

@@ -60,6 +60,7 @@ final class KindRemoval {
         statements.update("kinds_left_out", kinds, shard, statements.uuids(all));
         if (asked.id().isEmpty()) {
             own.addAll(ids("kinds_journals", shard));
+            change.events().forgetKinds(asked.kinds());
             if (asked.kinds().contains(ObservationKind.FIX)) {
                 statements.update("messages_deleted", shard, Long.MIN_VALUE, Long.MAX_VALUE);
             }

@@ -218,7 +218,8 @@ final class LedgerWriter {
 
     /** @param term term of this process's claim */
     void close(CloseImport close, long term) throws SQLException {
-        requireTerm(close.owner().shard(), close.id(), term);
+        boolean wasRunning =
+                requireTerm(close.owner().shard(), close.id(), term).isPresent();
         statements.update(
                 "import_close",
                 ChunkCommit.code(close.status()),
@@ -228,6 +229,9 @@ final class LedgerWriter {
         statements.update("import_release", close.owner().shard(), close.id());
         statements.update("import_replace", close.owner().shard(), close.id());
         statements.update("reading_unheld", close.owner().shard(), close.id());
+        if (wasRunning) {
+            new EventWriter(statements, close.owner()).importEnded(close.id()).write();
+        }
     }
 
     /** @param dataFolderId data folder of this process */

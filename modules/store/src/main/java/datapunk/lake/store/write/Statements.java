@@ -76,6 +76,11 @@ public final class Statements {
 
     /** Writes a change into the change log and deletes the oldest. @param hint whether other processes are notified */
     Change logChange(Change change, boolean hint) throws SQLException {
+        return logChange(change, hint, new EventWriter(this, change.owner()));
+    }
+
+    /** The same. @param events of the transaction; they are written, and after them that days have changed */
+    Change logChange(Change change, boolean hint, EventWriter events) throws SQLException {
         int shard = change.owner().shard();
         long generation = change.generation();
         returnsRow(
@@ -91,6 +96,7 @@ public final class Statements {
                 generation - ChangeLog.KEPT_CHANGES,
                 hint,
                 shard + ":" + generation);
+        events.changed(change).write();
         return change;
     }
 

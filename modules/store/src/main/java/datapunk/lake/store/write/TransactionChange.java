@@ -14,6 +14,7 @@ public final class TransactionChange {
     private final Owner owner;
     private final boolean hint;
     private final ChangeBuilder builder = new ChangeBuilder();
+    private final EventWriter events;
     private long generation;
     private int parts;
 
@@ -22,6 +23,7 @@ public final class TransactionChange {
         this.statements = statements;
         this.owner = owner;
         this.hint = hint;
+        this.events = new EventWriter(statements, owner);
     }
 
     /** The change of the transaction on this connection. */
@@ -34,6 +36,11 @@ public final class TransactionChange {
         return builder;
     }
 
+    /** Collects what goes into the event log, or leaves it. */
+    public EventWriter events() {
+        return events;
+    }
+
     /** Stores fixes that the index does not count yet, or still counts. */
     public void add(PendingFixes pending) throws SQLException {
         if (pending.codes() > 0) {
@@ -41,16 +48,17 @@ public final class TransactionChange {
         }
     }
 
-    /** Writes the change into the change log, if anything changed. */
+    /** Writes the change into the change log, if anything changed, and the events into theirs. */
     public Optional<Change> log() throws SQLException {
         if (!builder.hasChanges()) {
+            events.write();
             return Optional.empty();
         }
         for (var days : builder.streams().entrySet()) {
             int[] changed = days.getValue().stream().mapToInt(Integer::intValue).toArray();
             statements.update("days_changed", owner.shard(), days.getKey(), changed, generation());
         }
-        return Optional.of(statements.logChange(builder.build(owner, generation()), hint));
+        return Optional.of(statements.logChange(builder.build(owner, generation()), hint, events));
     }
 
     /** The generation, taken only when something changes: it locks out other writers until the commit. */

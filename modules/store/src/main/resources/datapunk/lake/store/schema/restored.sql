@@ -6,3 +6,9 @@ insert into change (shard_key, gen, everything, days, cells) select shard_key, g
 -- Whoever was signed out since the backup stays out.
 delete from session;
 delete from sign_in_code;
+-- Ids of events that were given since the backup are not given again, and nothing old is posted once more.
+delete from event;
+update webhook w set missed = missed + l.last - mark from event_log l where l.shard_key = w.shard_key;
+update event_log set last = greatest(last + 1, extract(epoch from clock_timestamp()) * 1000000);
+update event_log set dropped = last;
+update webhook w set mark = l.last, claim = null, due = now(), failures = 0 from event_log l where l.shard_key = w.shard_key;

@@ -2,6 +2,7 @@ package datapunk.lake.web.streets;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.web.auth.PrivateNetwork;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -13,7 +14,6 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.SocketAddress;
-import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -60,7 +60,7 @@ final class TileClient {
      */
     private static InetAddress resolve(String host) throws UnknownHostException {
         InetAddress address = InetAddress.getByName(host);
-        if (isPrivate(address) && !isLiteral(host)) {
+        if (PrivateNetwork.contains(address) && !isLiteral(host)) {
             throw Fault.user(
                             "tile-server-wrong",
                             host + " is a machine in your own network. Write its number instead of its name: "
@@ -72,20 +72,6 @@ final class TileClient {
 
     static boolean isLiteral(String host) {
         return host.equals("localhost") || host.contains(":") || host.matches("[0-9.]+");
-    }
-
-    static boolean isPrivate(InetAddress address) {
-        int first = Byte.toUnsignedInt(address.getAddress()[0]);
-        int second = Byte.toUnsignedInt(address.getAddress()[1]);
-        boolean uniqueLocal = address instanceof Inet6Address && (first & 0xfe) == 0xfc;
-        boolean carrier = !(address instanceof Inet6Address) && first == 100 && (second & 0xc0) == 64;
-        return uniqueLocal
-                || carrier
-                || address.isLoopbackAddress()
-                || address.isSiteLocalAddress()
-                || address.isLinkLocalAddress()
-                || address.isAnyLocalAddress()
-                || address.isMulticastAddress();
     }
 
     private Future<Buffer> get(URI tile, InetAddress address) {

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.web.WebRig;
 import datapunk.lake.web.WebRig.Reply;
+import datapunk.lake.web.auth.PrivateNetwork;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -193,7 +194,7 @@ class TileServerVerticleTest {
         "2001:4860:4860::8888, false"
     })
     void machinesOfTheOwnNetworkAreKnown(String address, boolean isPrivate) throws UnknownHostException {
-        assertEquals(isPrivate, TileClient.isPrivate(InetAddress.getByName(address)));
+        assertEquals(isPrivate, PrivateNetwork.contains(InetAddress.getByName(address)));
     }
 
     @Test

@@ -1,0 +1,1 @@
+select shard_key, last from event_log

@@ -1,0 +1,13 @@
+-- No rest is as long as two hours: such a time is from before the clock was set back.
+update webhook w
+set claim = $1, due = now() + $2::int * interval '1 ms',
+    missed = missed + greatest(free.dropped - mark, 0), mark = greatest(mark, free.dropped)
+from (
+    select shard_key, id, dropped, last
+    from webhook
+    join event_log using (shard_key)
+    where mark < last and (due <= now() or due > now() + interval '2 hours')
+    for update of webhook skip locked
+) free
+where w.shard_key = free.shard_key and w.id = free.id
+returning w.*, free.dropped, free.last

@@ -1,0 +1,1 @@
+delete from event where shard_key = ? and device = ? and received = coalesce(?::date, received)

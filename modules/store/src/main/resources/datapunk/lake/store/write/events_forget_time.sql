@@ -1,0 +1,1 @@
+delete from event where shard_key = ? and time >= ? and time < ?

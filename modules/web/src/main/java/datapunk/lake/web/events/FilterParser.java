@@ -1,0 +1,73 @@
+package datapunk.lake.web.events;
+
+import datapunk.lake.bus.store.Area;
+import datapunk.lake.bus.store.live.Event;
+import datapunk.lake.bus.store.live.EventFilter;
+import datapunk.lake.web.api.AreaParser;
+import datapunk.lake.web.api.Params;
+import io.vertx.core.MultiMap;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Reads {@code type}, {@code device} and {@code bbox}; the first two are lists, with commas or repeated. */
+final class FilterParser {
+    static final List<String> NAMES = List.of("type", "device", "bbox");
+
+    private static final int MOST_DEVICES = 200;
+    private static final Pattern DEVICE = Pattern.compile("[a-z0-9-]{1,100}");
+
+    private FilterParser() {}
+
+    /** Without a type, a device or box asks for positions, and nothing at all for everything. */
+    static EventFilter of(MultiMap query) {
+        Set<String> devices = list(query, "device");
+        if (devices.size() > MOST_DEVICES || !devices.stream().allMatch(DEVICE.asMatchPredicate())) {
+            throw Params.malformed(
+                    "device", "must hold at most " + MOST_DEVICES + " ids as GET /api/live/devices lists them.");
+        }
+        if (query.contains("polygon")) {
+            throw Params.malformed("polygon", "does not narrow events; send a bbox.");
+        }
+        Optional<Area.Box> box = AreaParser.of(new Params(query)).map(Area.Box.class::cast);
+        Set<Event.Type> types =
+                list(query, "type").stream().map(FilterParser::type).collect(Collectors.toSet());
+        if (types.isEmpty()) {
+            types = devices.isEmpty() && box.isEmpty() ? Set.of(Event.Type.values()) : Set.of(Event.Type.POSITION);
+        }
+        return new EventFilter(types, devices, box);
+    }
+
+    /** The same from fields that are arrays or texts. */
+    static EventFilter of(JsonObject json) {
+        MultiMap query = MultiMap.caseInsensitiveMultiMap();
+        for (String name : NAMES) {
+            Object value = json.getValue(name);
+            query.add(
+                    name,
+                    value instanceof JsonArray array
+                            ? array.stream().map(String::valueOf).collect(Collectors.joining(","))
+                            : Objects.toString(value, ""));
+        }
+        return of(query);
+    }
+
+    private static Event.Type type(String code) {
+        return Event.Type.of(code)
+                .orElseThrow(() -> Params.malformed("type", "must hold some of position, import and days."));
+    }
+
+    private static Set<String> list(MultiMap query, String name) {
+        return query.getAll(name).stream()
+                .flatMap(text -> Arrays.stream(text.split(",")))
+                .map(String::strip)
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.toSet());
+    }
+}

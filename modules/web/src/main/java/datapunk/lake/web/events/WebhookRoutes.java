@@ -1,0 +1,143 @@
+package datapunk.lake.web.events;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.store.live.Webhook;
+import datapunk.lake.bus.store.live.WebhookApi;
+import datapunk.lake.bus.store.live.WebhookApi.ListWebhooks;
+import datapunk.lake.bus.store.live.WebhookApi.WebhookId;
+import datapunk.lake.bus.store.live.WebhookApi.WebhookStatus;
+import datapunk.lake.bus.store.live.WebhookApi.WebhookTested;
+import datapunk.lake.web.api.Params;
+import datapunk.lake.web.auth.Caller;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.BodyHandler;
+import java.net.URI;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.UUID;
+
+/** Adds, lists, tests and removes the webhooks of an account. */
+public final class WebhookRoutes {
+    private static final int BODY_LIMIT = 32 * 1024;
+    private static final Fault MALFORMED = Fault.user(
+            "body-malformed", "Send {\"url\": \"https://…\"}, with no other fields than type, device and bbox.");
+
+    private final Bus bus;
+    private final WebhookClient client;
+
+    /** Routes that call the store over this bus, and test with this client. */
+    public WebhookRoutes(Bus bus, WebhookClient client) {
+        this.bus = bus;
+        this.client = client;
+    }
+
+    /** Adds the routes. */
+    public void add(Router router) {
+        router.get("/api/webhooks").handler(this::list);
+        router.post("/api/webhooks")
+                .handler(BodyHandler.create(false).setBodyLimit(BODY_LIMIT))
+                .handler(this::create);
+        router.post("/api/webhooks/:id/test").handler(this::test);
+        router.delete("/api/webhooks/:id").handler(this::remove);
+    }
+
+    private void list(RoutingContext ctx) {
+        send(
+                ctx,
+                200,
+                bus.ask(WebhookApi.LIST, new ListWebhooks(Caller.of(ctx).owner()))
+                        .map(all -> JsonObject.of(
+                                "webhooks",
+                                all.webhooks().stream().map(WebhookRoutes::json).toList())));
+    }
+
+    private void create(RoutingContext ctx) {
+        JsonObject body = body(ctx);
+        URI url = Targets.url(body.getValue("url") instanceof String text ? text.strip() : "");
+        var hook = new Webhook(
+                Caller.of(ctx).owner(), UUID.randomUUID(), url, Signature.newSecret(), FilterParser.of(body));
+        send(
+                ctx,
+                201,
+                client.check(hook)
+                        .compose(_ -> bus.ask(WebhookApi.ADD, hook))
+                        .map(added -> json(added).put("secret", hook.secret())));
+    }
+
+    /** Unknown fields are refused: a misspelt filter would send out more than was meant. */
+    private static JsonObject body(RoutingContext ctx) {
+        try {
+            if (Json.decodeValue(Objects.requireNonNullElse(ctx.body().asString(), "")) instanceof JsonObject json
+                    && json.fieldNames().stream()
+                            .allMatch(name -> name.equals("url") || FilterParser.NAMES.contains(name))) {
+                return json;
+            }
+        } catch (DecodeException e) {
+            throw MALFORMED.exception();
+        }
+        throw MALFORMED.exception();
+    }
+
+    private void test(RoutingContext ctx) {
+        WebhookId id = id(ctx);
+        Future<WebhookStatus> tested = bus.ask(WebhookApi.READ, id)
+                .compose(found ->
+                        client.post(found.webhook(), "test_" + UUID.randomUUID(), JsonObject.of("type", "test")))
+                .compose(posted -> bus.ask(WebhookApi.NOTE_TEST, new WebhookTested(id, posted.result())));
+        send(ctx, 200, tested.map(WebhookRoutes::json));
+    }
+
+    private void remove(RoutingContext ctx) {
+        bus.ask(WebhookApi.REMOVE, id(ctx))
+                .compose(_ -> ctx.response().setStatusCode(204).end())
+                .onFailure(ctx::fail);
+    }
+
+    private static WebhookId id(RoutingContext ctx) {
+        try {
+            return new WebhookId(Caller.of(ctx).owner(), UUID.fromString(Params.path(ctx, "id")));
+        } catch (IllegalArgumentException e) {
+            throw Params.malformed("id", "must be the id of a webhook; GET /api/webhooks lists them.");
+        }
+    }
+
+    private static void send(RoutingContext ctx, int status, Future<JsonObject> answer) {
+        answer.compose(json -> {
+                    ctx.response().setStatusCode(status).putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+                    return ctx.json(json);
+                })
+                .onFailure(ctx::fail);
+    }
+
+    private static JsonObject json(WebhookStatus status) {
+        Webhook hook = status.webhook();
+        var json = new JsonObject()
+                .put("id", hook.id().toString())
+                .put("url", Targets.shown(hook.url()))
+                .put("type", hook.filter().typeCodes())
+                .put("device", hook.filter().devices().stream().sorted().toList())
+                .put("bbox", hook.filter().edges())
+                .put("delivered", status.delivered())
+                .put("waiting", status.waiting())
+                .put("missed", status.missed())
+                .put("failures", status.failures());
+        if (status.failures() > 0) {
+            json.put("nextAttempt", Instant.ofEpochMilli(status.due()).toString());
+        }
+        status.last()
+                .ifPresent(last -> json.put(
+                        "last",
+                        new JsonObject()
+                                .put("at", Instant.ofEpochMilli(last.at()).toString())
+                                .put("outcome", last.outcome())
+                                .put("status", last.status())));
+        return json;
+    }
+}
