@@ -52,8 +52,13 @@ final class ConnectionGuard {
 
     /** Receives each request that needs a sign-in and has one. */
     void signedIn(RoutingContext ctx) {
-        connections.signedIn(ctx.request().connection()).ifPresent(ConnectionGuard::close);
+        known(ctx.request().connection());
         ctx.next();
+    }
+
+    /** Receives each connection over which a valid token or key has come. */
+    void known(HttpConnection connection) {
+        connections.signedIn(connection).ifPresent(ConnectionGuard::close);
     }
 
     private static String address(HttpConnection connection) {

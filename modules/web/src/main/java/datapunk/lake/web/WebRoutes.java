@@ -24,6 +24,10 @@ import datapunk.lake.web.page.PageRoutes;
 import datapunk.lake.web.page.SecurityHeaders;
 import datapunk.lake.web.problem.AddressCheck;
 import datapunk.lake.web.problem.FailureHandler;
+import datapunk.lake.web.receive.BodyMemory;
+import datapunk.lake.web.receive.MappingRoute;
+import datapunk.lake.web.receive.ReceiveHandler;
+import datapunk.lake.web.receive.Senders;
 import datapunk.lake.web.streets.StreetMapRoutes;
 import datapunk.lake.web.streets.TileServerRoutes;
 import datapunk.lake.web.upload.UploadRoutes;
@@ -40,7 +44,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** All routes in order: guards, public routes, sign-in, routes that need it, the page. */
+/** All routes in order: receivers, guards, public routes, sign-in, routes that need it, the page. */
 final class WebRoutes {
     private static final String DOCUMENT = "datapunk/lake/web/openapi.yaml";
     private static final Duration TILE_PATIENCE = Duration.ofSeconds(15);
@@ -50,6 +54,7 @@ final class WebRoutes {
     private final Uploads uploads;
     private final ConnectionGuard connections;
     private final TileServerRoutes tileServer;
+    private final BodyMemory bodies = new BodyMemory();
     /** New at every start. */
     private final String startId;
 
@@ -68,10 +73,13 @@ final class WebRoutes {
         new FailureHandler().guard(router);
         router.route().handler(Client.behind(config.edge().proxies()));
         router.route().handler(connections::asked);
+        var authenticator = new Authenticator(bus, WebConfig.OWNER, config.localKey(), InstantSource.system());
+        var receivers = new ReceiveHandler(
+                bus, new Senders(bus, authenticator), bodies, connections::known, ReceiveHandler.PATIENCE);
+        router.route().handler(receivers);
         router.route().handler(new SecurityHeaders());
         router.route().handler(new AddressCheck());
         router.route().handler(new SameOrigin(config.open(), config.edge().url()));
-        var authenticator = new Authenticator(bus, WebConfig.OWNER, config.localKey(), InstantSource.system());
         var session = new SessionRoutes(bus, config.open(), config.version());
         var health = new HealthRoutes(bus, WebConfig.OWNER);
         var devices = new DeviceRoutes(bus, this::phoneAddress, InstantSource.system());
@@ -82,6 +90,7 @@ final class WebRoutes {
         session.add(router);
         health.add(router);
         devices.add(router);
+        receivers.addProtected(router);
         addProtected(router);
         live.add(router, authenticator);
         new EventRoute(vertx, bus, authenticator).add(router);
@@ -104,6 +113,7 @@ final class WebRoutes {
         new UploadRoutes(uploads).add(router);
         new ImportRoutes(bus, uploads, config.keepOriginals(), config.sample(), InstantSource.system()).add(router);
         new KindRoutes(bus).add(router);
+        MappingRoute.add(router, bus);
         new FolderRoutes(bus).add(router);
         new WebhookRoutes(bus, new WebhookClient(vertx, WebConfig.OWNER)).add(router);
         new StreetMapRoutes(vertx, config.maps(), uploads, WebConfig.OWNER).add(router);

@@ -15,6 +15,8 @@ tags:
     description: What is in the lake.
   - name: life
     description: What the person did, worked out from all of it.
+  - name: receivers
+    description: Where phones, trackers and programs send. Success means committed; after 503 send again.
   - name: devices
     description: Phones and trackers that send live, their keys and their journals.
   - name: imports
@@ -1111,6 +1113,250 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/KindsRemoved'}
         default: {$ref: '#/components/responses/Problem'}
+  /in:
+    get:
+      tags: [receivers]
+      operationId: getMessage
+      summary: Receive a message of any protocol, which is known by its content.
+      security: [{deviceKey: []}]
+      responses:
+        '200': {$ref: '#/components/responses/Kept'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      tags: [receivers]
+      operationId: postMessage
+      summary: Receive a message of any protocol, which is known by its content.
+      security: [{deviceKey: []}]
+      requestBody: {content: {'*/*': {}}}
+      responses:
+        '200': {$ref: '#/components/responses/Kept'}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      tags: [receivers]
+      operationId: putMessage
+      summary: Receive a message of any protocol, which is known by its content.
+      security: [{deviceKey: []}]
+      requestBody: {content: {'*/*': {}}}
+      responses:
+        '200': {$ref: '#/components/responses/Kept'}
+        default: {$ref: '#/components/responses/Problem'}
+  /in/{key}:
+    parameters:
+      - {name: key, in: path, required: true, schema: {type: string}}
+    get:
+      tags: [receivers]
+      operationId: getMessageWithKey
+      summary: The same as /in. Any path may follow the key.
+      security: []
+      responses:
+        '200': {$ref: '#/components/responses/Kept'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      tags: [receivers]
+      operationId: postMessageWithKey
+      summary: The same as /in. Any path may follow the key.
+      security: []
+      requestBody: {content: {'*/*': {}}}
+      responses:
+        '200': {$ref: '#/components/responses/Kept'}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      tags: [receivers]
+      operationId: putMessageWithKey
+      summary: The same as /in. Any path may follow the key.
+      security: []
+      requestBody: {content: {'*/*': {}}}
+      responses:
+        '200': {$ref: '#/components/responses/Kept'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/owntracks/points:
+    post:
+      tags: [receivers]
+      operationId: postDawarichOwnTracks
+      summary: Dawarich's address for OwnTracks.
+      security: [{deviceKey: []}]
+      requestBody: {content: {'*/*': {}}}
+      responses:
+        '200': {$ref: '#/components/responses/Kept'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/overland/batches:
+    post:
+      tags: [receivers]
+      operationId: postDawarichOverland
+      summary: Dawarich's address for Overland.
+      security: [{deviceKey: []}]
+      requestBody: {content: {'*/*': {}}}
+      responses:
+        '201': {$ref: '#/components/responses/Kept'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/traccar/points:
+    post:
+      tags: [receivers]
+      operationId: postDawarichTraccar
+      summary: Dawarich's address for Traccar Client.
+      security: [{deviceKey: []}]
+      requestBody: {content: {'*/*': {}}}
+      responses:
+        '200': {$ref: '#/components/responses/Kept'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/points:
+    post:
+      tags: [receivers]
+      operationId: postDawarichPoints
+      summary: Dawarich's address for its own apps.
+      security: [{deviceKey: []}]
+      requestBody: {content: {'*/*': {}}}
+      responses:
+        '200': {$ref: '#/components/responses/Kept'}
+        default: {$ref: '#/components/responses/Problem'}
+  /pub:
+    post:
+      tags: [receivers]
+      operationId: postRecorder
+      summary: The address of the OwnTracks Recorder.
+      security: [{deviceKey: []}]
+      requestBody: {content: {'*/*': {}}}
+      responses:
+        '200': {$ref: '#/components/responses/Kept'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/webhook/{key}:
+    parameters:
+      - {name: key, in: path, required: true, schema: {type: string}}
+    post:
+      tags: [receivers]
+      operationId: postHomeAssistant
+      summary: Home Assistant's address for webhooks.
+      security: []
+      requestBody: {content: {'*/*': {}}}
+      responses:
+        '200': {$ref: '#/components/responses/Kept'}
+        default: {$ref: '#/components/responses/Problem'}
+  /logGet/{key}/{device}:
+    parameters:
+      - {name: key, in: path, required: true, schema: {type: string}}
+      - {name: device, in: path, required: true, schema: {type: string}}
+    get:
+      tags: [receivers]
+      operationId: getPhoneTrackPoint
+      summary: PhoneTrack's address for a point in the query.
+      security: []
+      responses:
+        '200': {$ref: '#/components/responses/Kept'}
+        default: {$ref: '#/components/responses/Problem'}
+  /logPost/{key}/{device}:
+    parameters:
+      - {name: key, in: path, required: true, schema: {type: string}}
+      - {name: device, in: path, required: true, schema: {type: string}}
+    post:
+      tags: [receivers]
+      operationId: postPhoneTrackPoint
+      summary: PhoneTrack's address for a point in the body.
+      security: []
+      requestBody: {content: {'*/*': {}}}
+      responses:
+        '200': {$ref: '#/components/responses/Kept'}
+        default: {$ref: '#/components/responses/Problem'}
+  /logPostMultiple/{key}/{device}:
+    parameters:
+      - {name: key, in: path, required: true, schema: {type: string}}
+      - {name: device, in: path, required: true, schema: {type: string}}
+    post:
+      tags: [receivers]
+      operationId: postPhoneTrackPoints
+      summary: PhoneTrack's address for many points.
+      security: []
+      requestBody: {content: {'*/*': {}}}
+      responses:
+        '200': {$ref: '#/components/responses/Kept'}
+        default: {$ref: '#/components/responses/Problem'}
+  /log/{app}/{key}/{device}:
+    parameters:
+      - {name: app, in: path, required: true, schema: {type: string}}
+      - {name: key, in: path, required: true, schema: {type: string}}
+      - {name: device, in: path, required: true, schema: {type: string}}
+    get:
+      tags: [receivers]
+      operationId: getPhoneTrackApp
+      summary: PhoneTrack's addresses for other apps.
+      security: []
+      responses:
+        '200': {$ref: '#/components/responses/Kept'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      tags: [receivers]
+      operationId: postPhoneTrackApp
+      summary: PhoneTrack's addresses for other apps.
+      security: []
+      requestBody: {content: {'*/*': {}}}
+      responses:
+        '200': {$ref: '#/components/responses/Kept'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/health:
+    get:
+      tags: [receivers]
+      operationId: dawarichHealth
+      summary: What the apps of Dawarich ask before they send.
+      security: []
+      responses:
+        '200':
+          description: The header `X-Dawarich-Response` tells whether the request had a valid key.
+        default: {$ref: '#/components/responses/Problem'}
+  /api/observations:
+    post:
+      tags: [receivers]
+      operationId: pushObservations
+      summary: Keep positions and measures, with a verdict for each.
+      description: At most 10,000 records and 8 MB (413), as they are or packed with gzip or zstd.
+      security: [{deviceKey: []}, {bearer: []}]
+      parameters:
+        - name: Idempotency-Key
+          in: header
+          description: Within a day the same request is not counted again; another body is `idempotency-key-reused` (422).
+          schema: {type: string, minLength: 1, maxLength: 255}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: array, maxItems: 10000, items: {$ref: '#/components/schemas/PushedRecord'}}
+          application/x-ndjson:
+            schema: {$ref: '#/components/schemas/PushedRecord'}
+      responses:
+        '200':
+          description: All is committed; rejected records are in quarantine.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Verdicts'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/live/mappings/preview:
+    post:
+      tags: [devices]
+      operationId: previewMapping
+      summary: What a mapping makes of an example. Without a mapping, one is suggested.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [example]
+              properties:
+                example: {type: string, maxLength: 100000}
+                mapping: {type: object, additionalProperties: {type: string}}
+      responses:
+        '200':
+          description: Its values, and what its first 20 records become. Nothing is kept.
+          content:
+            application/json:
+              schema:
+                type: object
+                properties:
+                  fields: {type: array, items: {type: object, properties: {pointer: {type: string}, value: {type: string}}}}
+                  mapping: {type: object, additionalProperties: {type: string}}
+                  records: {type: array, items: {$ref: '#/components/schemas/PushedRecord'}}
+                  rejects:
+                    type: array
+                    items: {type: object, properties: {index: {type: integer}, reason: {type: string}, field: {type: string}}}
+        default: {$ref: '#/components/responses/Problem'}
   /api/live/devices:
     get:
       tags: [devices]
@@ -1768,6 +2014,12 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
 components:
   securitySchemes:
+    deviceKey:
+      type: http
+      scheme: bearer
+      description: |
+        The key of a device, which may only send. Also as password of Basic, in the header `X-API-Key` or
+        `X-API-Token`, or as `api_key` or `token` in the query or a form.
     bearer:
       type: http
       scheme: bearer
@@ -1856,6 +2108,12 @@ components:
       description: Bytes of the file that are on disk.
       schema: {type: integer, minimum: 0}
   responses:
+    Kept:
+      description: The message is committed. The body is what its app expects.
+      headers:
+        Lake-Rejected:
+          description: How many records went to quarantine and why the first did, if any, as `2; first=time-missing`.
+          schema: {type: string}
     Folders:
       description: All watched folders.
       content:
@@ -1870,6 +2128,45 @@ components:
       headers: {Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}}
       description: The answer that the client has is still correct.
   schemas:
+    PushedRecord:
+      type: object
+      required: [time]
+      properties:
+        kind: {type: string, default: position, description: 'Or a measured kind such as `heart_rate`, or `measure` with a name.'}
+        time: {type: [string, number], description: 'ISO 8601, or seconds or milliseconds since 1970.'}
+        end: {type: [string, number], description: End of the interval of a measure.}
+        device: {type: string}
+        lat: {type: number}
+        lon: {type: number}
+        accuracy: {type: number, description: Metres.}
+        verticalAccuracy: {type: number, description: Metres.}
+        altitude: {type: number, description: Metres.}
+        speed: {type: number, description: Metres per second.}
+        course: {type: number, description: Degrees from north.}
+        battery: {type: number, description: Percent.}
+        method: {type: string}
+        attributes: {type: object}
+        value: {type: number}
+        unit: {type: string}
+        name: {type: string}
+    Verdicts:
+      type: object
+      required: [kept, rejected, replayed, verdicts]
+      properties:
+        kept: {type: integer, description: 'Records that are in the lake now, new or not.'}
+        rejected: {type: integer}
+        replayed: {type: boolean}
+        verdicts:
+          type: array
+          description: One for each record, in their order.
+          items:
+            type: object
+            required: [status]
+            properties:
+              status: {type: string, enum: [kept, rejected]}
+              index: {type: integer}
+              reason: {type: string}
+              field: {type: string}
     Event:
       type: object
       description: The type says which fields it has. What is not known is left out.

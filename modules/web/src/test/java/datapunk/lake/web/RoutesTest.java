@@ -7,6 +7,7 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.edge.EdgeModule;
 import datapunk.lake.web.live.LiveRoute;
+import datapunk.lake.web.receive.ReceiverPath;
 import datapunk.lake.web.upload.Uploads;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
@@ -31,7 +32,9 @@ class RoutesTest {
 
     /** Routes that need no token, besides health. */
     static final List<Route> PUBLIC = List.of(
-            new Route(HttpMethod.POST, "/api/session"), new Route(HttpMethod.GET, "/setup/{key}/lake.properties"));
+            new Route(HttpMethod.POST, "/api/session"),
+            new Route(HttpMethod.GET, "/api/v1/health"),
+            new Route(HttpMethod.GET, "/setup/{key}/lake.properties"));
 
     @TempDir
     Path folder;
@@ -84,6 +87,8 @@ class RoutesTest {
                     .flatMap(route -> route.methods().stream()
                             .map(method -> method + " " + route.getPath().replaceAll(":(\\w+)", "{$1}")))
                     .collect(Collectors.toCollection(TreeSet::new));
+            ReceiverPath.ALL.forEach(
+                    path -> path.methods().forEach(method -> served.add(method + " " + path.template())));
             Set<String> written =
                     routes().stream().map(RoutesTest::text).collect(Collectors.toCollection(TreeSet::new));
             assertTrue(written.size() > 20);

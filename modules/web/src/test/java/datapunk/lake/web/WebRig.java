@@ -26,6 +26,7 @@ import datapunk.lake.bus.store.StoreApi.Account;
 import datapunk.lake.bus.store.StoreApi.Imports;
 import datapunk.lake.bus.store.StoreApi.Reject;
 import datapunk.lake.bus.store.StoreApi.Rejects;
+import datapunk.lake.bus.store.live.DeviceApi;
 import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.hash.Sha256;
@@ -120,6 +121,10 @@ public final class WebRig implements AutoCloseable {
         });
         bus.answer(StoreApi.GENERATION, q -> Future.succeededFuture(new StoreApi.Generation(GENERATION)));
         answerSessions();
+        bus.answer(
+                DeviceApi.FIND,
+                _ -> Future.failedFuture(Fault.user(DeviceApi.KEY_UNKNOWN, "No device has this key.")
+                        .exception()));
         bus.answer(StoreApi.FIND_ACCOUNT, find -> {
             accountsSearched.incrementAndGet();
             return find.tokenHash().equals(TOKEN_HASH) || sessions.containsKey(find.tokenHash())

@@ -5,10 +5,12 @@ import datapunk.lake.bus.Call;
 import datapunk.lake.bus.store.StoreWriteApi.RejectedRecord;
 import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.model.Owner;
+import datapunk.lake.model.SourceRecord;
 import datapunk.lake.model.live.Message;
 import datapunk.lake.model.live.Reply;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Calls of {@code ingest} for what devices send live. */
@@ -26,6 +28,10 @@ public final class LiveApi {
     public static final Call<RereadMessages, Recovered> REREAD =
             new Call<>("ingest.messages.reread", Duration.ofMinutes(10));
 
+    /** Reads an example with a mapping and keeps nothing; fault {@code example-malformed}. */
+    public static final Call<PreviewMapping, MappingPreview> PREVIEW =
+            new Call<>("ingest.mapping.preview", Duration.ofSeconds(10));
+
     private LiveApi() {}
 
     /** Hands in a message. @param idempotencyKey a message that comes with the same one within a day is not kept again */
@@ -41,6 +47,24 @@ public final class LiveApi {
     public record Receipt(Reply reply, int elements, List<RejectedRecord> rejects, boolean replayed)
             implements BusMessage {
         public Receipt {
+            rejects = List.copyOf(rejects);
+        }
+    }
+
+    /** Asks what a webhook's message would become. @param mapping empty to have one suggested */
+    public record PreviewMapping(String example, Optional<Map<String, String>> mapping) implements BusMessage {}
+
+    /** What the first elements of an example become. @param fields its values as text, each under its JSON Pointer */
+    public record MappingPreview(
+            List<Map.Entry<String, String>> fields,
+            Map<String, String> mapping,
+            List<SourceRecord> records,
+            List<RejectedRecord> rejects)
+            implements BusMessage {
+        public MappingPreview {
+            fields = List.copyOf(fields);
+            mapping = Map.copyOf(mapping);
+            records = List.copyOf(records);
             rejects = List.copyOf(rejects);
         }
     }

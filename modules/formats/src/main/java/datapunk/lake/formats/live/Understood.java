@@ -26,11 +26,14 @@ public record Understood(App protocol, int elements, boolean encrypted) {
         };
     }
 
-    /** The reply to OwnTracks that tells where friends are. @param secret encrypts it, if the message was encrypted */
+    /** The reply to OwnTracks that tells where friends are. @param secret encrypts it, if there is one; a message that was not encrypted with it learns of no friends */
     public Reply reply(List<Friend> friends, String secret) {
+        if (friends.isEmpty() || (!secret.isEmpty() && !encrypted)) {
+            return reply();
+        }
         String messages = Friend.messages(friends);
         return json(
-                encrypted && !friends.isEmpty()
+                encrypted
                         ? "{\"_type\":\"encrypted\",\"data\":\""
                                 + new SecretBox(secret).seal(messages.getBytes(StandardCharsets.UTF_8)) + "\"}"
                         : messages);

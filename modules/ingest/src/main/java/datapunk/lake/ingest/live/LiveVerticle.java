@@ -8,12 +8,14 @@ import datapunk.lake.bus.store.live.DeviceApi;
 import datapunk.lake.bus.store.live.TailApi;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
+import java.time.Clock;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Answers the calls of {@link LiveApi}. */
 public final class LiveVerticle extends VerticleBase {
     private static final long GATEWAYS_MILLIS = 3_000;
+    private static final long FRIENDS_MILLIS = 2_000;
     private static final long FIRST_REREAD_MILLIS = 10_000;
     private static final long REREAD_MILLIS = 3_600_000;
 
@@ -29,9 +31,12 @@ public final class LiveVerticle extends VerticleBase {
     @Override
     public Future<?> start() {
         var gateways = new Gateways(bus);
-        var receiver = new Receiver(vertx, gateways, new GroupCommit(group -> bus.ask(TailApi.APPEND, group)), stages);
+        var friends = new Friends(bus);
+        var receiver = new Receiver(
+                vertx, gateways, friends, new GroupCommit(group -> bus.ask(TailApi.APPEND, group)), stages);
         var quarantine = new QuarantineReader(bus, receiver);
         bus.answer(LiveApi.RECEIVE, receiver::receive);
+        bus.answer(LiveApi.PREVIEW, asked -> vertx.executeBlocking(() -> Previews.of(asked, Clock.systemUTC()), false));
         bus.answer(
                 LiveApi.REREAD,
                 asked -> quarantine
@@ -39,9 +44,11 @@ public final class LiveVerticle extends VerticleBase {
                         .map(Recovered::new));
         bus.subscribe(DeviceApi.CHANGED, changed -> {
             gateways.forget();
+            friends.forget();
             quarantine.reread(changed.owner(), Optional.empty());
         });
         vertx.setPeriodic(GATEWAYS_MILLIS, _ -> gateways.forget());
+        vertx.setPeriodic(FRIENDS_MILLIS, _ -> friends.forget());
         vertx.setPeriodic(
                 FIRST_REREAD_MILLIS,
                 REREAD_MILLIS,

@@ -16,10 +16,7 @@ import datapunk.lake.ingest.pipeline.StageMetrics;
 import datapunk.lake.ingest.transform.Transformer;
 import datapunk.lake.ingest.validate.Validator;
 import datapunk.lake.model.Feed;
-import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.Locality;
-import datapunk.lake.model.MeasurementRecord;
-import datapunk.lake.model.PositionRecord;
 import datapunk.lake.model.SourceRecord;
 import datapunk.lake.model.live.Message;
 import java.time.Clock;
@@ -170,35 +167,7 @@ public final class MessageStages {
         String tag = feed.name() + "/" + sender;
         List<SourceRecord> attributed = new ArrayList<>(records.size());
         for (SourceRecord record : records) {
-            attributed.add(
-                    switch (record) {
-                        case PositionRecord p ->
-                            new PositionRecord(
-                                    feed,
-                                    p.time(),
-                                    p.lonE9(),
-                                    p.latE9(),
-                                    p.measurements(),
-                                    p.method(),
-                                    tag,
-                                    p.samples(),
-                                    p.attributes(),
-                                    p.flags(),
-                                    p.position());
-                        case MeasurementRecord m ->
-                            new MeasurementRecord(feed, m.kind(), m.span(), m.value(), tag, m.position());
-                        case ItemRecord i ->
-                            new ItemRecord(
-                                    feed,
-                                    i.kind(),
-                                    i.span(),
-                                    i.shape(),
-                                    i.key(),
-                                    i.texts(),
-                                    i.attributes(),
-                                    i.parent(),
-                                    i.position());
-                    });
+            attributed.add(record.restated(feed, tag, record.position()));
         }
         return attributed;
     }

@@ -29,15 +29,17 @@ final class Receiver {
 
     private final Vertx vertx;
     private final Gateways gateways;
+    private final Friends friends;
     private final GroupCommit commits;
     private final MessageStages onLoop;
     private final MessageStages onWorker;
     private final ZoneId zone = ZoneId.systemDefault();
     private Future<?> lastLarge = Future.succeededFuture(Done.DONE);
 
-    Receiver(Vertx vertx, Gateways gateways, GroupCommit commits, Supplier<MessageStages> stages) {
+    Receiver(Vertx vertx, Gateways gateways, Friends friends, GroupCommit commits, Supplier<MessageStages> stages) {
         this.vertx = vertx;
         this.gateways = gateways;
+        this.friends = friends;
         this.commits = commits;
         this.onLoop = stages.get();
         this.onWorker = stages.get();
@@ -54,8 +56,8 @@ final class Receiver {
                         UUID.nameUUIDFromBytes(message.body())));
         return stage(new MessageStages.Incoming(device, message, day, Optional.empty()))
                 .compose(staged -> commits.commit(new AppendTail(device.owner(), staged.deliveries(), once))
-                        .map(replayed -> new Receipt(
-                                staged.understood().reply(), staged.elements(), staged.rejects(), replayed)));
+                        .compose(replayed -> friends.reply(device, message, staged.understood())
+                                .map(reply -> new Receipt(reply, staged.elements(), staged.rejects(), replayed))));
     }
 
     /** Reads a message of the quarantine again. @return whether it is understood better now, and was committed */

@@ -35,7 +35,7 @@ public final class Authenticator {
     }
 
     /** The caller with this token or session secret; fault {@code token-unknown}. */
-    Future<Caller> authenticate(String secret) {
+    public Future<Caller> authenticate(String secret) {
         Token token = Token.of(secret);
         if (token.same(localKey)) {
             return Future.succeededFuture(localCaller);
@@ -82,7 +82,7 @@ public final class Authenticator {
     }
 
     /** Whether an error means that nobody has this token or session. */
-    static boolean isRefused(Throwable error) {
+    public static boolean isRefused(Throwable error) {
         return error instanceof FaultException f && Problem.of(f.fault()).status() == 401;
     }
 

@@ -100,7 +100,7 @@ public final class FailureHandler implements Handler<RoutingContext> {
         if (failure instanceof LimitException limited) {
             return limited.fault();
         }
-        String path = ctx.request().path();
+        String path = pathWithoutKeys(ctx);
         return switch (ctx.statusCode()) {
             case 400 -> Fault.user("request-malformed", "The request cannot be read; see /api/openapi.yaml.");
             case 404 ->
@@ -121,12 +121,16 @@ public final class FailureHandler implements Handler<RoutingContext> {
         };
     }
 
+    /** Keys are also sent to mistyped paths, so every part that could be one is hidden. */
+    private static String pathWithoutKeys(RoutingContext ctx) {
+        return String.valueOf(ctx.request().path()).replaceAll("[\\w%-]{16,}", "…");
+    }
+
     private static Fault unforeseen(RoutingContext ctx, @Nullable Throwable failure) {
         LOG.log(
                 Level.SEVERE,
                 failure,
-                () -> "event=request-failed method=" + ctx.request().method() + " path="
-                        + ctx.request().path());
+                () -> "event=request-failed method=" + ctx.request().method() + " path=" + pathWithoutKeys(ctx));
         return new Fault(
                 Fault.Category.LAKE,
                 "internal",

@@ -1,0 +1,116 @@
+package datapunk.lake.web.receive;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.ingest.LiveApi;
+import datapunk.lake.bus.ingest.LiveApi.MappingPreview;
+import datapunk.lake.bus.ingest.LiveApi.PreviewMapping;
+import datapunk.lake.model.ItemRecord;
+import datapunk.lake.model.MeasurementRecord;
+import datapunk.lake.model.PositionRecord;
+import datapunk.lake.model.SourceRecord;
+import datapunk.lake.model.Span;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.handler.BodyHandler;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Shows what a mapping makes of an example, without keeping anything. */
+public final class MappingRoute {
+    private static final int BODY_LIMIT = 1 << 20;
+    private static final int LONGEST_EXAMPLE = 100_000;
+    private static final int MOST_MAPPED = 50;
+
+    private MappingRoute() {}
+
+    /** Adds the route; it needs a sign-in. */
+    public static void add(Router router, Bus bus) {
+        router.post("/api/live/mappings/preview")
+                .handler(BodyHandler.create(false).setBodyLimit(BODY_LIMIT))
+                .handler(ctx -> bus.ask(
+                                LiveApi.PREVIEW,
+                                question(Objects.toString(ctx.body().asString(), "")))
+                        .map(MappingRoute::json)
+                        .onComplete(ctx::json, ctx::fail));
+    }
+
+    private static PreviewMapping question(String body) {
+        try {
+            if (Json.decodeValue(body) instanceof JsonObject json
+                    && json.getValue("example") instanceof String example
+                    && example.length() <= LONGEST_EXAMPLE) {
+                if (json.getValue("mapping") == null) {
+                    return new PreviewMapping(example, Optional.empty());
+                }
+                if (json.getValue("mapping") instanceof JsonObject mapping
+                        && mapping.size() <= MOST_MAPPED
+                        && mapping.stream()
+                                .allMatch(field -> field.getValue() instanceof String pointer
+                                        && pointer.matches("(/.{0,200})?"))) {
+                    return new PreviewMapping(
+                            example,
+                            Optional.of(mapping.fieldNames().stream()
+                                    .collect(Collectors.toUnmodifiableMap(field -> field, mapping::getString))));
+                }
+            }
+        } catch (DecodeException e) {
+            // Answered below.
+        }
+        throw Fault.user(
+                        "request-malformed",
+                        "Send {\"example\": TEXT} with 100,000 characters at most, and perhaps a mapping such as {\"lat\": \"/gps/0\"}.")
+                .exception();
+    }
+
+    private static JsonObject json(MappingPreview preview) {
+        return JsonObject.of(
+                "fields",
+                        preview.fields().stream()
+                                .map(field -> JsonObject.of("pointer", field.getKey(), "value", field.getValue()))
+                                .toList(),
+                "mapping", new TreeMap<>(preview.mapping()),
+                "records", preview.records().stream().map(MappingRoute::json).toList(),
+                "rejects",
+                        preview.rejects().stream()
+                                .map(reject -> JsonObject.of(
+                                        "index", reject.position(), "reason", reject.reason(), "field", reject.field()))
+                                .toList());
+    }
+
+    /** A record as the push API would take it. */
+    private static JsonObject json(SourceRecord record) {
+        JsonObject json = switch (record) {
+            case PositionRecord p ->
+                timed("position", Span.at(p.time()))
+                        .put("lat", p.latE9() / 1e9)
+                        .put("lon", p.lonE9() / 1e9)
+                        .put("accuracy", p.measurements().accuracy())
+                        .put("verticalAccuracy", p.measurements().verticalAccuracy())
+                        .put("altitude", p.measurements().altitude())
+                        .put("speed", p.measurements().speed())
+                        .put("course", p.measurements().course());
+            case MeasurementRecord m ->
+                timed(m.kind().code(), m.span())
+                        .put("value", m.value())
+                        .put("unit", m.kind().unit());
+            case ItemRecord i ->
+                timed(i.kind().code(), i.span()).put("name", i.texts().title());
+        };
+        json.getMap().values().removeIf(value -> value instanceof Double number && number.isNaN());
+        return json;
+    }
+
+    private static JsonObject timed(String kind, Span span) {
+        JsonObject json = JsonObject.of("kind", kind);
+        span.start()
+                .ifPresent(start -> json.put("time", Instant.ofEpochMilli(start).toString()));
+        span.end().ifPresent(end -> json.put("end", Instant.ofEpochMilli(end).toString()));
+        return json;
+    }
+}
