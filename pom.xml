@@ -26,6 +26,7 @@
     <module>modules/edge</module>
     <module>modules/monitor</module>
     <module>modules/web</module>
+    <module>modules/mqtt</module>
     <module>modules/backup</module>
     <module>modules/app</module>
     <module>modules/bench</module>
@@ -284,6 +285,11 @@
       <dependency>
         <groupId>datapunk.lake</groupId>
         <artifactId>lake-web</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>datapunk.lake</groupId>
+        <artifactId>lake-mqtt</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

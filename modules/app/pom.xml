@@ -17,6 +17,10 @@
     </dependency>
     <dependency>
       <groupId>datapunk.lake</groupId>
+      <artifactId>lake-mqtt</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
       <artifactId>lake-ingest</artifactId>
     </dependency>
     <dependency>

@@ -87,6 +87,7 @@ want_build_tools
 if [ -z "$fast" ]; then
   want_servers
   want_browser
+  want_mosquitto
 fi
 install
 use_java

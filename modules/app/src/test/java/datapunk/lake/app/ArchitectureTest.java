@@ -53,12 +53,13 @@ class ArchitectureTest {
             Map.entry("monitor", Set.of("bus", "model")),
             Map.entry("edge", Set.of("bus", "model")),
             Map.entry("web", Set.of("edge", "bus", "model")),
+            Map.entry("mqtt", Set.of("edge", "bus", "model")),
             Map.entry("backup", Set.of("store", "servers", "pg", "bus", "model")),
             Map.entry(
                     "app",
                     Set.of(
                             "model", "bus", "formats", "geo", "store", "ingest", "cache", "monitor", "edge", "web",
-                            "servers", "sample", "pg", "backup")),
+                            "servers", "sample", "pg", "backup", "mqtt")),
             Map.entry("testkit", Set.of("servers")),
             Map.entry(
                     "bench",

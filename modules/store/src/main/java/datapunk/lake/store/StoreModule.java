@@ -118,6 +118,8 @@ public final class StoreModule implements LakeModule {
                 .compose(done -> vertx.deployVerticle(new StoreVerticle(
                         bus, throttle, new StoreVerticle.Pools(pool, config.pool(), queryPool, prefetchPool))))
                 .onSuccess(deployments::add)
+                .compose(id -> vertx.deployVerticle(new DutyVerticle(bus, options("lake-duty", "2s"))))
+                .onSuccess(deployments::add)
                 .compose(id -> vertx.deployVerticle(changes))
                 .onSuccess(deployments::add)
                 .compose(id -> vertx.deployVerticle(new EventVerticle(bus, eventPool)))

@@ -1,6 +1,7 @@
 package datapunk.lake.web;
 
 import datapunk.lake.edge.EdgeModule;
+import datapunk.lake.edge.OpenConnections;
 import datapunk.lake.web.auth.Client;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;

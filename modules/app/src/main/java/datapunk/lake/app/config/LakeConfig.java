@@ -15,6 +15,7 @@ import java.util.logging.Level;
  * @param port port to listen on; 0 takes a free one
  * @param open whether the API can be used without a token
  * @param edge how other machines reach the lake
+ * @param live the ways besides HTTP on which messages come
  * @param databaseUrl PostgreSQL to use; a private one when empty
  * @param databasePool number of connections for questions
  * @param redisUrl Redis to use; a private one when empty
@@ -30,6 +31,7 @@ public record LakeConfig(
         int port,
         boolean open,
         EdgeConfig edge,
+        LiveConfig live,
         Optional<String> databaseUrl,
         int databasePool,
         Optional<String> redisUrl,
@@ -73,6 +75,7 @@ public record LakeConfig(
                 (int) s.number(Setting.PORT, 0, 65_535),
                 s.flag(Setting.OPEN),
                 edge(s, data),
+                LiveConfig.of(s, data),
                 s.text(Setting.DATABASE_URL),
                 (int) s.number(Setting.DATABASE_POOL, 1, 100),
                 s.text(Setting.REDIS_URL),
@@ -125,6 +128,7 @@ public record LakeConfig(
                 port,
                 open,
                 edge,
+                live,
                 databaseUrl,
                 databasePool,
                 redisUrl,
@@ -143,6 +147,7 @@ public record LakeConfig(
                 port,
                 true,
                 edge,
+                live,
                 databaseUrl,
                 databasePool,
                 redisUrl,
@@ -161,6 +166,7 @@ public record LakeConfig(
                 other,
                 open,
                 edge,
+                live,
                 databaseUrl,
                 databasePool,
                 redisUrl,

@@ -44,6 +44,22 @@ public enum Setting {
     BACKUP_FOLDER("lake.backup.folder", ""),
     /** Number of nightly backups that are kept; 0 for none. */
     BACKUP_KEEP("lake.backup.keep", "5"),
+    /** Port of the MQTT broker; empty for none. */
+    MQTT_PORT("lake.mqtt.port", ""),
+    /** Port of the MQTT broker with TLS; empty for none. */
+    MQTT_TLS_PORT("lake.mqtt.tls.port", ""),
+    /** Another broker to which the lake connects. */
+    MQTT_CLIENT_URL("lake.mqtt.client.url", ""),
+    /** What the lake takes in from it. */
+    MQTT_CLIENT_TOPICS("lake.mqtt.client.topics", "owntracks/#"),
+    /** What the lake is called there, and in Home Assistant. */
+    MQTT_CLIENT_ID("lake.mqtt.client.id", "datapunk-lake"),
+    /** PEM file of who has signed its certificate. */
+    MQTT_CLIENT_CA("lake.mqtt.client.ca", ""),
+    /** Beginning of the topics on which the lake publishes; empty for none. */
+    MQTT_OUT("lake.mqtt.out", ""),
+    /** Beginning of the topics at which Home Assistant looks for devices; empty for none. */
+    MQTT_DISCOVERY("lake.mqtt.discovery", ""),
     /** Log level: SEVERE, WARNING, INFO, FINE. */
     LOG_LEVEL("lake.log.level", "INFO");
 

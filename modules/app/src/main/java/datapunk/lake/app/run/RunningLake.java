@@ -13,6 +13,7 @@ import datapunk.lake.edge.Certificate;
 import datapunk.lake.edge.EdgeModule;
 import datapunk.lake.ingest.IngestModule;
 import datapunk.lake.monitor.MonitorModule;
+import datapunk.lake.mqtt.MqttModule;
 import datapunk.lake.pg.DatabaseAddress;
 import datapunk.lake.servers.FolderLock;
 import datapunk.lake.store.StoreConfig;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 /** A lake that runs in this process: servers, bus and modules. */
 public final class RunningLake implements AutoCloseable {
@@ -97,6 +99,7 @@ public final class RunningLake implements AutoCloseable {
             CacheConfig cache = cache(config, backends, steps);
             var modules = new ArrayList<>(modules(config, backends, cache, vertx, bus, web));
             modules.add(modules.indexOf(web), edge);
+            modules.addAll(live(config, vertx, bus, edge));
             modules.add(backups(vertx, bus, backedUp, config.backup()));
             startModules(modules, closeables, steps);
             Optional<String> token = OwnerAccount.createIfAbsent(bus);
@@ -154,6 +157,18 @@ public final class RunningLake implements AutoCloseable {
                 new CacheModule(vertx, bus, cache),
                 new IngestModule(vertx, bus, config.data().resolve("tmp"), backends::freeBytes),
                 web);
+    }
+
+    /** The modules that are there only if they are configured. */
+    private static List<LakeModule> live(LakeConfig config, Vertx vertx, Bus bus, EdgeModule edge) {
+        List<LakeModule> modules = new ArrayList<>();
+        if (config.live().mqtt().isOn()) {
+            long pid = ProcessHandle.current().pid();
+            BooleanSupplier alone =
+                    () -> RunningProcess.all(config.data()).stream().allMatch(one -> one.pid() == pid);
+            modules.add(new MqttModule(vertx, bus, config.live().mqtt(), edge, alone));
+        }
+        return modules;
     }
 
     private static BackupModule backups(Vertx vertx, Bus bus, BackedUpLake lake, LakeConfig.Backup backup) {

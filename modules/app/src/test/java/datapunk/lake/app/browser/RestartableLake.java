@@ -4,13 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.config.LakeConfig;
+import datapunk.lake.app.config.LiveConfig;
 import datapunk.lake.app.e2e.Await;
-import datapunk.lake.app.e2e.FreePorts;
 import datapunk.lake.app.e2e.Takeout;
 import datapunk.lake.app.run.RunningLake;
 import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.app.run.StepPrinter;
 import datapunk.lake.edge.EdgeConfig;
+import datapunk.lake.testkit.FreePorts;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
 import java.nio.file.Path;
@@ -52,6 +53,7 @@ final class RestartableLake implements AutoCloseable {
                 FreePorts.one(),
                 false,
                 EdgeConfig.DIRECT,
+                LiveConfig.OFF,
                 Optional.of(database.url()),
                 4,
                 Optional.of(TestServers.redisUrl() + "/" + redis),

@@ -3,6 +3,7 @@ package datapunk.lake.app.e2e;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.client.LakeClientException;
 import datapunk.lake.app.config.LakeConfig;
+import datapunk.lake.app.config.LiveConfig;
 import datapunk.lake.app.run.RunningLake;
 import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.app.run.StepPrinter;
@@ -40,6 +41,7 @@ final class LakeUnderTest implements AutoCloseable {
                 0,
                 false,
                 EdgeConfig.DIRECT,
+                LiveConfig.OFF,
                 databaseUrl,
                 4,
                 Optional.of(redis),

@@ -1,4 +1,4 @@
-package datapunk.lake.web;
+package datapunk.lake.edge;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,7 +16,7 @@ import java.util.Optional;
  *
  * @param <C> a connection
  */
-final class OpenConnections<C> {
+public final class OpenConnections<C> {
     private final int room;
     private final long headerMillis;
     private final Map<C, Visit> strangers = new LinkedHashMap<>();
@@ -28,7 +28,7 @@ final class OpenConnections<C> {
      * @param room how many connections may be open with a sign-in, and how many without, 1 or more
      * @param headerMillis time until the headers of a connection's first request must have arrived
      */
-    OpenConnections(int room, long headerMillis) {
+    public OpenConnections(int room, long headerMillis) {
         this.room = room;
         this.headerMillis = headerMillis;
     }
@@ -36,13 +36,13 @@ final class OpenConnections<C> {
     private record Visit(String address, long openedMillis, boolean asked) {}
 
     /** Adds a new connection. @return the connection to close, perhaps the new one */
-    synchronized Optional<C> opened(C connection, String address, long nowMillis) {
+    public synchronized Optional<C> opened(C connection, String address, long nowMillis) {
         strangers.put(connection, new Visit(address, nowMillis, false));
         return surplus(strangers);
     }
 
     /** Remembers that the headers of a request have arrived. @param address its sender, whom a proxy may have named */
-    synchronized void asked(C connection, String address) {
+    public synchronized void asked(C connection, String address) {
         for (Map<C, Visit> visits : List.of(strangers, signedIn)) {
             Visit visit = visits.remove(connection);
             if (visit != null) {
@@ -52,7 +52,7 @@ final class OpenConnections<C> {
     }
 
     /** Remembers that a request with a valid token has arrived. @return the connection to close, if there is one */
-    synchronized Optional<C> signedIn(C connection) {
+    public synchronized Optional<C> signedIn(C connection) {
         Visit visit = strangers.remove(connection);
         if (visit == null) {
             return Optional.empty();
@@ -62,13 +62,13 @@ final class OpenConnections<C> {
     }
 
     /** Forgets a connection that was closed. */
-    synchronized void closed(C connection) {
+    public synchronized void closed(C connection) {
         strangers.remove(connection);
         signedIn.remove(connection);
     }
 
     /** Removes the connections whose first headers take too long. @return them, to be closed */
-    synchronized List<C> overdue(long nowMillis) {
+    public synchronized List<C> overdue(long nowMillis) {
         List<C> overdue = new ArrayList<>();
         for (Iterator<Map.Entry<C, Visit>> all = strangers.entrySet().iterator(); all.hasNext(); ) {
             Map.Entry<C, Visit> one = all.next();

@@ -1,4 +1,4 @@
-package datapunk.lake.web;
+package datapunk.lake.edge;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,4 +1,4 @@
-package datapunk.lake.app.e2e;
+package datapunk.lake.testkit;
 
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,0 +1,47 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>datapunk.lake</groupId>
+    <artifactId>lake-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>lake-mqtt</artifactId>
+  <description>MQTT: a broker for phones, and a client of another broker.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
+      <artifactId>lake-bus</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
+      <artifactId>lake-edge</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-mqtt</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
+      <artifactId>lake-store</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
+      <artifactId>lake-ingest</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
+      <artifactId>lake-monitor</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
+      <artifactId>lake-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

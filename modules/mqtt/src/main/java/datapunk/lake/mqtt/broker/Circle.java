@@ -1,0 +1,160 @@
+package datapunk.lake.mqtt.broker;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Done;
+import datapunk.lake.bus.store.live.Device;
+import datapunk.lake.bus.store.live.DeviceStatus;
+import datapunk.lake.model.Owner;
+import datapunk.lake.model.live.Position;
+import datapunk.lake.mqtt.flow.Roster;
+import datapunk.lake.mqtt.topic.FriendTopics;
+import datapunk.lake.mqtt.topic.OutTopics;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The devices of one account that have {@code friends}. Where they are comes from the store, so it is right after a
+ * restart, after a deletion, and for those that send over HTTP. All else that they retain is in memory.
+ */
+final class Circle {
+    /** Bytes of retained messages, above which the device with the most of them loses its oldest. */
+    private static final int MOST_RETAINED = 2 << 20;
+
+    private final Roster roster;
+    private final Optional<OutTopics> out;
+    private final Set<Subscriber> subscribers = new CopyOnWriteArraySet<>();
+    private final Map<String, SequencedMap<String, Shared>> retained = new HashMap<>();
+    private Map<String, Friend> friends = Map.of();
+
+    /** A device and the messages that describe it, by topic. */
+    private record Friend(DeviceStatus status, Map<String, String> toApps, Map<String, String> out) {
+        long located() {
+            return status.position().map(Position::time).orElse(Long.MIN_VALUE);
+        }
+
+        boolean hasLostSince(Friend before) {
+            return located() < before.located()
+                    || status.counts().read() < before.status.counts().read();
+        }
+    }
+
+    Circle(Vertx vertx, Bus bus, Owner owner, Optional<OutTopics> out) {
+        this.out = out;
+        this.roster = new Roster(vertx, bus, owner, this::listed);
+    }
+
+    Future<Done> refresh() {
+        return roster.refresh();
+    }
+
+    void join(Subscriber subscriber) {
+        subscribers.add(subscriber);
+    }
+
+    void leave(Subscriber subscriber) {
+        subscribers.remove(subscriber);
+    }
+
+    void share(Subscriber origin, Shared shared) {
+        if (shared.publication().retain()) {
+            retain(shared);
+        }
+        for (Subscriber subscriber : subscribers) {
+            shared.letterTo(subscriber).ifPresent(letter -> subscriber.offer(letter, subscriber == origin));
+        }
+    }
+
+    private void retain(Shared shared) {
+        SequencedMap<String, Shared> own =
+                retained.computeIfAbsent(shared.sender().id(), _ -> new LinkedHashMap<>());
+        String topic = shared.publication().message().topic();
+        if (shared.publication().isEmpty()) {
+            own.remove(topic);
+        } else {
+            own.putLast(topic, shared);
+        }
+        while (retained.values().stream().mapToInt(Circle::weight).sum() > MOST_RETAINED) {
+            Collections.max(retained.values(), Comparator.comparingInt(Circle::weight))
+                    .pollFirstEntry();
+        }
+    }
+
+    private static int weight(Map<String, Shared> messages) {
+        return messages.values().stream().mapToInt(Shared::weight).sum();
+    }
+
+    private void listed(List<DeviceStatus> devices) {
+        Map<String, Friend> now = new LinkedHashMap<>();
+        for (DeviceStatus status : devices) {
+            if (status.device().profile().friends()) {
+                now.put(
+                        status.device().id(),
+                        new Friend(
+                                status,
+                                FriendTopics.describe(status),
+                                out.map(topics -> topics.describe(status)).orElse(Map.of())));
+            }
+        }
+        friends.forEach((id, before) -> {
+            Friend after = now.get(id);
+            if (after == null || after.status().created() != before.status().created()) {
+                retained.remove(id);
+            } else if (after.hasLostSince(before) && retained.containsKey(id)) {
+                retained.get(id).values().removeIf(shared -> !shared.isCard());
+            }
+        });
+        friends = now;
+        subscribers.forEach(subscriber -> subscriber.update(describedFor(subscriber), cards(subscriber)));
+    }
+
+    private Stream<Shared> backed() {
+        return retained.values().stream()
+                .flatMap(messages -> messages.values().stream())
+                .filter(shared -> {
+                    Friend sender = friends.get(shared.sender().id());
+                    return sender != null && shared.isBackedBy(sender.status());
+                });
+    }
+
+    /** What the devices have retained themselves, as a subscriber sees it. */
+    List<Outbox.Letter> retainedFor(Subscriber subscriber) {
+        return backed().flatMap(shared -> shared.letterTo(subscriber).stream())
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    /** The topics of cards that devices have made themselves, which may have a picture. */
+    private Set<String> cards(Subscriber subscriber) {
+        return backed().filter(Shared::isCard)
+                .flatMap(shared -> shared.letterTo(subscriber).stream())
+                .map(Outbox.Letter::topic)
+                .collect(Collectors.toSet());
+    }
+
+    /** What the lake says about the devices to a subscriber, by topic. */
+    Map<String, String> describedFor(Subscriber subscriber) {
+        Map<String, String> described = new LinkedHashMap<>();
+        out.ifPresent(topics -> described.put(topics.status(), "online"));
+        for (Friend friend : friends.values()) {
+            Device device = friend.status().device();
+            if (subscriber.mayLocate(device)) {
+                described.putAll(friend.out());
+                described.putAll(subscriber.isOf(device) ? Map.of() : friend.toApps());
+            }
+        }
+        described.keySet().removeAll(cards(subscriber));
+        return described;
+    }
+}

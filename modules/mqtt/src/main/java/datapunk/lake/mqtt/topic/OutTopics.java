@@ -1,0 +1,142 @@
+package datapunk.lake.mqtt.topic;
+
+import datapunk.lake.bus.store.live.Device;
+import datapunk.lake.bus.store.live.DeviceStatus;
+import datapunk.lake.bus.store.live.Event;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Where the lake publishes its devices and events.
+ *
+ * @param prefix first levels of its topics
+ * @param discovery first levels of those at which Home Assistant looks for devices, if it is to be told
+ * @param node what this lake is called there
+ */
+public record OutTopics(String prefix, Optional<String> discovery, String node) {
+    public OutTopics {
+        check("lake.mqtt.out", prefix, "lake");
+        discovery.ifPresent(given -> check("lake.mqtt.discovery", given, "homeassistant"));
+    }
+
+    private static void check(String setting, String prefix, String example) {
+        if (!prefix.matches("[\\w-]{1,40}(/[\\w-]{1,40}){0,4}")
+                || prefix.matches("(owntracks|devices|true|false|on|off)(/.*)?")) {
+            throw new IllegalArgumentException(
+                    setting + " must be empty, or the beginning of topics that no device uses," + " such as " + example
+                            + "; not \"" + prefix + "\".");
+        }
+    }
+
+    /** Holds {@code online} or {@code offline}. */
+    public String status() {
+        return prefix + "/status";
+    }
+
+    /** Holds the id of the last event that was published. */
+    public String cursor() {
+        return prefix + "/cursor";
+    }
+
+    /** The topic of an event. */
+    public String of(Event event) {
+        return prefix + "/events/" + event.type().code()
+                + (event instanceof Event.Located located ? "/" + located.device() : "");
+    }
+
+    /** All that {@link #describe} may publish, now or in an earlier run. */
+    public List<TopicFilter> described() {
+        return Stream.concat(Stream.of(state("+")), discovery.map(at -> config(at, "+", "+")).stream())
+                .map(text -> TopicFilter.parse(text).orElseThrow())
+                .toList();
+    }
+
+    /** Whether the lake publishes on this topic, so that it must not take it in again. */
+    public boolean isOwn(String topic) {
+        return topic.equals(status())
+                || topic.equals(cursor())
+                || topic.startsWith(prefix + "/events/")
+                || described().stream().anyMatch(filter -> filter.matches(topic));
+    }
+
+    private String state(String device) {
+        return prefix + "/devices/" + device;
+    }
+
+    private String config(String at, String component, String device) {
+        return String.join("/", at, component, node, device, "config");
+    }
+
+    /** The retained messages that describe a device, by topic; none while nothing is known of it. */
+    public Map<String, String> describe(DeviceStatus status) {
+        Device device = status.device();
+        Map<String, String> messages = new LinkedHashMap<>();
+        JsonObject state = JsonObject.of("name", device.profile().name());
+        status.position().ifPresent(position -> {
+            state.put("time", Instant.ofEpochMilli(position.time()).toString())
+                    .put("latitude", position.lat())
+                    .put("longitude", position.lon());
+            new TreeMap<>(Map.of(
+                            "gps_accuracy",
+                            position.accuracy(),
+                            "altitude",
+                            position.altitude(),
+                            "speed",
+                            position.speed(),
+                            "course",
+                            position.course()))
+                    .forEach((name, value) -> {
+                        if (Double.isFinite(value)) {
+                            state.put(name, value);
+                        }
+                    });
+            discovery.ifPresent(at -> messages.put(config(at, "device_tracker", device.id()), tracker(device)));
+        });
+        status.battery().ifPresent(battery -> {
+            state.put("battery", battery.percent());
+            discovery.ifPresent(at -> messages.put(config(at, "sensor", device.id()), battery(device)));
+        });
+        if (status.position().isPresent() || status.battery().isPresent()) {
+            messages.put(state(device.id()), state.encode());
+        }
+        return messages;
+    }
+
+    /** Without a topic for its state, Home Assistant finds the zone by the coordinates. */
+    private String tracker(Device device) {
+        return entity(device, "position")
+                .putNull("name")
+                .put("source_type", "gps")
+                .put("json_attributes_topic", state(device.id()))
+                .encode();
+    }
+
+    private String battery(Device device) {
+        return entity(device, "battery")
+                .put("device_class", "battery")
+                .put("state_class", "measurement")
+                .put("unit_of_measurement", "%")
+                .put("state_topic", state(device.id()))
+                .put("value_template", "{{ value_json.battery }}")
+                .encode();
+    }
+
+    private JsonObject entity(Device device, String what) {
+        String id = node + "_" + device.id();
+        return JsonObject.of("unique_id", id + "_" + what, "availability_topic", status())
+                .put(
+                        "device",
+                        JsonObject.of(
+                                "identifiers",
+                                List.of(id),
+                                "name",
+                                device.profile().name()))
+                .put("origin", JsonObject.of("name", "Datapunk Lake"));
+    }
+}
