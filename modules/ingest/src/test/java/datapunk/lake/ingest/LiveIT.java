@@ -13,6 +13,8 @@ import datapunk.lake.bus.ingest.LiveApi.Receive;
 import datapunk.lake.bus.ingest.LiveApi.RereadMessages;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.Ledger.Counts;
+import datapunk.lake.bus.store.Period;
+import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.StoreWriteApi.UpdateIndex;
@@ -40,6 +42,8 @@ import datapunk.lake.model.live.MessageSettings;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
@@ -49,6 +53,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -196,6 +201,40 @@ class LiveIT {
         assertEquals(
                 new Counts(3600, 3200, 400, 0, 0), journals(wild).getFirst().counts());
         assertEquals(1800, journals(wild).getFirst().messages());
+    }
+
+    @Test
+    void pagesOfADayOfManyPhonesHaveEachPointOnceAndInOrder() throws Exception {
+        Device sparse = phone();
+        send(lake, sparse, TUESDAY, points(1200, 1500));
+        for (int i = 0; i < 8; i++) {
+            send(
+                    lake,
+                    add(sparse.owner(), false),
+                    TUESDAY,
+                    List.of(points(0, 2000).toString()));
+        }
+        journals(sparse);
+        var period = new Period((MONDAY + 90 * 60) * 1000, (MONDAY + 1990 * 60) * 1000);
+        for (Optional<Long> asOf : List.of(Optional.<Long>empty(), Optional.of(System.currentTimeMillis()))) {
+            List<JsonArray> rows = new ArrayList<>();
+            Optional<String> after = Optional.empty();
+            do {
+                var question = new Question.Points(
+                        sparse.owner(), Optional.empty(), period, Optional.empty(), 13_001, after, asOf);
+                JsonObject page =
+                        lake.ask(StoreApi.ANSWER, question).body().buffer().toJsonObject();
+                page.getJsonArray("rows").forEach(row -> rows.add((JsonArray) row));
+                after = Optional.ofNullable(page.getString("next"));
+            } while (after.isPresent());
+            assertEquals(8 * 1900 + 300, rows.size());
+            assertEquals(
+                    rows.stream()
+                            .distinct()
+                            .sorted(Comparator.comparing(row -> row.getLong(0)))
+                            .toList(),
+                    rows);
+        }
     }
 
     @Test

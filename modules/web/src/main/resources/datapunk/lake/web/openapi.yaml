@@ -354,6 +354,7 @@ paths:
       tags: [lake]
       operationId: day
       summary: All fixes and features of one UTC day.
+      description: At most 100,000 fixes. If there are more, `fixes.next` is the `after` with which `/api/points` goes on.
       parameters:
         - {name: day, in: path, required: true, schema: {type: string, format: date}}
         - {$ref: '#/components/parameters/IfNoneMatch'}
@@ -2334,6 +2335,7 @@ components:
       properties:
         columns: {type: array, items: {type: string}}
         rows: {type: array, items: {type: array}}
+        next: {type: [string, 'null'], description: 'Of a day, where `/api/points` goes on.'}
     Points:
       type: object
       examples:

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Reads all fixes of whole days as tables, which other modules compute with and {@link DayAnswer} encodes. */
+/** Reads all fixes of whole days as tables, which other modules compute with. */
 public final class FixTables {
     private static final int MAX_DAYS = 31;
 
@@ -33,7 +33,7 @@ public final class FixTables {
     }
 
     /** The fixes of some days, in the order of day and stream. @param end first day after them */
-    static List<DayFixes> of(LakeSnapshot snapshot, int first, int end) {
+    private static List<DayFixes> of(LakeSnapshot snapshot, int first, int end) {
         var keys = new ArrayList<DayKey>();
         for (int day = first; day < end; day++) {
             for (long stream : snapshot.feeds().keySet()) {

@@ -20,7 +20,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Answers which fixes are nearest to a position. Searches growing circles until one holds enough fixes; nothing outside
@@ -60,8 +62,14 @@ final class NearestAnswer {
         var keys = new TreeSet<DayKey>();
         nearest.forEach(f -> keys.add(f.key()));
         var tables = new HashMap<DayKey, FixTable>();
-        for (DayFixes day : BlockScan.shown(snapshot, List.copyOf(keys))) {
-            tables.put(day.key(), day.table());
+        for (List<DayKey> some : BlockScan.portions(snapshot, List.copyOf(keys))) {
+            for (DayFixes day : BlockScan.shown(snapshot, some)) {
+                Set<Long> times = nearest.stream()
+                        .filter(f -> f.key().equals(day.key()))
+                        .map(f -> f.at().time())
+                        .collect(Collectors.toSet());
+                tables.put(day.key(), day.at(times::contains).table());
+            }
         }
         return JsonAnswer.of(snapshot, 1 << 12, out -> {
             var rows = new FixRowWriter(out);

@@ -10,7 +10,7 @@ import datapunk.lake.store.query.area.AreaFilter;
 import datapunk.lake.store.query.json.JsonAnswer;
 import datapunk.lake.store.query.row.Cursor;
 import datapunk.lake.store.query.row.FixRowWriter;
-import datapunk.lake.store.query.scan.BlockScan;
+import datapunk.lake.store.query.scan.BlockWindow;
 import datapunk.lake.store.query.scan.CandidateBlocks;
 import datapunk.lake.store.query.scan.DayFixes;
 import datapunk.lake.store.query.scan.DayKey;
@@ -36,11 +36,7 @@ final class PointsAnswer {
     private int given;
     private Optional<Cursor> last = Optional.empty();
 
-    private PointsAnswer(LakeSnapshot snapshot, Question.Points question) {
-        if (question.limit() < 1 || question.limit() > MAX_LIMIT) {
-            throw Fault.user("limit-out-of-range", "Ask for 1 to 50000 points at a time.")
-                    .exception();
-        }
+    PointsAnswer(LakeSnapshot snapshot, Question.Points question) {
         this.snapshot = snapshot;
         this.areaFilter = AreaFilter.of(question.area());
         this.device = question.device().map(PointsAnswer::deviceId);
@@ -54,6 +50,10 @@ final class PointsAnswer {
     }
 
     static Answer of(LakeSnapshot snapshot, Question.Points question) {
+        if (question.limit() < 1 || question.limit() > MAX_LIMIT) {
+            throw Fault.user("limit-out-of-range", "Ask for 1 to 50000 points at a time.")
+                    .exception();
+        }
         var points = new PointsAnswer(snapshot, question);
         return JsonAnswer.of(snapshot, 1 << 14, points::write);
     }
@@ -67,8 +67,13 @@ final class PointsAnswer {
     }
 
     private void write(JsonGenerator out) throws IOException {
-        var rows = new FixRowWriter(out);
         out.writeNumberField("generation", snapshot.generation());
+        writePage(out);
+    }
+
+    /** Writes columns, rows and the cursor of the next page. */
+    void writePage(JsonGenerator out) throws IOException {
+        var rows = new FixRowWriter(out);
         rows.begin();
         boolean more = page(rows);
         rows.end();
@@ -90,17 +95,16 @@ final class PointsAnswer {
             if (keys.isEmpty()) {
                 return false;
             }
-            for (List<DayFixes> day : TimeOrder.byDay(read(keys))) {
-                if (!TimeOrder.each(day, (of, row) -> fix(rows, of, row))) {
-                    return true;
+            for (BlockWindow window : BlockWindow.of(snapshot, keys, period)) {
+                for (List<DayFixes> day : TimeOrder.byDay(window.read(snapshot, asOf))) {
+                    if (!TimeOrder.each(
+                            day,
+                            (of, row) -> !window.period().contains(of.table().time(row)) || fix(rows, of, row))) {
+                        return true;
+                    }
                 }
             }
         }
-    }
-
-    private List<DayFixes> read(List<DayKey> keys) {
-        return asOf.map(moment -> BlockScan.shownAsOf(snapshot, keys, moment))
-                .orElseGet(() -> BlockScan.shown(snapshot, keys));
     }
 
     private boolean fix(FixRowWriter rows, DayFixes of, int row) {
@@ -124,8 +128,7 @@ final class PointsAnswer {
 
     private boolean matches(DayFixes of, int row) {
         FixTable table = of.table();
-        return period.contains(table.time(row))
-                && (device.isEmpty() || table.devices()[row] == device.get())
+        return (device.isEmpty() || table.devices()[row] == device.get())
                 && areaFilter.has(table.lon(row) / 1e7, table.lat(row) / 1e7)
                 && (after.isEmpty() || after.get().isBefore(of.key().stream(), table, row));
     }

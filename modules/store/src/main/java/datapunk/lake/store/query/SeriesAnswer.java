@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -35,6 +36,9 @@ final class SeriesAnswer {
     private static final long MINUTE = 60_000;
     /** Days of which every measurement, or every minute, is told in one answer. */
     private static final int MAX_DETAILED_DAYS = 31;
+
+    /** Each device has days of its own, so their number alone does not limit the memory. */
+    private static final int MAX_LIVE_VALUES = 500_000;
 
     private static final int FIRST_DAY = -800_000;
     private static final int LAST_DAY = 3_000_000;
@@ -62,6 +66,13 @@ final class SeriesAnswer {
                             "Ask for at most 31 days at once, or for sums by the quarter of an hour, hour or day.")
                     .exception();
         }
+        if ((step == Step.NONE || step == Step.MINUTE)
+                && SeriesScan.liveValues(snapshot, question.kind(), from, to) > MAX_LIVE_VALUES) {
+            throw Fault.user(
+                            "period-too-long",
+                            "Your devices have measured too much for one answer; ask for fewer days, or for sums by the quarter of an hour, hour or day.")
+                    .exception();
+        }
         return JsonAnswer.of(snapshot, 1 << 14, out -> {
             out.writeStringField("kind", question.kind().code());
             out.writeStringField("unit", question.kind().unit());
@@ -75,7 +86,13 @@ final class SeriesAnswer {
                 sums(out, days);
                 if (question.kind().isCounter()) {
                     out.writeArrayFieldStart("all");
-                    rows(out, once(days));
+                    Set<String> ofOthers =
+                            snapshot.ofOthers(days.stream().map(SourceDay::feed).toList());
+                    rows(
+                            out,
+                            once(days.stream()
+                                    .filter(day -> !ofOthers.contains(day.feed()))
+                                    .toList()));
                     out.writeEndArray();
                 }
             }

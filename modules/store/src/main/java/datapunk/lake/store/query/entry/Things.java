@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** What happened in some time, each thing with all that states it. */
@@ -42,6 +43,9 @@ final class Things {
                 all.add(Told.of(row));
             }
         }
+        Set<String> ofOthers = snapshot.ofOthers(
+                all.stream().map(told -> told.entry().source()).toList());
+        all.removeIf(told -> ofOthers.contains(told.entry().source()));
         all.addAll(Appointments.in(snapshot, period, viewer));
         Map<Entry, Told> byEntry = new HashMap<>();
         all.forEach(told -> byEntry.put(told.entry(), told));

@@ -1,5 +1,7 @@
 package datapunk.lake.store.query.scan;
 
+import datapunk.lake.bus.store.Period;
+import datapunk.lake.model.Feed;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.table.FixTable;
 import datapunk.lake.model.table.FixTable.Column;
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 
 /** Reads fixes from the table {@code block}, only the columns that an answer needs. */
 public final class BlockScan {
@@ -21,6 +24,9 @@ public final class BlockScan {
 
     private static final int FIRST = 2;
     private static final int DAYS_AT_ONCE = 128;
+
+    /** A phone sends ten times as many fixes a day as an export has. */
+    private static final int LIVE_DAYS_AT_ONCE = 8;
     /** Bytes before the elements of a binary array. Each element is preceded by its length. */
     private static final int ARRAY_HEAD = 20;
 
@@ -44,11 +50,12 @@ public final class BlockScan {
         if (wanted.isEmpty()) {
             return;
         }
-        Supplier<RowSet<Row>> coming = startRead(snapshot, wanted, 0);
-        for (int from = 0; from < wanted.size(); from += DAYS_AT_ONCE) {
+        List<List<DayKey>> portions = portions(snapshot, wanted);
+        Supplier<RowSet<Row>> coming = startRead(snapshot, portions.getFirst());
+        for (int next = 1; next <= portions.size(); next++) {
             RowSet<Row> rows = coming.get();
-            if (from + DAYS_AT_ONCE < wanted.size()) {
-                coming = startRead(snapshot, wanted, from + DAYS_AT_ONCE);
+            if (next < portions.size()) {
+                coming = startRead(snapshot, portions.get(next));
             }
             for (Row row : rows) {
                 keys(row, visitor);
@@ -56,9 +63,19 @@ public final class BlockScan {
         }
     }
 
+    /** Days in portions that fit into the memory. */
+    public static List<List<DayKey>> portions(LakeSnapshot snapshot, List<DayKey> wanted) {
+        return wanted.stream()
+                .gather(Gatherers.windowFixed(hasLive(snapshot, wanted) ? LIVE_DAYS_AT_ONCE : DAYS_AT_ONCE))
+                .toList();
+    }
+
+    static boolean hasLive(LakeSnapshot snapshot, List<DayKey> keys) {
+        return keys.stream().anyMatch(key -> Feed.isLive(snapshot.feeds().getOrDefault(key.stream(), "")));
+    }
+
     /** Starts to read some days, so that the database works while earlier days are processed. */
-    private static Supplier<RowSet<Row>> startRead(LakeSnapshot snapshot, List<DayKey> wanted, int from) {
-        List<DayKey> some = wanted.subList(from, Math.min(from + DAYS_AT_ONCE, wanted.size()));
+    private static Supplier<RowSet<Row>> startRead(LakeSnapshot snapshot, List<DayKey> some) {
         return snapshot.begin("block_keys", streams(some), days(some));
     }
 
@@ -95,7 +112,7 @@ public final class BlockScan {
         }
         Exports exports = new Exports(snapshot, wanted, moment);
         Preferences preferences = new Preferences(snapshot);
-        return read(snapshot, "block_all", wanted).stream()
+        return whole(snapshot, wanted).stream()
                 .map(exports::stated)
                 .filter(stated -> stated.day().table().size() > 0)
                 .map(stated -> preferences.select(stated.day(), stated::newest))
@@ -104,7 +121,20 @@ public final class BlockScan {
 
     /** The fixes of these days, one row per key, with all columns that an answer shows. */
     public static List<DayFixes> shown(LakeSnapshot snapshot, List<DayKey> wanted) {
-        List<DayFixes> days = read(snapshot, "block_values", wanted);
+        return shown(snapshot, wanted, Period.ALWAYS);
+    }
+
+    /** The same, but fixes outside of a period may be missing. */
+    public static List<DayFixes> shown(LakeSnapshot snapshot, List<DayKey> wanted, Period period) {
+        if (wanted.isEmpty()) {
+            return List.of();
+        }
+        List<DayFixes> days = tables(snapshot.rows(
+                "block_values",
+                streams(wanted),
+                days(wanted),
+                Math.floorDiv(period.from(), BlockWindow.HOUR),
+                Math.ceilDiv(period.to(), BlockWindow.HOUR)));
         List<DayKey> contested = days.stream()
                 .filter(day -> PayloadSelection.hasConflicts(day.table()))
                 .map(DayFixes::key)
@@ -115,7 +145,7 @@ public final class BlockScan {
         var settled = new TreeMap<DayKey, DayFixes>();
         days.forEach(day -> settled.put(day.key(), day));
         Preferences preferences = new Preferences(snapshot);
-        for (DayFixes day : read(snapshot, "block_all", contested)) {
+        for (DayFixes day : whole(snapshot, contested)) {
             settled.put(
                     day.key(),
                     preferences.select(
@@ -132,12 +162,13 @@ public final class BlockScan {
         return keys.stream().map(DayKey::day).toArray(Integer[]::new);
     }
 
-    private static List<DayFixes> read(LakeSnapshot snapshot, String sql, List<DayKey> wanted) {
-        if (wanted.isEmpty()) {
-            return List.of();
-        }
+    private static List<DayFixes> whole(LakeSnapshot snapshot, List<DayKey> wanted) {
+        return tables(snapshot.rows("block_all", streams(wanted), days(wanted)));
+    }
+
+    private static List<DayFixes> tables(RowSet<Row> rows) {
         var found = new ArrayList<DayFixes>();
-        for (Row row : snapshot.rows(sql, streams(wanted), days(wanted))) {
+        for (Row row : rows) {
             var key = new DayKey(row.getInteger(1), row.getLong(0));
             byte[] content = content(row, key.day(), CONTENT);
             if (found.isEmpty() || !found.getLast().key().equals(key)) {

@@ -1,6 +1,7 @@
 package datapunk.lake.store.query.scan;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.model.Feed;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.store.index.PendingFixes;
@@ -12,6 +13,7 @@ import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.SqlConnection;
 import io.vertx.sqlclient.Tuple;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,6 +90,16 @@ public final class LakeSnapshot {
     public Map<Long, String> feeds() {
         awaitHead();
         return feeds;
+    }
+
+    /** Those of some feeds whose devices are somebody else's, so that they are no part of the person's life. */
+    public Set<String> ofOthers(Collection<String> names) {
+        String[] live = names.stream().filter(Feed::isLive).distinct().toArray(String[]::new);
+        return live.length == 0
+                ? Set.of()
+                : rows("feeds_of_others", (Object) live).stream()
+                        .map(row -> row.getString(0))
+                        .collect(Collectors.toSet());
     }
 
     /** Runs the statement of this name, whose first parameter is the shard. */

@@ -39,6 +39,14 @@ public final class SeriesScan {
                 .toList();
     }
 
+    /** Number of the measurements that devices have sent about some days. */
+    public static long liveValues(LakeSnapshot snapshot, ObservationKind kind, int fromDay, int toDay) {
+        return snapshot.rows("series_live", kind.code(), fromDay, toDay)
+                .iterator()
+                .next()
+                .getLong(0);
+    }
+
     /** Days summed up by steps of this many minutes, ordered by source and day. */
     public static List<SourceDay<Rollup>> rollups(
             LakeSnapshot snapshot, ObservationKind kind, int fromDay, int toDay, int minutes) {

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 
 /** Merges the fixes of one day from several streams in the order of time, stream and row. */
 public final class TimeOrder {
-    private static final int ROW_BITS = 26;
-    private static final int STREAM_BITS = 10;
+    private static final int ROW_BITS = 24;
+    private static final int STREAM_BITS = 12;
 
     private TimeOrder() {}
 
