@@ -17,6 +17,8 @@ import picocli.CommandLine.Command;
             IngestBench.class,
             RecordsBench.class,
             SeriesBench.class,
+            LiveBench.class,
+            SoakBench.class,
             LargeBench.class,
             FormatsBench.class,
             TimelineBench.class,

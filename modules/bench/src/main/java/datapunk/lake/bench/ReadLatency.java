@@ -72,7 +72,14 @@ final class ReadLatency {
     /** Measures questions that are asked for the first time, and adds the 95th percentile to the result. */
     static void p95(LakeProcess lake, JsonObject result, Consumer<String> out, String name, NumberedPath path)
             throws IOException, InterruptedException {
-        for (int i = 0; i < WARM_UP; i++) {
+        p95(lake, result, out, name, path, WARM_UP);
+    }
+
+    /** The same after so many questions that warm up. */
+    static void p95(
+            LakeProcess lake, JsonObject result, Consumer<String> out, String name, NumberedPath path, int warmUp)
+            throws IOException, InterruptedException {
+        for (int i = 0; i < warmUp; i++) {
             lake.seconds(path.of(ROUNDS + i));
         }
         List<Double> times = new ArrayList<>();

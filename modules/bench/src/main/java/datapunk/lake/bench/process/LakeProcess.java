@@ -4,6 +4,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -84,6 +85,24 @@ public final class LakeProcess implements AutoCloseable {
     /** Its process id. */
     public long pid() {
         return process.pid();
+    }
+
+    /** A port on which nothing listens now. */
+    public static int freePort() throws IOException {
+        try (var socket = new ServerSocket(0)) {
+            return socket.getLocalPort();
+        }
+    }
+
+    /** The port of its API. */
+    public int port() {
+        return port;
+    }
+
+    /** Sends JSON as the owner. @return the answer */
+    public JsonObject post(String path, JsonObject body) throws IOException, InterruptedException {
+        return new JsonObject(Buffer.buffer(
+                send("POST", path, key, BodyPublishers.ofString(body.encode())).body()));
     }
 
     /** Its address, without a slash at the end. */

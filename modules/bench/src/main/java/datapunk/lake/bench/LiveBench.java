@@ -1,0 +1,170 @@
+package datapunk.lake.bench;
+
+import datapunk.lake.bench.live.BareInserts;
+import datapunk.lake.bench.live.Books;
+import datapunk.lake.bench.live.FoldTimes;
+import datapunk.lake.bench.live.Load;
+import datapunk.lake.bench.live.Phone;
+import datapunk.lake.bench.live.Wire;
+import datapunk.lake.bench.process.LakeProcess;
+import datapunk.lake.servers.PrivatePostgres;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code ./lake bench live}: how fast a lake acknowledges what phones send, and what a day of many phones costs. */
+@Command(
+        name = "live",
+        mixinStandardHelpOptions = true,
+        description = "Send points by HTTP and MQTT, and compare with a bare INSERT and commit for each.")
+final class LiveBench extends ServerBench {
+    /** Early enough that no phone reaches the present. */
+    static final Instant START = Instant.parse("2024-01-01T00:00:00Z");
+
+    private static final int HOUSEHOLD = 50;
+    private static final int WARM_UP = 1000;
+    private static final String BYTES = "select sum(pg_total_relation_size(relid)) from pg_stat_user_tables";
+
+    @Option(names = "--connections", defaultValue = "32", description = "Phones that send at once (${DEFAULT-VALUE}).")
+    private int connections = 32;
+
+    @Option(
+            names = "--seconds",
+            defaultValue = "15",
+            description = "Length of each measurement, and of the warming up before it (${DEFAULT-VALUE}).")
+    private int seconds = 15;
+
+    @Option(names = "--quick", description = "Leave out the day of 50 phones.")
+    private boolean quick;
+
+    private final List<Phone> all = new ArrayList<>();
+
+    @Override
+    void measure(Path folder, PrivatePostgres postgres) throws IOException, InterruptedException {
+        int mqtt = LakeProcess.freePort();
+        settings.put("LAKE_MQTT_PORT", String.valueOf(mqtt));
+        var reference = ReferenceTable.ofPoints(postgres);
+        try (LakeProcess lake = start(folder, postgres);
+                Connection database = reference.connect()) {
+            if (!quick) {
+                day(lake, reference);
+            }
+            List<Phone> phones = add(lake, "owntracks", connections);
+            reference.prepare();
+            put("insert_per_s", BareInserts.perSecond(phones, reference::connect, Duration.ofSeconds(seconds)));
+            reference.run("drop table points");
+            try (var load = new Load(phones, Wire.http(lake.port()), Load.Plan.flatOut(1))) {
+                rate(lake, load, "acked_per_s", "p99_ms");
+                put("ratio_to_insert", result.getDouble("acked_per_s") / result.getDouble("insert_per_s"));
+                foldDelay(load, database);
+            }
+            try (var load = new Load(phones, Wire.mqtt(mqtt), Load.Plan.flatOut(1))) {
+                rate(lake, load, "mqtt_per_s", "mqtt_p99_ms");
+            }
+            try (var load =
+                    new Load(add(lake, "overland", connections), Wire.http(lake.port()), Load.Plan.flatOut(100))) {
+                rate(lake, load, "batch_points_per_s", "batch_p99_ms");
+            }
+            put("seen_after_s", lake.seconds("/api/sources"));
+            put("peak_rss_mb", Cpu.peakMegabytes(lake.pid()));
+            report(Books.of(all, lake, database), result);
+        } catch (SQLException e) {
+            throw new IOException(e);
+        }
+    }
+
+    /** Adds the books to a result; fails if they are not balanced. */
+    static void report(Books books, JsonObject result) throws IOException {
+        say(books.toString());
+        result.put("acknowledged", books.acknowledged())
+                .put("lost", books.lost())
+                .put("duplicate", books.duplicate())
+                .put("rejected", books.rejected());
+        if (!books.isBalanced()) {
+            throw new IOException("the books are not balanced: " + books);
+        }
+    }
+
+    private List<Phone> add(LakeProcess lake, String app, int count) throws IOException, InterruptedException {
+        List<Phone> phones = Phone.add(lake, app, count, START);
+        all.addAll(phones);
+        return phones;
+    }
+
+    private void rate(LakeProcess lake, Load load, String perSecond, String p99) throws InterruptedException {
+        lake.pause(seconds * 1000);
+        long before = load.points();
+        long begun = System.nanoTime();
+        lake.pause(seconds * 1000);
+        long ended = System.nanoTime();
+        put(perSecond, (load.points() - before) * 1e9 / (ended - begun));
+        if (!load.failures().isEmpty()) {
+            say("not acknowledged at first: " + load.failures());
+        }
+        put(p99, Load.Acknowledgement.p99(load.between(begun, ended)));
+    }
+
+    private void foldDelay(Load load, Connection database) throws SQLException {
+        long begun = System.nanoTime();
+        var folds = new FoldTimes(database, Duration.ofSeconds(seconds));
+        List<Load.Acknowledgement> came = load.between(begun, System.nanoTime());
+        double during =
+                Load.Acknowledgement.p99(came.stream().filter(folds::overlaps).toList());
+        double between = Load.Acknowledgement.p99(
+                came.stream().filter(a -> !folds.overlaps(a)).toList());
+        put("p99_during_fold_ms", during);
+        put("fold_delay_ms", Math.max(0, during - between));
+    }
+
+    /** Nearly a day as fast as it is taken, point by point; then questions, while the phones go on at their own pace. */
+    private void day(LakeProcess lake, ReferenceTable database) throws IOException, InterruptedException {
+        long empty = database.number(BYTES);
+        List<Phone> phones = add(lake, "owntracks", HOUSEHOLD);
+        say("a day of " + HOUSEHOLD + " phones …");
+        for (int hour = 1; hour <= 24; hour++) {
+            try (var load = new Load(
+                    phones,
+                    Wire.http(lake.port()),
+                    new Load.Plan(1, Duration.ZERO, hour * Phone.DAY / 24 - 30, false))) {
+                load.await();
+            }
+            lake.seconds("/api/sources");
+            database.run("vacuum"); // in a real hour autovacuum has sixty turns
+        }
+        try (var _ = new Load(
+                phones,
+                Wire.http(lake.port()),
+                new Load.Plan(1, Duration.ofSeconds(Phone.INTERVAL), Integer.MAX_VALUE, false))) {
+            LocalDate day = ReadLatency.firstDay(lake);
+            String city = ReadLatency.busiestTile(lake, 12);
+            String to = "&to=" + day.plusYears(1);
+            ask(lake, "day_world_tile_ms", i -> "/api/tiles/0/0/0.mvt?from=" + ReadLatency.monthsBefore(day, i) + to);
+            ask(
+                    lake,
+                    "day_city_tile_ms",
+                    i -> "/api/tiles/" + city + ".mvt?from=" + ReadLatency.monthsBefore(day, i) + to);
+            ask(
+                    lake,
+                    "day_points_ms",
+                    i -> "/api/points?limit=1000&from=" + START.plusSeconds(60L * i) + "&to=" + day.plusDays(1));
+        }
+        put(
+                "day_bytes_per_point",
+                (double) (database.number(BYTES) - empty)
+                        / phones.stream().mapToInt(Phone::acknowledged).sum());
+    }
+
+    private void ask(LakeProcess lake, String name, ReadLatency.NumberedPath path)
+            throws IOException, InterruptedException {
+        ReadLatency.p95(lake, result, ServerBench::say, name, path, WARM_UP);
+    }
+}
