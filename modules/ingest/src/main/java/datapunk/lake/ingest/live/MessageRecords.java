@@ -2,18 +2,22 @@ package datapunk.lake.ingest.live;
 
 import datapunk.lake.bus.store.StoreWriteApi.RejectedRecord;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.json.ParsedTimestamp;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.MeasurementRecord;
 import datapunk.lake.model.PositionRecord;
 import datapunk.lake.model.SourceRecord;
 import datapunk.lake.model.Span;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.LongPredicate;
+import java.util.regex.Pattern;
 
 /** Collects what a reader finds in one message, by the sender that it names. */
 final class MessageRecords {
@@ -25,20 +29,28 @@ final class MessageRecords {
     private static final int LONGEST_SENDER = 100;
     private static final int LONGEST_ATTRIBUTES = 8192;
 
+    /** What looks like a time in a record that could not be read: seconds or milliseconds of the epoch, or ISO 8601. */
+    private static final Pattern TIME = Pattern.compile(
+            "(?<![\\d.])[12]\\d{9}(\\d{3})?(?!\\d)|\\d{4}-\\d\\d-\\d\\dT[\\d:.]{8,18}(Z|[+-][\\d:]{4,5})");
+
+    /** Other times come from a broken clock, and do not say of when a message tells. */
+    private static final long EARLIEST = Instant.parse("1990-01-01T00:00:00Z").toEpochMilli();
+
+    private static final long LATEST = Instant.parse("2200-01-01T00:00:00Z").toEpochMilli();
+
     private final LongPredicate wanted;
     private final Map<String, List<SourceRecord>> records = new LinkedHashMap<>();
     private final List<RejectedRecord> rejects = new ArrayList<>();
     private int size;
-    private long first;
-    private long last;
+    private final long received;
+    private final LongSummaryStatistics times = new LongSummaryStatistics();
     private long position;
     private boolean overflowed;
 
     /** @param received UTC milliseconds @param wanted the indexes of the elements that are collected */
     MessageRecords(long received, LongPredicate wanted) {
         this.wanted = wanted;
-        this.first = received;
-        this.last = received;
+        this.received = received;
     }
 
     Map<String, List<SourceRecord>> bySender() {
@@ -54,9 +66,9 @@ final class MessageRecords {
         return overflowed;
     }
 
-    /** From the first to the last time that the message states, or at which it came. */
+    /** From the first to the last time that the message states; when it came, if it states none. */
     Span tells() {
-        return Span.between(first, last);
+        return times.getCount() == 0 ? Span.between(received, received) : Span.between(times.getMin(), times.getMax());
     }
 
     /** The sink for the records of one sender. */
@@ -90,8 +102,7 @@ final class MessageRecords {
             case MeasurementRecord m -> m.span().start();
             case ItemRecord i -> i.span().start();
         };
-        first = Math.min(first, time.orElse(first));
-        last = Math.max(last, time.orElse(last));
+        time.ifPresent(this::note);
         overflowed |= ++size > MOST_RECORDS || records.size() > MOST_SENDERS;
         if (record instanceof PositionRecord p
                 && Objects.toString(p.attributes()).length() > LONGEST_ATTRIBUTES) {
@@ -101,8 +112,17 @@ final class MessageRecords {
         }
     }
 
+    private void note(long time) {
+        if (time > EARLIEST && time < LATEST) {
+            times.accept(time);
+        }
+    }
+
     private void addReject(String reason, String field, long index, String fragment) {
         position = index;
+        TIME.matcher(fragment)
+                .results()
+                .forEach(found -> ParsedTimestamp.parse(found.group()).ifPresent(time -> note(time.millis())));
         overflowed |= rejects.size() >= MOST_REJECTS;
         if (!overflowed && wanted.test(index)) {
             rejects.add(new RejectedRecord(index, reason, field, index, fragment));
