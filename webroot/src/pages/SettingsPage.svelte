@@ -15,6 +15,7 @@
   import Look from '../settings/Look.svelte'
   import Section from '../settings/Section.svelte'
   import Streets from '../settings/Streets.svelte'
+  import Webhooks from '../settings/Webhooks.svelte'
   import { health } from '../state/health.svelte'
   import { imports } from '../state/imports.svelte'
   import { kinds } from '../state/kinds.svelte'
@@ -100,6 +101,7 @@
       <Devices devices={loaded?.devices} carried={loaded?.carried ?? []} />
       <Corrections corrections={loaded?.corrections} places={places.all ?? []} devices={loaded?.devices ?? []} />
       <Streets />
+      <Webhooks />
       {#if held.length}<Section title={s.kinds}><div class="held"><KindRows rows={held} /></div></Section>{/if}
       <Section title={s.keptSafe}>
         <div class="line">

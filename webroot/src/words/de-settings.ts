@@ -2,6 +2,35 @@ import { bytes, count, plural } from '../logic/format'
 import { system } from './de-system'
 
 export const settings: typeof import('./en-settings').settings = {
+  webhooks: {
+    title: 'Ausgehende Webhooks',
+    none: 'Der See meldet sich bei niemandem. Ein Webhook sagt einem anderen Programm, etwa Home Assistant, was hier geschieht.',
+    add: 'Webhook hinzufügen',
+    address: 'Adresse des Webhooks',
+    what: 'Was er erfährt',
+    types: { position: 'Positionen', import: 'Beendete Importe', days: 'Geänderte Tage' },
+    inBox: 'in einem Gebiet',
+    notice: 'Wem diese Adresse gehört, der erfährt, wo deine Geräte sind.',
+    save: 'Hinzufügen',
+    secret: 'Mit diesem Geheimnis kann der Empfänger prüfen, ob eine Nachricht von deinem See kommt. Du siehst es nur jetzt.',
+    test: 'Testen',
+    remove: 'Entfernen',
+    removeTitle: 'Diesen Webhook entfernen?',
+    removeText: (url: string) => `An ${url} wird nichts mehr gesendet, auch nicht, was noch wartet.`,
+    delivered: (n: number) => `${count(n)} zugestellt`,
+    waiting: (n: number, at: string) => `${plural(n, 'Ereignis wartet', 'Ereignisse warten')}. Nächster Versuch um ${at}.`,
+    missed: (n: number) => `Bis zu ${plural(n, 'Ereignis konnte', 'Ereignisse konnten')} nicht für ihn aufgehoben werden.`,
+    refused: (status: number) => `Der Empfänger hat mit ${status} geantwortet. Prüfe die Adresse und sein Protokoll.`,
+    outcomes: {
+      delivered: 'Die Nachricht ist angekommen.',
+      redirected: 'Die Adresse leitet zu einer anderen weiter. Füge stattdessen diese hinzu.',
+      timeout: 'Der Empfänger hat nicht rechtzeitig geantwortet.',
+      unreachable: 'Dort antwortet nichts. Läuft der Empfänger?',
+      'host-unknown': 'Es wurde kein Rechner mit diesem Namen gefunden.',
+      'tls-failed': 'Es kam keine sichere Verbindung zustande. Prüfe das Zertifikat des Empfängers.',
+      'address-forbidden': 'Der See darf diese Adresse nicht aufrufen.',
+    },
+  },
   streets: {
     title: 'Straßen',
     add: 'Straßenkarte hinzufügen',

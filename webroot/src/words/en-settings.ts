@@ -3,6 +3,35 @@ import { system } from './en-system'
 
 /** The settings, signing in, messages, keys and the page of all parts. */
 export const settings = {
+  webhooks: {
+    title: 'Outgoing webhooks',
+    none: 'The lake calls nobody. A webhook tells another program, such as Home Assistant, what happens here.',
+    add: 'Add a webhook',
+    address: 'Address of the webhook',
+    what: 'What it is told',
+    types: { position: 'Positions', import: 'Ended imports', days: 'Changed days' },
+    inBox: 'in one area',
+    notice: 'Whoever has this address learns where your devices are.',
+    save: 'Add',
+    secret: 'With this secret the receiver can check that a message is from your lake. It is shown only now.',
+    test: 'Test',
+    remove: 'Remove',
+    removeTitle: 'Remove this webhook?',
+    removeText: (url: string) => `Nothing more is sent to ${url}, not even what still waits.`,
+    delivered: (n: number) => `${count(n)} delivered`,
+    waiting: (n: number, at: string) => `${plural(n, 'event waits', 'events wait')}. Next attempt at ${at}.`,
+    missed: (n: number) => `Up to ${plural(n, 'event')} could not be kept for it.`,
+    refused: (status: number) => `The receiver answered ${status}. Check the address and its log.`,
+    outcomes: {
+      delivered: 'The message arrived.',
+      redirected: 'The address leads on to another one. Add that one instead.',
+      timeout: 'The receiver did not answer in time.',
+      unreachable: 'Nothing answers there. Is the receiver running?',
+      'host-unknown': 'No machine of this name was found.',
+      'tls-failed': 'There was no safe connection. Check the certificate of the receiver.',
+      'address-forbidden': 'The lake may not call this address.',
+    },
+  },
   streets: {
     title: 'Streets',
     add: 'Add a street map',
