@@ -37,7 +37,7 @@ final class DeviceRequest {
     private static final Pattern NAME = Pattern.compile("[^\\p{Cc}\\p{Cs}]{1,60}");
     private static final Pattern MAPPED = Pattern.compile("[^\\p{Cc}\\p{Cs}]{0,200}");
     private static final int MOST_MAPPED = 50;
-    /** The size of a key of libsodium's secret box, which OwnTracks uses. */
+    /** The size of a key of libsodium's secret box, which OwnTracks uses. Home Assistant writes it in hex. */
     private static final int SECRET_BYTES = 32;
 
     private static final int KEY_BYTES = 16;
@@ -141,7 +141,7 @@ final class DeviceRequest {
 
     private String secret() {
         String secret = text("secret").orElse("");
-        if (secret.getBytes(StandardCharsets.UTF_8).length > SECRET_BYTES || secret.indexOf(0) >= 0) {
+        if ((secret.getBytes(StandardCharsets.UTF_8).length > SECRET_BYTES && !secret.matches("\\p{XDigit}{64}")) || secret.indexOf(0) >= 0) {
             throw malformed("The secret may have " + SECRET_BYTES + " bytes at most. Choose a shorter one in the app too.");
         }
         return secret;
