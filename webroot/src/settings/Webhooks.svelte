@@ -1,7 +1,7 @@
 <script lang="ts">
   import { errorText } from '../api/http'
   import { addWebhook, EVENT_TYPES, type EventType, type NewWebhook, type PostResult, removeWebhook, testWebhook, type Webhook, webhooks } from '../api/webhooks'
-  import { clock, recentTime } from '../logic/format'
+  import { clock, recentDay } from '../logic/format'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
   import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'
@@ -61,7 +61,7 @@
   <div class="hook">
     <p>{h.url}</p>
     <p class="dim">{wants(h)}</p>
-    {#if h.last}<p class={h.last.outcome === 'delivered' ? 'dim' : 'wrong'}>{recentTime(h.last.at)} · {said(h.last)}</p>{/if}
+    {#if h.last}<p class={h.last.outcome === 'delivered' ? 'dim' : 'wrong'}>{w.settings.when(recentDay(h.last.at), clock(h.last.at))} · {said(h.last)}</p>{/if}
     {#if h.nextAttempt}<p class="dim">{s.waiting(h.waiting, clock(h.nextAttempt))}</p>{/if}
     {#if h.missed}<p class="wrong">{s.missed(h.missed)}</p>{/if}
   </div>
@@ -96,9 +96,13 @@
     overflow-wrap: anywhere;
   }
 
+  .hook p + p {
+    font: var(--t13);
+  }
+
   .tools {
     display: flex;
-    gap: 0 var(--s16);
+    gap: var(--s16);
   }
 
   [aria-busy='true'] button {
@@ -113,8 +117,17 @@
   }
 
   summary,
-  label {
-    padding: var(--s8) 0;
+  label,
+  form {
+    padding-block: var(--s8);
+  }
+
+  @media (min-width: 701px) {
+    details,
+    label,
+    [role='alert'] {
+      padding-inline: var(--s12);
+    }
   }
 
   form,

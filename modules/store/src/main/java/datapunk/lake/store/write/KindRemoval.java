@@ -4,6 +4,7 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.StoreWriteApi.RemoveKinds;
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.store.day.KindCodes;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -16,6 +16,7 @@ import datapunk.lake.bus.store.StoreWriteApi.UnfinishedImport;
 import datapunk.lake.bus.store.StoreWriteApi.UnfinishedImports;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
+import datapunk.lake.store.day.KindCodes;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

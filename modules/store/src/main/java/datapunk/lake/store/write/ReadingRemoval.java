@@ -2,6 +2,7 @@ package datapunk.lake.store.write;
 
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.store.day.DayRemoval;
+import datapunk.lake.store.day.KindCodes;
 import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.day.StoredDays;
 import datapunk.lake.store.day.Stream;

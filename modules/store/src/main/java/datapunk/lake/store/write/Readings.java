@@ -9,6 +9,7 @@ import datapunk.lake.bus.store.StoreWriteApi.OpenFile;
 import datapunk.lake.bus.store.StoreWriteApi.ReaderVersion;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.store.day.KindCodes;
 import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.write.LedgerWriter.Running;
 import java.nio.charset.StandardCharsets;

@@ -12,6 +12,7 @@ import datapunk.lake.bus.store.FolderStoreApi.StoredFolder;
 import datapunk.lake.bus.store.FolderStoreApi.StoredFolders;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.WriteConnections;
+import datapunk.lake.store.day.KindCodes;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package datapunk.lake.store.write;
+package datapunk.lake.store.day;
 
 import datapunk.lake.model.ObservationKind;
 import java.sql.Array;
@@ -8,15 +8,16 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /** Kinds of observations as tables hold them: an array of codes in their order. */
-final class KindCodes {
+public final class KindCodes {
     private KindCodes() {}
 
-    static String[] of(Collection<ObservationKind> kinds) {
+    /** The codes of some kinds. */
+    public static String[] of(Collection<ObservationKind> kinds) {
         return kinds.stream().map(ObservationKind::code).sorted().toArray(String[]::new);
     }
 
     /** The kinds of an array; one that only a newer version knows is left out. */
-    static Set<ObservationKind> of(Array array) throws SQLException {
+    public static Set<ObservationKind> of(Array array) throws SQLException {
         Set<ObservationKind> kinds = EnumSet.noneOf(ObservationKind.class);
         for (Object code : (Object[]) array.getArray()) {
             ObservationKind.of(String.valueOf(code)).ifPresent(kinds::add);
