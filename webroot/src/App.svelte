@@ -32,6 +32,7 @@
     memories: () => import('./pages/MemoriesPage.svelte'),
     search: () => import('./pages/SearchPage.svelte'),
     add: () => import('./pages/AddPage.svelte'),
+    devices: () => import('./pages/DevicesPage.svelte'),
     settings: () => import('./pages/SettingsPage.svelte'),
     health: () => import('./pages/HealthPage.svelte'),
     cache: () => import('./pages/CachePage.svelte'),

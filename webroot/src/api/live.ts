@@ -1,3 +1,4 @@
+import type { PositionFrame } from './devices'
 import type { Frame } from './types'
 
 const PING_INTERVAL = 20_000
@@ -10,7 +11,7 @@ export const backoff = (n: number): number => Math.min(10_000, 500 * 2 ** n)
  * Opens the WebSocket for live messages and returns a function that closes it. A broken connection is opened again, with
  * growing delays. A socket that was silent for too long counts as broken. `protocols` are read at each attempt. `onstate` tells whether it is connected.
  */
-export function connectLive(protocols: () => string[], onframe: (f: Frame) => void, onstate: (connected: boolean) => void): () => void {
+export function connectLive(protocols: () => string[], onframe: (f: Frame | PositionFrame) => void, onstate: (connected: boolean) => void): () => void {
   let socket: WebSocket | undefined
   let attempt = 0
   let lastFrameAt = 0
@@ -29,7 +30,7 @@ export function connectLive(protocols: () => string[], onframe: (f: Frame) => vo
     }
     socket.onmessage = (e) => {
       lastFrameAt = Date.now()
-      onframe(JSON.parse(String(e.data)) as Frame)
+      onframe(JSON.parse(String(e.data)) as Frame | PositionFrame)
     }
     socket.onclose = () => {
       if (closed) return

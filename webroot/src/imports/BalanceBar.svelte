@@ -6,8 +6,8 @@
   import { isBalanced, segments } from '../logic/ledger'
   import { w } from '../words'
 
-  /** What became of every entry that was read. `what`: the file or files. */
-  let { balance, what }: { balance: Balance; what: string } = $props()
+  /** What became of every entry that was read. `what`: the file or files. `meanings`: for what came in no file. */
+  let { balance, what, meanings }: { balance: Balance; what: string; meanings?: typeof MEANINGS } = $props()
   const a = w.add.account
   const parts = $derived(segments(balance))
   const MEANINGS = { stored: a.storedText, duplicate: a.duplicateText, superseded: a.supersededText, rejected: a.rejectedText }
@@ -21,7 +21,7 @@
         <tr><th scope="row">{a.read}</th><td class="dim">{what}</td><td>{count(balance.read)}</td></tr>
         {#each parts as p (p.key)}
           {#if p.count || p.key !== 'superseded'}
-            <tr><th scope="row"><i class="swatch {p.key}"></i>{a[p.key]}</th><td class="dim">{p.count ? MEANINGS[p.key] : ''}</td><td>{count(p.count)}</td></tr>
+            <tr><th scope="row"><i class="swatch {p.key}"></i>{a[p.key]}</th><td class="dim">{p.count ? (meanings ?? MEANINGS)[p.key] : ''}</td><td>{count(p.count)}</td></tr>
           {/if}
         {/each}
       </tbody>

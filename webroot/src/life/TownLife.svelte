@@ -10,14 +10,16 @@
   import { partsOf } from '../logic/story'
   import { waysOf } from '../day/scene'
   import MapView from '../map/MapView.svelte'
-  import { type Colour, EMPTY_SCENE, type Scene } from '../map/scene'
+  import { type Colour, EMPTY_SCENE, ownDot, type Scene } from '../map/scene'
   import LifeRibbon from '../parts/LifeRibbon.svelte'
+  import { devices } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'
   import { look } from '../state/look.svelte'
   import { places } from '../state/places.svelte'
   import { href, router } from '../state/router.svelte'
   import { w } from '../words'
   import LifeFrame from './LifeFrame.svelte'
+  import Now from './Now.svelte'
   import type { Row } from './SideList.svelte'
 
   /** A life in a single town. Up to two weeks open into their hours; more get a stroke for every day, the taller the farther one went. */
@@ -81,7 +83,7 @@
   })
   const near = $derived(known.filter((p) => !town || (Math.abs(p.lon - town.lon) < 0.09 && Math.abs(p.lat - town.lat) < 0.05)))
   const start = $derived.by(() => {
-    const bounds = boundsOf(near.map((p): LonLat => [p.lon, p.lat]))
+    const bounds = boundsOf([...near, ...(devices.here ? [devices.here] : [])].map((p): LonLat => [p.lon, p.lat]))
     const padding = isPhone ? { top: 84, right: 40, bottom: 30, left: 40 } : { top: 50, right: hasSide ? 340 : 80, bottom: 50, left: 420 }
     return bounds ? viewOf(bounds, width, isPhone ? height * 0.36 : height - BAND - bandHeight, padding, 14) : { lon: town?.lon ?? 10, lat: town?.lat ?? 30, zoom: 11 }
   })
@@ -108,7 +110,7 @@
 
 <LifeFrame bind:width bind:height idle={idle && !!places.all} ribbonHeight={bandHeight} isOnLand {headline} homes={town ? [town] : []} {playing} onplay={play} sideTitle={isShort ? w.life.timeSpent : w.life.visits} {rows}>
   {#snippet map()}
-    {#if places.all && (!isShort || days.length)}<MapView {scene} {start} label={w.places.map} events={{ idle: (is) => (idle = is), picked: (_, id) => id && router.navigate({ page: 'place', id }) }} />{/if}
+    {#if places.all && (!isShort || days.length)}<MapView {scene} {start} subject={devices.here && 'now'} dots={ownDot(devices.here)} label={w.places.map} events={{ idle: (is) => (idle = is), picked: (_, id) => id && router.navigate({ page: 'place', id }) }} />{/if}
   {/snippet}
   {#snippet card()}
     {#if isShort}
@@ -126,6 +128,7 @@
   {/snippet}
   {#snippet said()}
     {#if at !== undefined}<a href={href('day', isoOf(at))}><b>{fullDay(at)}</b></a> <span class="dim">{distanceText(kmOf(at) * 1000)}</span>
+    {:else if devices.here}<Now here={devices.here} />
     {:else if isShort}<b>{w.life.firstDays(days.length)}</b> <span class="dim">{w.life.oneRow}</span>
     {:else}<b>{w.life.oneStroke}</b> <span class="dim">{w.life.oneStrokeMeaning}</span>{/if}
   {/snippet}

@@ -1,4 +1,5 @@
 import type { Bounds } from '../api/types'
+import type { View } from './url'
 
 export type LonLat = [lon: number, lat: number]
 
@@ -35,6 +36,15 @@ export const toLonLat = ([x, y]: [number, number]): LonLat => [
 /** Width of the whole world in pixels at a zoom, with tiles of 512 pixels. */
 export const worldSize = (zoom: number): number => 512 * 2 ** zoom
 
+/** Pixels from the middle of a view to a position, the shorter way around the world. */
+export function offsetIn(view: View, at: LonLat): [x: number, y: number] {
+  const [[x, y], [x0, y0]] = [toWorld(at), toWorld([view.lon, view.lat])]
+  return [(x - x0 - Math.round(x - x0)) * worldSize(view.zoom), (y - y0) * worldSize(view.zoom)]
+}
+
+/** Whether two views show so nearly the same that it is not worth moving a map. */
+export const areAlike = (a: View, b: View): boolean => Math.abs(a.zoom - b.zoom) < 0.15 && Math.hypot(...offsetIn(a, [b.lon, b.lat])) < 24
+
 /** Bounds of the square that reaches `radius` pixels from a position at a zoom. */
 export function around(at: LonLat, zoom: number, radius: number): Bounds {
   const [x, y] = toWorld(at)
@@ -56,6 +66,10 @@ export function boundsOf(points: LonLat[]): Bounds | undefined {
   }
   return b
 }
+
+/** Bounds that hold one more position. */
+export const including = (b: Bounds | undefined, [lon, lat]: LonLat): Bounds =>
+  b ? [Math.min(b[0], lon), Math.min(b[1], lat), Math.max(b[2], lon), Math.max(b[3], lat)] : [lon, lat, lon, lat]
 
 export interface Padding {
   top: number

@@ -2,7 +2,7 @@ import { countsOf } from './entries'
 import type { ImportStatus, Ledger, LedgerFile, Progress, Source } from '../api/types'
 import { w } from '../words'
 import { hasEnded } from './ledger'
-import { sourceName as feedName } from './sources'
+import { liveName, sourceName as feedName } from './sources'
 import { fileShare, type UploadPhase } from './upload'
 
 /** A file that somebody handed in, with the name they know. */
@@ -36,7 +36,7 @@ const SOURCES: [RegExp, () => string][] = [
 /** What people call a source, from the name of a format or a feed. */
 export function sourceName(name: string): string {
   const known = SOURCES.find(([pattern]) => pattern.test(name))
-  return known ? known[1]() : feedName(name.replaceAll('-', '.'))
+  return liveName(name) ?? known?.[1]() ?? feedName(name.replaceAll('-', '.'))
 }
 
 /** The file itself, of a path that may lead into an archive. */

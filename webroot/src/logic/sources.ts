@@ -9,6 +9,16 @@ const BRANDS: Record<string, string> = {
   homeassistant: 'Home Assistant', overland: 'Overland', owntracks: 'OwnTracks', polarsteps: 'Polarsteps', strava: 'Strava', swarm: 'Swarm',
 }
 
+let liveNames = new Map<string, string>()
+
+/** Tells what the devices that send live are called now. */
+export function nameLiveSources(devices: { feed: string; name: string }[]): void {
+  liveNames = new Map(devices.map((d) => [d.feed, d.name]))
+}
+
+/** The name of the device behind a live source. Of one that was removed, its id is left. */
+export const liveName = (source: string): string | undefined => (source.startsWith('live.') ? (liveNames.get(source) ?? words(source.replace('live.', ''))) : undefined)
+
 /** What people call a source, by the name that /api/sources gives it. */
 export const sourceName = (source: string): string =>
-  (/^google\.(records|semantic|timeline)/.test(source) ? w.sources['google.timeline'] : w.sources[source]) ?? BRANDS[source] ?? words(source)
+  liveName(source) ?? (/^google\.(records|semantic|timeline)/.test(source) ? w.sources['google.timeline'] : w.sources[source]) ?? BRANDS[source] ?? words(source)

@@ -1,5 +1,5 @@
-import type { Day, Mode } from '../api/types'
-import { distance, type LonLat } from './geo'
+import type { Bounds, Day, Mode } from '../api/types'
+import { boundsOf, distance, type LonLat } from './geo'
 import { type Piece, pieces } from './story'
 
 /** The recorded points of a day as lines, for days without a story. */
@@ -7,6 +7,8 @@ export interface Track {
   pieces: Piece[]
   points: number
   metres: number
+  /** Of its lines, or of its points if they make none. */
+  bounds: Bounds | undefined
 }
 
 /** How many points the rest of a line may be shortened to. */
@@ -25,5 +27,5 @@ export function trackOf(day: Day): Track {
   const path = all.map((p) => p.at)
   const known = path.length > 1 ? pieces({ mode: 'cycle' satisfies Mode, path, seconds: all.map((p) => (p.time - start) / 1000) }) : []
   const metres = path.reduce((sum, p, i) => sum + (i ? distance(path[i - 1] ?? p, p) : 0), 0)
-  return { pieces: known, points: day.fixes.rows.length, metres }
+  return { pieces: known, points: day.fixes.rows.length, metres, bounds: boundsOf(known.length ? known.flatMap((p) => p.path) : path) }
 }

@@ -13,13 +13,13 @@ export interface View {
 }
 
 /** Pages without more in their address than a name and an id. */
-const PAGES = ['life', 'map', 'day', 'places', 'place', 'trips', 'trip', 'years', 'memories', 'search', 'add', 'settings', 'health', 'cache', 'sessions', 'about', 'parts'] as const
+const PAGES = ['life', 'map', 'day', 'places', 'place', 'trips', 'trip', 'years', 'memories', 'search', 'add', 'devices', 'settings', 'health', 'cache', 'sessions', 'about', 'parts'] as const
 export type Page = (typeof PAGES)[number]
 
 /** Everything that a URL says about the page. */
 export interface Route {
   page: Page
-  /** The day, place, trip (its first day), year or import that is shown. */
+  /** The day, place, trip (its first day), year, import or device that is shown. */
   id?: string
   view?: View
   range?: Range

@@ -1,26 +1,32 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
   import { ApiError } from '../api/http'
+  import { areAlike } from '../logic/geo'
   import type { View } from '../logic/url'
   import { lake } from '../state/lake.svelte'
   import { streets } from '../state/streets.svelte'
   import { attributions } from '../streets/maps'
   import { w } from '../words'
+  import Dots from './Dots.svelte'
   import { openMap } from './open'
-  import type { LakeMap, MapEvents, Scene } from './scene'
+  import type { Dot, LakeMap, MapEvents, Scene } from './scene'
 
   interface Props {
     scene: Scene
     start: View
+    /** What is shown, such as a day. With another one the map goes to `start`; with the same it follows `start` until somebody touches it. */
+    subject?: string | number | undefined
+    dots?: Dot[]
     events?: MapEvents
     map?: LakeMap | undefined
     /** What screen readers call the map. */
     label: string
   }
-  let { scene: given, start, events = {}, map = $bindable(), label }: Props = $props()
+  let { scene: given, start, subject, dots = [], events = {}, map = $bindable(), label }: Props = $props()
   const scene = $derived<Scene>({ ...given, streets: streets.all })
   const credits = $derived(attributions(streets.all))
   let isSimple = $state(false)
+  let drawn = $state.raw<View | undefined>()
   let el: HTMLDivElement
 
   /** While the lake is away, the page says so already. */
@@ -29,7 +35,7 @@
   }
 
   onMount(() => {
-    const opened = openMap(el, start, scene, { ...events, failed, simple: () => (isSimple = true) }, label, streets.load())
+    const opened = openMap(el, start, scene, { ...events, failed, drawn: (view) => (drawn = view), simple: () => (isSimple = true) }, label, streets.load())
     map = opened
     return () => {
       map = undefined
@@ -44,6 +50,15 @@
     painted = next
   })
 
+  let fitted = untrack(() => ({ subject, view: start, isTouched: false }))
+  const touch = () => (fitted.isTouched = true)
+  $effect(() => {
+    const view = start
+    if (!map || subject === undefined || (subject === fitted.subject && (fitted.isTouched || areAlike(fitted.view, view)))) return
+    fitted = { subject, view, isTouched: false }
+    map.show(view)
+  })
+
   let shownVersion = untrack(() => lake.dataVersion)
   $effect(() => {
     if (map && lake.dataVersion !== shownVersion) map.reload()
@@ -51,7 +66,8 @@
   })
 </script>
 
-<div class="map" bind:this={el} data-testid={isSimple ? 'simple-map' : 'map'}></div>
+<div class="map" bind:this={el} data-testid={isSimple ? 'simple-map' : 'map'} onpointerdowncapture={touch} onwheelcapture={touch} onkeydowncapture={touch}></div>
+{#if drawn && dots.length}<Dots {dots} view={drawn} />{/if}
 {#if credits.length}<p class="credit">{credits.join(', ')}</p>{/if}
 {#if isSimple}<p class="visually-hidden" role="status">{w.map.simple}</p>{/if}
 

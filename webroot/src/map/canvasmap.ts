@@ -43,6 +43,7 @@ export function canvasMap(el: HTMLElement, start: View, first: Scene, events: Ma
     if (scene.tiles) paintTiles(g, scene.tiles.show, data)
     paintScene(g, scene, view, w, h)
     canvas.dataset['discs'] = String(scene.discs.length)
+    events.drawn?.(view)
     events.idle?.(true)
   }
 

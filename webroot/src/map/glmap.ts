@@ -52,10 +52,12 @@ export function glMap(el: HTMLElement, view: View, first: Scene, events: MapEven
     map.triggerRepaint()
   })
   map.on('movestart', () => events.idle?.(false))
-  map.on('moveend', () => {
+  const viewNow = (): View => {
     const c = map.getCenter().wrap()
-    events.moved?.({ lon: c.lng, lat: c.lat, zoom: map.getZoom() })
-  })
+    return { lon: c.lng, lat: c.lat, zoom: map.getZoom() }
+  }
+  map.on('move', () => events.drawn?.(viewNow()))
+  map.on('moveend', () => events.moved?.(viewNow()))
   map.on('error', (e) => {
     const status = (e.error as { status?: number } | undefined)?.status
     if (status !== undefined || 'sourceId' in e) events.failed?.(status)

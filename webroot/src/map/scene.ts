@@ -1,3 +1,4 @@
+import type { Position } from '../api/devices'
 import type { Bounds, Mode } from '../api/types'
 import type { LonLat, Padding } from '../logic/geo'
 import type { Theme } from '../state/look.svelte'
@@ -44,6 +45,19 @@ export interface Marks {
 
 const NO_MARKS: Marks = { rings: [], lines: [] }
 
+/** Where somebody is now. The person themselves has no name. */
+export interface Dot {
+  id: string
+  position: Position
+  name?: string
+}
+
+/** The dot of the person, if it is known where they are. */
+export const ownDot = (position: Position | undefined): Dot[] => (position ? [{ id: '', position }] : [])
+
+/** The greatest zoom at which a map of so many ways and places opens. Without any, only towns and coasts tell where one is. */
+export const nearestFor = (drawn: number): number => (drawn ? 14 : 9)
+
 /** Tiles of all ways, of the days on which one passed, or of every recorded point. */
 export interface Tiles {
   show: 'ways' | 'days' | 'points'
@@ -73,6 +87,8 @@ export const EMPTY_SCENE: Omit<Scene, 'theme'> = { lines: [], ways: [], ends: []
 
 export interface MapEvents {
   moved?(view: View): void
+  /** The view that is on the screen, also in the middle of a movement. */
+  drawn?(view: View): void
   idle?(is: boolean): void
   /** Somebody clicked on the map or pressed Enter. `disc` is the id of the one that was hit. */
   picked?(at: LonLat, disc: string | undefined, screen: { x: number; y: number }): void

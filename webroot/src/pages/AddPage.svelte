@@ -77,7 +77,10 @@
         </div>
       {/if}
     </div>
-    <aside><Guides /></aside>
+    <aside>
+      <p class="phone"><b>{w.live.fromNowOn}</b> <span class="dim">{w.live.fromNowOnText}</span> <a class="link" href="#/devices">{w.live.connect.title}</a></p>
+      <Guides />
+    </aside>
   </div>
 </div>
 
@@ -101,6 +104,13 @@
 
   .drop :global(.button) {
     margin-top: var(--s16);
+  }
+
+  .phone {
+    display: grid;
+    justify-items: start;
+    gap: var(--s4);
+    margin-bottom: var(--s24);
   }
 
   .sample {

@@ -2,30 +2,33 @@
   import CalendarIcon from '@lucide/svelte/icons/calendar'
   import { untrack } from 'svelte'
   import * as api from '../api/lake'
-  import { type Device, devices } from '../api/settings'
+  import { type Device, devices as recorders } from '../api/settings'
   import type { DiaryDay, Entry } from '../api/types'
   import { boundsOfDay, discsOf, ringAt, waysOf } from '../day/scene'
   import Actions from '../day/Actions.svelte'
   import Entries from '../day/Entries.svelte'
   import EntryCard from '../day/EntryCard.svelte'
+  import Here from '../day/Here.svelte'
   import Hours from '../day/Hours.svelte'
   import Story from '../day/Story.svelte'
   import Tellers from '../day/Tellers.svelte'
   import { areMixed, tellersOf } from '../logic/devices'
   import { type DayNumber, dayOf, fullDay, hereOn, isoOf, longDay, weekdayName } from '../logic/format'
-  import { boundsOf, type LonLat, viewOf } from '../logic/geo'
+  import { including, type LonLat, viewOf } from '../logic/geo'
   import { startOfYear, yearOf } from '../logic/life'
+  import { lonLat } from '../logic/live'
   import { monthAxis, yearColumn } from '../logic/ribbon'
   import { type Part, partsOf } from '../logic/story'
   import { dayTitle, tripTitle, workoutTitle } from '../logic/titles'
   import { type Track, trackOf } from '../logic/track'
   import MapView from '../map/MapView.svelte'
-  import { EMPTY_SCENE, type LakeMap, type Scene } from '../map/scene'
+  import { EMPTY_SCENE, nearestFor, ownDot, type Scene } from '../map/scene'
   import Calendar from '../parts/Calendar.svelte'
   import LifeRibbon from '../parts/LifeRibbon.svelte'
   import Pager from '../parts/Pager.svelte'
   import Sheet from '../parts/Sheet.svelte'
   import { isTyping } from '../logic/keys'
+  import { devices } from '../state/devices.svelte'
   import { diary } from '../state/diary.svelte'
   import { lake } from '../state/lake.svelte'
   import { look } from '../state/look.svelte'
@@ -42,7 +45,6 @@
   let width = $state(0)
   let height = $state(0)
   let mapWidth = $state(0)
-  let map = $state.raw<LakeMap | undefined>()
   let idle = $state(false)
 
   $effect(() => {
@@ -52,7 +54,10 @@
       async (found) => {
         const track = found ? undefined : trackOf(await api.day(isoOf(wanted)))
         if (wanted !== untrack(() => day)) return
-        shown = { day: wanted, diary: found, ...(track?.points && { track }) }
+        const before = untrack(() => shown)
+        const isSame = JSON.stringify(found) === JSON.stringify(before?.diary) && Date.parse(found?.end ?? '') < Date.now()
+        shown = { day: wanted, diary: isSame ? before?.diary : found, ...(track?.points && { track }) }
+        if (before?.day === wanted) return
         moment = undefined
         for (const near of [wanted - 1, wanted + 1]) if (untrack(() => life)?.has(near)) void diary.day(near).catch(() => {})
       },
@@ -74,18 +79,26 @@
   })
   const entries = $derived(told && told.day === shown?.day ? told.entries : [])
 
-  const parts = $derived(shown?.diary ? partsOf(shown.diary) : [])
+  const story = $derived(shown?.diary)
+  const parts = $derived(story ? partsOf(story) : [])
+  /** Where the person is, if that belongs to this day. */
+  const here = $derived.by(() => {
+    if (!shown || !devices.here) return undefined
+    const [{ start, end }, time] = [story ?? hereOn(shown.day), Date.parse(devices.here.time)]
+    return time >= Date.parse(start) && time < Date.parse(end) ? devices.here : undefined
+  })
+  const marked = $derived(moment ?? (here && Date.parse(here.time)))
   /** The names of all devices, once a day needs them. */
   let named = $state.raw<Device[] | undefined>()
   const isMixed = $derived(areMixed(parts))
   $effect(() => {
-    if (isMixed && !untrack(() => named)) devices().then((all) => (named = all), (e: unknown) => lake.report(e))
+    if (isMixed && !untrack(() => named)) recorders().then((all) => (named = all), (e: unknown) => lake.report(e))
   })
   const tellers = $derived(isMixed && named ? tellersOf(parts, named) : [])
   const homeTown = $derived(life?.towns[life.home(day)]?.name)
   const trip = $derived(life?.trip(day))
   const track = $derived(shown?.track)
-  const title = $derived(!shown ? '' : parts.length || !(track || entries.length) ? dayTitle(life, shown.day, parts) : (workoutTitle(entries) ?? (track ? w.day.onTheWay : w.day.noPlaces)))
+  const title = $derived(!shown ? '' : parts.length || !(track || here || entries.length) ? dayTitle(life, shown.day, parts) : (workoutTitle(entries) ?? (here ? here.town || w.atSea : track ? w.day.onTheWay : w.day.noPlaces)))
   const hours = $derived(shown?.diary ? Math.round((Date.parse(shown.diary.end) - Date.parse(shown.diary.start)) / 3_600_000) : 24)
   const isPhone = $derived(width <= 700)
 
@@ -94,13 +107,9 @@
   const marks = $derived(picked ? { rings: [{ at: picked, radius: 9 }], lines: [] } : ringAt(parts, discs, moment))
   const scene = $derived<Scene>({ ...EMPTY_SCENE, ...ways, discs, marks, names: true, theme: look.theme, tiles: { show: 'ways', url: `${location.origin}/api/ways/{z}/{x}/{y}.mvt`, faint: true } })
   const padding = $derived(isPhone ? { top: 44, right: 96, bottom: Math.round(height * 0.56) + 24, left: 32 } : { top: 56, right: 130, bottom: 48, left: 90 })
-  const bounds = $derived(track ? boundsOf(track.pieces.flatMap((p) => p.path)) : boundsOfDay(parts))
-  const view = $derived(bounds ? viewOf(bounds, mapWidth || width, height - (isPhone ? 0 : 180), padding, 14) : { lon: 10, lat: 30, zoom: 1.5 })
-  let fitted: unknown
-  $effect(() => {
-    if (map && bounds && fitted && fitted !== bounds) map.show(view)
-    if (map) fitted = bounds
-  })
+  const lived = $derived(track ? track.bounds : boundsOfDay(parts))
+  const bounds = $derived(here ? including(lived, lonLat(here)) : lived)
+  const view = $derived(bounds ? viewOf(bounds, mapWidth || width, height - (isPhone ? 0 : 180), padding, nearestFor(ways.ways.length + discs.length)) : { lon: 10, lat: 30, zoom: 1.5 })
 
   const dockWidth = $derived(Math.max(100, mapWidth - 48))
   const year = $derived(yearOf(day))
@@ -172,18 +181,20 @@
     {#if hours !== 24 && parts.length}<p class="lead">{w.day.hours(hours)}</p>{/if}
     {#if trip && life}<p class="dim trip"><a class="link" href={href('trip', isoOf(trip.from))}>{w.day.partOf(tripTitle(life, trip))}</a></p>{/if}
     {#if isPhone && parts.length}
-      <svg class="hours" width="100%" height="66" viewBox="0 0 {width - 40} 66" role="img" aria-label={w.day.ribbon} onpointermove={pointAtHour} onpointerdown={pointAtHour}><Hours {parts} width={width - 40} home={homeTown} {moment} /></svg>
+      <svg class="hours" width="100%" height="66" viewBox="0 0 {width - 40} 66" role="img" aria-label={w.day.ribbon} onpointermove={pointAtHour} onpointerdown={pointAtHour}><Hours {parts} width={width - 40} home={homeTown} moment={marked} /></svg>
     {/if}
     {#if parts.length}
       <Story {parts} home={homeTown} {moment} onpoint={point} open={acting} onopen={act} {tellers} {entries} entry={entry?.entry} onentry={openEntry} />
+      {#if here}<Here {here} zone={parts.at(-1)?.zone} />{/if}
       {#if tellers.length > 1}<Tellers {tellers} {parts} />{/if}
     {:else if shown}
       {@const { zone } = shown.diary ?? hereOn(shown.day)}
       {#if track}
         <p class="dim">{w.day.onlyPoints(track.points, track.metres)}</p>
-      {:else if told?.day === shown.day && !entries.length && !told.steps}
+      {:else if told?.day === shown.day && !entries.length && !told.steps && !here}
         <p class="dim">{w.day.nearest}</p>
       {/if}
+      {#if here}<Here {here} {zone} />{/if}
       {#if entries.length}<Entries {entries} isWay={false} {zone} open={entry?.entry} onopen={(e, row) => openEntry(e, zone, row)} />{/if}
     {/if}
     {#if told?.steps && told.day === shown?.day}<p class="dim steps num">{w.entries.steps(told.steps)}</p>{/if}
@@ -195,7 +206,7 @@
     <div class="beside" style:--top="{actingTop}px">{#key entry}<EntryCard entry={entry.entry} zone={entry.zone} asked={shown?.diary?.zone ?? entry.zone} onclose={close} />{/key}</div>
   {/if}
   <div class="map-side" bind:clientWidth={mapWidth}>
-    {#if width && shown}<div class="map" class:whole={!life}><MapView {scene} start={view} bind:map label={w.day.map} events={{ idle: (is) => (idle = is), picked: (at, id) => (picks ? (picked = at) : id && router.navigate({ page: 'place', id })) }} /><p class="legend small dim">{w.day.otherDays}</p></div>{/if}
+    {#if width && shown}<div class="map" class:whole={!life}><MapView {scene} start={view} subject={bounds && shown.day} dots={ownDot(here)} label={w.day.map} events={{ idle: (is) => (idle = is), picked: (at, id) => (picks ? (picked = at) : id && router.navigate({ page: 'place', id })) }} /><p class="legend small dim">{w.day.otherDays}</p></div>{/if}
     {#if !isPhone && life}
       <section class="dock" aria-label={w.day.ribbon}>
         <LifeRibbon {life} from={Math.max(life.first, startOfYear(year))} to={Math.min(life.last, startOfYear(year + 1) - 1)} layout={yearRow} columns={366} width={dockWidth} height={46} at={day} onopen={go}>
@@ -203,7 +214,7 @@
         </LifeRibbon>
         <svg width={dockWidth} height="42" viewBox="0 0 {dockWidth} 42" aria-hidden="true"><path class="wedge" d="M{column} 0L0 42H{dockWidth}L{column + yearRow.px} 0z" /></svg>
         {#if parts.length}
-          <svg class="hours" width={dockWidth} height="66" viewBox="0 0 {dockWidth} 66" role="img" aria-label={w.day.ribbon} onpointermove={pointAtHour}><Hours {parts} width={dockWidth} home={homeTown} {moment} /></svg>
+          <svg class="hours" width={dockWidth} height="66" viewBox="0 0 {dockWidth} 66" role="img" aria-label={w.day.ribbon} onpointermove={pointAtHour}><Hours {parts} width={dockWidth} home={homeTown} moment={marked} /></svg>
         {/if}
       </section>
     {/if}

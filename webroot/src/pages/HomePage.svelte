@@ -2,6 +2,7 @@
   import EntryLife from '../life/EntryLife.svelte'
   import TownLife from '../life/TownLife.svelte'
   import TrackLife from '../life/TrackLife.svelte'
+  import { devices } from '../state/devices.svelte'
   import { imports } from '../state/imports.svelte'
   import { lake } from '../state/lake.svelte'
   import LifePage from './LifePage.svelte'
@@ -16,6 +17,6 @@
 
 {#if life && (isShort || known.length === 1)}<TownLife {life} {isShort} />
 {:else if life}<LifePage {life} />
-{:else if lake.hasOnlyPoints && !imports.active.length}<TrackLife />
+{:else if (lake.hasOnlyPoints || (lake.summary && devices.here)) && !imports.active.length}<TrackLife />
 {:else if lake.summary?.fixes === 0 && !lake.isEmpty && !imports.active.length}<EntryLife />
 {:else if lake.summary}<StartPage />{/if}

@@ -2,6 +2,7 @@
   import { untrack } from 'svelte'
   import LatestTrips from '../life/LatestTrips.svelte'
   import LifeFrame from '../life/LifeFrame.svelte'
+  import Now from '../life/Now.svelte'
   import { journeys, marksOf, townDiscs, worldOf } from '../life/scene'
   import type { Row } from '../life/SideList.svelte'
   import { count, dayMonth, type DayNumber, dayOf, dayRange, distanceText, fullDay, isoOf, monthNames, weekdayLetters } from '../logic/format'
@@ -11,9 +12,10 @@
   import { lineLayout, monthAxis, monthsLayout, yearColumn, yearsLayout } from '../logic/ribbon'
   import { townId } from '../logic/titles'
   import MapView from '../map/MapView.svelte'
-  import { EMPTY_SCENE, type LakeMap, type Scene } from '../map/scene'
+  import { EMPTY_SCENE, type LakeMap, ownDot, type Scene } from '../map/scene'
   import LifeRibbon from '../parts/LifeRibbon.svelte'
   import Ribbon from '../parts/Ribbon.svelte'
+  import { devices } from '../state/devices.svelte'
   import { look } from '../state/look.svelte'
   import { href, router } from '../state/router.svelte'
   import { w } from '../words'
@@ -29,7 +31,7 @@
   let height = $state(0)
   let lakeMap = $state.raw<LakeMap | undefined>()
   let idle = $state(false)
-  let at = $state<DayNumber>(untrack(() => memorable(life)))
+  let at = $state<DayNumber>(untrack(() => (devices.here ? life.last : memorable(life))))
   let pointed = $state<number | undefined>()
   let playing = $state(false)
 
@@ -37,6 +39,8 @@
   const hasSide = $derived(width > 900)
   const range = $derived(router.route.range)
   const period = $derived<Period | undefined>(range && { from: Math.max(life.first, dayOf(range.from)), to: Math.min(life.last, dayOf(range.to) - 1) })
+  const here = $derived(period ? undefined : devices.here)
+  const isNow = $derived(!!here && at === life.last)
   const shown = $derived(period ?? life.all)
   const isOneYear = $derived(yearOf(life.first) === yearOf(life.last))
   const trips = $derived(life.tripsIn(shown))
@@ -108,7 +112,7 @@
   // The map
   const lines = $derived(journeys(life, trips, period ? 1.5 : 1.2))
   const discs = $derived(townDiscs(life, shown, isPhone ? 0.7 : 1))
-  const marks = $derived(period ? EMPTY_SCENE.marks : marksOf(life, at, discs))
+  const marks = $derived(period || isNow ? EMPTY_SCENE.marks : marksOf(life, at, discs))
   const scene = $derived<Scene>({ ...EMPTY_SCENE, theme: look.theme, lines, discs, marks })
   const padding = $derived(isPhone ? { top: 84, right: 28, bottom: 36, left: 28 } : { top: 40, right: hasSide ? 340 : 90, bottom: 40, left: width > 1100 ? 420 : 320 })
   const mapHeight = $derived(isPhone ? Math.max(220, height * 0.36) : height - BAND - bandHeight)
@@ -160,7 +164,7 @@
 
 <LifeFrame bind:width bind:height {idle} ribbonHeight={bandHeight} {headline} {homes} {playing} onplay={play} sideTitle={side.title} rows={side.rows}>
   {#snippet map()}
-    <MapView {scene} {start} bind:map={lakeMap} label={w.life.map} events={{
+    <MapView {scene} {start} dots={ownDot(here)} bind:map={lakeMap} label={w.life.map} events={{
       idle: (is) => (idle = is),
       hovered: (disc) => (pointed = disc === undefined ? undefined : life.towns.findIndex((t) => townId(t) === disc)),
       picked: (_, disc) => disc !== undefined && router.navigate({ page: 'places', id: disc }),
@@ -184,6 +188,8 @@
       <button class="link" onclick={() => pick(undefined)}>{w.life.endPeriod}</button>
     {:else if pointedNights}
       <b>{life.towns[pointedNights.town]?.name}</b> <span class="dim">{w.nights(pointedNights.nights)}</span>
+    {:else if here && isNow}
+      <Now {here} />
     {:else}
       <a href={href('day', isoOf(at))}><b>{fullDay(at)}</b></a>
       <span>{town ? town.name || w.atSea : ''}<span class="dim">{town ? ', ' : ''}{told.join(', ')}</span></span>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import Grid from '@lucide/svelte/icons/grid-3x3'
+  import LocateFixed from '@lucide/svelte/icons/locate-fixed'
   import MapPin from '@lucide/svelte/icons/map-pin'
   import Minus from '@lucide/svelte/icons/minus'
   import BedDouble from '@lucide/svelte/icons/bed-double'
@@ -9,15 +10,17 @@
   import { untrack } from 'svelte'
   import { townDiscs, worldOf } from '../life/scene'
   import { dayOf, dayRange, isoOf } from '../logic/format'
-  import { type LonLat, viewOf } from '../logic/geo'
+  import { including, type LonLat, viewOf } from '../logic/geo'
   import { type Period, startOfYear, yearOf } from '../logic/life'
+  import { lonLat } from '../logic/live'
   import { lineLayout } from '../logic/ribbon'
   import { placeDiscs } from '../places/discs'
   import MapView from '../map/MapView.svelte'
-  import { EMPTY_SCENE, type LakeMap, type Scene, type Tiles } from '../map/scene'
+  import { EMPTY_SCENE, type LakeMap, ownDot, type Scene, type Tiles } from '../map/scene'
   import SpotCard from '../places/SpotCard.svelte'
   import StreetsOffer from '../places/StreetsOffer.svelte'
   import LifeRibbon from '../parts/LifeRibbon.svelte'
+  import { devices } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'
   import { look } from '../state/look.svelte'
   import { places } from '../state/places.svelte'
@@ -57,6 +60,8 @@
   const marked = $derived(discs.find((d) => d.id === spot?.place))
   const marks = $derived({ rings: spot ? [{ at: marked?.at ?? spot.at, radius: marked ? marked.radius + 5 : 8 }] : [], lines: [] })
   const tiles = $derived(show && { show, url: `${location.origin}/api/${show === 'points' ? 'tiles' : 'ways'}/{z}/{x}/{y}.mvt${query}`, faint: false })
+  const here = $derived(range ? undefined : devices.here)
+  const dots = $derived(range ? [] : [...devices.located.filter((d) => !d.own), ...ownDot(here)])
   const scene = $derived<Scene>({ ...EMPTY_SCENE, theme: look.theme, discs, marks, tiles, names: true })
 
   const world = $derived(life ? worldOf(life, period ?? life.all) : (lake.summary?.bounds ?? undefined))
@@ -87,7 +92,7 @@
   <h1 class="visually-hidden">{w.pages.map}</h1>
   <div class="picture" bind:clientWidth={width} bind:clientHeight={height}>
     {#if width && life !== undefined}
-      <MapView {scene} {start} bind:map label={w.map.label} events={{
+      <MapView {scene} {start} {dots} bind:map label={w.map.label} events={{
         idle: (is) => (idle = is),
         moved: (v) => { view = v; router.update({ view: v }) },
         picked: (at, id, p) => (spot = isFar && id ? undefined : { at, place: id, ...p }, isFar && id && router.navigate({ page: 'places', id })),
@@ -99,6 +104,7 @@
       {/each}
       <button class="chip" aria-pressed={hasPlaces} onclick={() => (hasPlaces = !hasPlaces)}><MapPin size={18} strokeWidth={1.75} aria-hidden="true" />{w.map.places}</button>
       <button class="chip" aria-pressed={hasNights} onclick={() => (hasNights = !hasNights)}><BedDouble size={18} strokeWidth={1.75} aria-hidden="true" />{w.map.nights}</button>
+      {#if here}<button class="chip" title={w.live.showNow} onclick={() => map?.fit(including(undefined, lonLat(here)), PADDING, Math.max(NEAREST, view?.zoom ?? 0))}><LocateFixed size={18} strokeWidth={1.75} aria-hidden="true" />{w.live.now}</button>{/if}
     </div>
     <div class="zoom card">
       <button class="button plain icon tool" aria-label={w.map.nearer} onclick={() => map?.zoomBy(1)}><Plus size={20} strokeWidth={1.75} /></button>

@@ -12,7 +12,7 @@
   import { w } from '../words'
 
   const FEW = 4
-  const PAGES: Page[] = ['life', 'map', 'places', 'trips', 'years', 'add', 'settings', 'health', 'about']
+  const PAGES: Page[] = ['life', 'map', 'places', 'trips', 'years', 'add', 'devices', 'settings', 'health', 'about']
 
   $effect(() => void places.load())
 

@@ -92,6 +92,7 @@
       <div class="actions"><FilePicker label={w.start.choose} /><SampleButton /></div>
       {#if handover.phase === 'over'}<div class="card"><FileList onlyBad /></div>{/if}
       <p class="dim">{w.start.private} <a class="link" href="#/add">{w.start.where}</a></p>
+      <p class="dim">{w.live.orToday} <a class="link" href="#/devices">{w.live.connect.title}</a></p>
     {/if}
   </header>
   <section class="band">

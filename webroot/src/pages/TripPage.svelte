@@ -7,7 +7,7 @@
   import { dayTopic, tripTitle } from '../logic/titles'
   import { metresByMode, stopsOf } from '../logic/trail'
   import MapView from '../map/MapView.svelte'
-  import { type Colour, type Disc, EMPTY_SCENE, type LakeMap, type Scene } from '../map/scene'
+  import { type Colour, type Disc, EMPTY_SCENE, type Scene } from '../map/scene'
   import Pager from '../parts/Pager.svelte'
   import Sheet from '../parts/Sheet.svelte'
   import { lake } from '../state/lake.svelte'
@@ -23,7 +23,6 @@
   let width = $state(0)
   let height = $state(0)
   let mapWidth = $state(0)
-  let map = $state.raw<LakeMap | undefined>()
   let idle = $state(false)
   let pointed = $state<number | undefined>()
 
@@ -41,7 +40,7 @@
     return () => abort.abort()
   })
 
-  const stops = $derived(life && trip && shownTrip === trip ? stopsOf(life, trip, days) : [])
+  const stops = $derived(life && trip && shownTrip?.from === trip?.from ? stopsOf(life, trip, days) : [])
   const all = $derived(stops.flatMap((s) => s.days.flatMap((d) => d.parts)))
   const towns = $derived(stops.filter((s) => !s.isReturn))
   const ways = $derived(metresByMode(all).filter(([, m]) => m > 5000).slice(0, 3).map(([mode, m]) => w.trip.by(m, mode)))
@@ -69,11 +68,6 @@
   })
   const padding = $derived(isPhone ? { top: 44, right: 48, bottom: Math.round(height * 0.56) + 24, left: 48 } : { top: 90, right: 150, bottom: 90, left: 110 })
   const view = $derived(bounds ? viewOf(bounds, mapWidth || width, height, padding, 13) : { lon: 10, lat: 30, zoom: 1 })
-  let fitted: unknown
-  $effect(() => {
-    if (map && bounds && fitted && fitted !== bounds) map.show(view)
-    if (map) fitted = bounds
-  })
 
   const linkTo = (i: number) => {
     const other = life?.trips[i]
@@ -82,7 +76,7 @@
   const hue = (town: number) => life?.towns[town]?.hue ?? 0
 </script>
 
-<div class="with-map" bind:clientWidth={width} bind:clientHeight={height} data-idle={idle && shownTrip === trip}>
+<div class="with-map" bind:clientWidth={width} bind:clientHeight={height} data-idle={idle && shownTrip?.from === trip?.from}>
   {#if life && trip}
     <Sheet label={tripTitle(life, trip)}>
       <p class="above"><span>{dayRange(trip.from, trip.to)}</span><Pager before={w.trip.before} next={w.trip.next} beforeHref={linkTo(index - 1)} nextHref={linkTo(index + 1)} /></p>
@@ -109,7 +103,7 @@
     <Sheet label={w.trip.unknown}><p class="above"></p><h1>{w.trip.unknown}</h1><p><a class="link" href="#/trips">{w.trip.all}</a></p></Sheet>
   {/if}
   <div class="map-side" bind:clientWidth={mapWidth}>
-    {#if width && stops.length}<MapView {scene} start={view} bind:map label={w.trip.map} events={{ idle: (is) => (idle = is) }} />{/if}
+    {#if width && stops.length}<MapView {scene} start={view} subject={bounds && shownTrip?.from} label={w.trip.map} events={{ idle: (is) => (idle = is) }} />{/if}
   </div>
 </div>
 

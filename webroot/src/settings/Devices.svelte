@@ -2,7 +2,9 @@
   import Smartphone from '@lucide/svelte/icons/smartphone'
   import { type Carried, type Device, sourceOf } from '../api/settings'
   import { deviceName } from '../logic/devices'
+  import { troubleOf } from '../logic/live'
   import { correct } from '../state/corrections.svelte'
+  import { devices as live } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'
   import { w } from '../words'
   import Section from './Section.svelte'
@@ -25,6 +27,8 @@
   const lastDay = (d: Device) => carried.findLast((c) => c.device === d.id)?.to ?? ''
   const sorted = $derived(devices?.toSorted((a, b) => lastDay(b).localeCompare(lastDay(a))))
 
+  const troubled = $derived(live.all?.filter((d) => troubleOf(d, live.now)).map((d) => d.name) ?? [])
+
   /** Says that all days this device recorded are the person's. */
   async function carry(d: Device) {
     busy = d.id
@@ -44,6 +48,10 @@
     <span class="what"><Smartphone size={20} strokeWidth={1.75} aria-hidden="true" /><span>{deviceName(d)} <span class="dim">{years ? s.withYou(years) : s.notWithYou}</span></span></span>
     {#if !years}<button class="link" disabled={busy === d.id} aria-label="{s.itWasMe}: {deviceName(d)}" onclick={() => carry(d)}>{s.itWasMe}</button>{/if}
   {/snippet}
+  <div class="line">
+    <span>{w.live.connected(live.all?.length ?? 0)} {#if troubled.length}<span class="dim">{w.live.lookAt(w.list(troubled))}</span>{/if}</span>
+    <a class="link" href="#/devices">{live.all?.length ? s.show : w.live.connect.title}</a>
+  </div>
 </Section>
 
 <style>

@@ -1,3 +1,4 @@
+import type { PositionFrame } from '../api/devices'
 import { ApiError, errorText, generations, onStale, secret } from '../api/http'
 import * as api from '../api/lake'
 import { backoff, connectLive } from '../api/live'
@@ -5,6 +6,7 @@ import type { Frame, Session, Summary } from '../api/types'
 import { Life } from '../logic/life'
 import { codeIn } from '../logic/url'
 import { w } from '../words'
+import { devices } from './devices.svelte'
 import { imports } from './imports.svelte'
 import { router } from './router.svelte'
 import { toasts } from './toasts.svelte'
@@ -12,6 +14,8 @@ import { toasts } from './toasts.svelte'
 const REFRESH_DELAY = 1500
 /** An import gives way to whoever asks, so a page that only follows it asks seldom. */
 const IMPORT_REFRESH_DELAY = 6000
+/** While devices send, changes never end. Their positions move at once, all else in this rhythm. */
+const LIVE_REFRESH_INTERVAL = 5000
 const STALE_CHECK_DELAY = 4000
 const OWNER_ACCOUNT = 1
 
@@ -36,12 +40,17 @@ class Lake {
   /** Grows whenever the data may have changed. Components read it to load again. */
   dataVersion = $state(0)
   #attempt = 0
+  /** The answer that `life` was made of. The same one again draws nothing again. */
+  #overview = ''
+  /** Whether a change came while nobody could see the page. */
+  #isBehind = false
   #closeSocket: (() => void) | undefined
   #refreshTimer: ReturnType<typeof setTimeout> | undefined
   #staleTimer: ReturnType<typeof setTimeout> | undefined
 
   constructor() {
     onStale((since) => this.#setStaleSince(since))
+    document.addEventListener('visibilitychange', () => this.#isBehind && void this.refresh())
   }
 
   /** Whether the signed-in account is the owner, who may see and change the cache. */
@@ -92,10 +101,13 @@ class Lake {
   }
 
   async refresh(): Promise<void> {
+    this.#isBehind = false
     try {
-      const [summary, overview] = await Promise.all([api.summary(), api.life(), imports.load()])
+      const [summary, overview] = await Promise.all([api.summary(), api.life(), imports.load(), devices.load().catch(() => {})])
       this.summary = summary
-      this.life = overview?.days ? new Life(overview) : null
+      const text = JSON.stringify(overview)
+      if (!this.life || text !== this.#overview) this.life = overview?.days ? new Life(overview) : null
+      this.#overview = text
       this.hasOnlyPoints = overview?.days === 0 && summary.fixes > 0
       this.loadedAt = Date.now()
       this.dataVersion++
@@ -124,6 +136,7 @@ class Lake {
     this.#closeSocket = undefined
     this.life = undefined
     this.summary = undefined
+    devices.all = undefined
     this.status = 'signed-out'
   }
 
@@ -135,8 +148,9 @@ class Lake {
     if (!connected) void api.session().catch((e: unknown) => this.report(e))
   }
 
-  #receive(f: Frame): void {
+  #receive(f: Frame | PositionFrame): void {
     if (f.type === 'pong') return
+    if (f.type === 'position') return devices.receive(f)
     imports.receive(f)
     if (f.type === 'changed') generations.observe(f.generation)
     if (f.type === 'finished') generations.observe(f.ledger.generation)
@@ -158,10 +172,12 @@ class Lake {
 
   /** Refreshes after a short delay, so that many changes in a row cause one refresh. */
   #refreshSoon(): void {
+    const rest = devices.areSending && !this.isEmpty ? this.loadedAt + LIVE_REFRESH_INTERVAL - Date.now() : 0
     this.#refreshTimer ??= setTimeout(() => {
       this.#refreshTimer = undefined
-      void this.refresh()
-    }, imports.active.length ? IMPORT_REFRESH_DELAY : REFRESH_DELAY)
+      if (document.hidden) this.#isBehind = true
+      else void this.refresh()
+    }, imports.active.length ? IMPORT_REFRESH_DELAY : Math.max(REFRESH_DELAY, rest))
   }
 }
 

@@ -2,6 +2,7 @@ import type { Mode } from '../api/types'
 import type { Page } from '../logic/url'
 import { count, distanceText, longDay } from '../logic/format'
 import { entries } from './de-entries'
+import { live } from './de-live'
 import { settings } from './de-settings'
 import { add } from './de-add'
 import type { Words } from './en'
@@ -41,6 +42,7 @@ export const de: Words = {
   redone: 'Wieder korrigiert',
   undone: 'Zurückgenommen',
   tryAgain: 'Noch einmal versuchen',
+  live,
 
   bar: {
     main: 'Hauptmenü',
@@ -60,7 +62,7 @@ export const de: Words = {
   },
   pages: {
     life: 'Leben', day: 'Tag', map: 'Karte', places: 'Orte', place: 'Ort', trips: 'Reisen', trip: 'Reise', years: 'Jahre', memories: 'Erinnerungen',
-    search: 'Suche', add: 'Daten hinzufügen', settings: 'Einstellungen', health: 'Zustand', cache: 'Zwischenspeicher', sessions: 'Angemeldete Browser', about: 'Über', parts: 'Bausteine',
+    search: 'Suche', add: 'Daten hinzufügen', settings: 'Einstellungen', devices: 'Geräte', health: 'Zustand', cache: 'Zwischenspeicher', sessions: 'Angemeldete Browser', about: 'Über', parts: 'Bausteine',
   } satisfies Record<Page, string>,
   failed: { title: 'Diese Seite ließ sich nicht laden', text: 'Vielleicht ist die Verbindung abgerissen.', broken: 'Diese Seite lässt sich nicht zeigen', brokenText: 'Deine Daten sind sicher. Der Fehler liegt in diesem Programm.' },
   away: {
@@ -145,7 +147,7 @@ export const de: Words = {
     zone: (town, hours) => `Zeit von ${town}, ${many(Math.abs(hours), 'Stunde', 'Stunden')} ${hours < 0 ? 'früher' : 'später'}`,
     nearest: 'Von diesem Tag ist nichts bekannt.',
     noPlaces: 'Keine Orte bekannt',
-    onlyPoints: (points, metres) => `${many(points, 'Punkt', 'Punkte')} auf ${distanceText(metres)}, und kein Aufenthalt.`,
+    onlyPoints: (points, metres) => `${many(points, 'Punkt', 'Punkte')}${metres ? ` auf ${distanceText(metres)}` : ''}, und kein Aufenthalt.`,
     onTheWay: 'Unterwegs',
     story: 'Was an diesem Tag geschah',
     ribbon: 'Die Stunden dieses Tages',

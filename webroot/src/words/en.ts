@@ -2,6 +2,7 @@ import type { Mode } from '../api/types'
 import type { Page } from '../logic/url'
 import { count, distanceText, longDay } from '../logic/format'
 import { entries } from './en-entries'
+import { live } from './en-live'
 import { settings } from './en-settings'
 import { add } from './en-add'
 
@@ -34,6 +35,7 @@ export const en = {
   redone: 'Corrected again',
   undone: 'Taken back',
   tryAgain: 'Try again',
+  live,
 
   bar: {
     main: 'Main',
@@ -54,7 +56,7 @@ export const en = {
 
   pages: {
     life: 'Life', day: 'Day', map: 'Map', places: 'Places', place: 'Place', trips: 'Trips', trip: 'Trip', years: 'Years', memories: 'Memories',
-    search: 'Search', add: 'Add data', settings: 'Settings', health: 'Health', cache: 'Cache', sessions: 'Signed-in browsers', about: 'About', parts: 'Parts',
+    search: 'Search', add: 'Add data', settings: 'Settings', devices: 'Devices', health: 'Health', cache: 'Cache', sessions: 'Signed-in browsers', about: 'About', parts: 'Parts',
   } satisfies Record<Page, string>,
   failed: { title: 'This page could not be loaded', text: 'The connection may have broken.', broken: 'This page cannot be shown', brokenText: 'Your data is safe. The mistake is in this program.' },
   away: {
@@ -139,7 +141,7 @@ export const en = {
     zone: (town: string, hours: number) => `${town} time, ${many(Math.abs(hours), 'hour')} ${hours < 0 ? 'earlier' : 'later'}`,
     nearest: 'Nothing is known of this day.',
     noPlaces: 'No places known',
-    onlyPoints: (points: number, metres: number) => `${many(points, 'point')} along ${distanceText(metres)}, and no stay.`,
+    onlyPoints: (points: number, metres: number) => `${many(points, 'point')}${metres ? ` along ${distanceText(metres)}` : ''}, and no stay.`,
     onTheWay: 'On the way',
     story: 'What happened on this day',
     ribbon: 'The hours of this day',

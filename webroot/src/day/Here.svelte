@@ -1,0 +1,24 @@
+<script lang="ts">
+  import type { Position } from '../api/devices'
+  import { clock } from '../logic/format'
+  import { w } from '../words'
+
+  /** The last row of today. */
+  let { here, zone }: { here: Position; zone: string | undefined } = $props()
+</script>
+
+<p><time class="num">{clock(here.time, zone)}</time><i class="dot"></i>{w.live.youAreHere}</p>
+
+<style>
+  p {
+    display: grid;
+    grid-template-columns: minmax(60px, auto) 28px 1fr;
+    align-items: center;
+    padding: 6px 0;
+  }
+
+  i {
+    --c: var(--text);
+    box-shadow: 0 0 0 4px color-mix(in srgb, var(--text) 18%, transparent);
+  }
+</style>

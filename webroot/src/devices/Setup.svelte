@@ -1,0 +1,76 @@
+<script lang="ts">
+  import Copy from '@lucide/svelte/icons/copy'
+  import type { Issued } from '../api/devices'
+  import { appName, qrPath } from '../logic/live'
+  import Choice from '../parts/Choice.svelte'
+  import { toasts } from '../state/toasts.svelte'
+  import { w } from '../words'
+
+  /** What tells an app where to send: a code, a link for the phone itself, or values to type. */
+  let { issued, typing = $bindable() }: { issued: Issued; typing: boolean } = $props()
+  const s = w.live.connect
+  /** The empty margin that a scanner needs, in modules. */
+  const QUIET = 4
+  let chosen = $state(0)
+  const { ways } = $derived(issued.setup)
+  const { app } = $derived(issued.device)
+  const code = $derived(ways[chosen]?.code)
+
+  /** Without HTTPS a page has no clipboard, but it may still copy what is selected. */
+  async function copy(button: HTMLElement, text: string) {
+    getSelection()?.selectAllChildren(button.previousElementSibling ?? button)
+    const isCopied = (await navigator.clipboard?.writeText(text).then(() => true, () => false)) || document.execCommand('copy')
+    if (isCopied) toasts.info(s.copied)
+  }
+</script>
+
+{#if ways.length > 1}<div><Choice label={s.via} options={ways.map((way, i) => [i, way.via.toUpperCase()] as const)} value={chosen} onchoose={(i) => (chosen = i)} /></div>{/if}
+{#if code && !typing}
+  {@const size = code.rows.length + 2 * QUIET}
+  <svg viewBox="{-QUIET} {-QUIET} {size} {size}" shape-rendering="crispEdges" role="img" aria-label={s.code} data-testid="code"><path d={qrPath(code.rows)} /></svg>
+  <p class="dim">{s.scan[code.scan](appName(app))} {app === 'owntracks' ? s.allowLinks : code.scan === 'copy' ? s.where[app] : ''}</p>
+  {#if code.scan === 'camera'}<a class="button here" href={code.text}>{s.openHere(appName(app))}</a>{/if}
+{:else}
+  <p class="dim">{s.where[app] ?? s.inSettings}</p>
+  <dl>
+    {#each Object.entries(ways[chosen]?.values ?? {}) as [name, value] (name)}
+      {@const label = s.values[name] ?? name}
+      <dt class="small dim">{label}</dt>
+      <dd><code>{value}</code><button class="button plain icon" aria-label={s.copy(label)} title={s.copy(label)} onclick={(e) => copy(e.currentTarget, value)}><Copy size={18} strokeWidth={1.75} /></button></dd>
+    {/each}
+  </dl>
+{/if}
+<p class="dim">{s.once} {#if code}<button class="link" onclick={() => (typing = !typing)}>{typing ? s.scanInstead : s.typeInstead}</button>{/if}</p>
+
+<style>
+  /* Dark on white in both themes: not every scanner reads the reverse. */
+  svg {
+    justify-self: center;
+    width: min(100%, 276px);
+    border-radius: var(--r);
+    background: #fff;
+    fill: #000;
+  }
+
+  dd {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    margin-bottom: var(--s4);
+    border-radius: var(--r);
+    background: var(--ground);
+  }
+
+  code {
+    padding: var(--s8) 0 var(--s8) var(--s12);
+    font-size: 0.8125rem;
+    overflow-wrap: anywhere;
+    user-select: all;
+  }
+
+  @media (min-width: 701px) and (pointer: fine) {
+    .here {
+      display: none;
+    }
+  }
+</style>

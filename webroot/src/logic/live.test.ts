@@ -1,0 +1,89 @@
+import { expect, test } from 'vitest'
+import type { LiveDevice } from '../api/devices'
+import { areAlike, offsetIn } from './geo'
+import { sourceName } from './handover'
+import { freeName, headlineOf, heardText, located, moved, qrPath, stayAt, troubleOf } from './live'
+import { choicesOf } from './mapping'
+import { nameLiveSources } from './sources'
+import type { Part } from './story'
+
+const NOW = Date.parse('2026-03-12T12:00:00Z')
+const before = (minutes: number) => new Date(NOW - minutes * 60_000).toISOString()
+const position = (minutes: number, town = 'Ghent') => ({ time: before(minutes), lon: 3.72, lat: 51.05, town })
+
+const device = (minutes: number, more: Partial<LiveDevice> = {}): LiveDevice => ({
+  id: 'phone', name: 'Phone', app: 'owntracks', feed: 'live.phone', gateway: null, own: true, forwards: false, friends: false, speedUnit: null, mapping: {}, encrypted: false,
+  keyState: 'valid', expires: null, lastMessage: before(minutes), usualSilenceSeconds: null, silent: false, position: position(minutes), battery: null,
+  counts: { read: 10, stored: 9, duplicate: 0, superseded: 0, rejected: 1 }, ...more,
+})
+
+test('only positions of the last hour say where somebody is now, the latest first', () => {
+  const all = [device(59, { id: 'watch' }), device(61, { id: 'old' }), device(1), device(0, { id: 'scale', position: null })]
+  expect(located(all, NOW).map((d) => d.id)).toEqual(['phone', 'watch'])
+})
+
+test('a late point ends the silence of a device, but only a new one moves it', () => {
+  const send = (minutes: number) => moved(device(300, { silent: true }), { type: 'position', device: 'phone', battery: 41.6, ...position(minutes, 'Bruges') }, NOW)
+  expect(send(900)).toMatchObject({ silent: false, lastMessage: before(0), position: { town: 'Ghent' }, battery: null })
+  expect(send(1)).toMatchObject({ position: { town: 'Bruges' }, battery: { percent: 42 } })
+})
+
+test('a stay goes on only near its place, soon after it, and without a way since', () => {
+  const stay = { kind: 'stay', to: NOW - 600_000, stay: { lon: 3.72, lat: 51.0505 } } as Part
+  expect(stayAt([stay, { kind: 'ahead' } as Part], position(0))).toBe(stay)
+  expect(stayAt([stay], { ...position(0), lat: 51.06 })).toBeUndefined()
+  expect(stayAt([stay], position(-120))).toBeUndefined()
+  expect(stayAt([stay, { kind: 'move' } as Part], position(0))).toBeUndefined()
+})
+
+test('the last message is told as people say it, also if the clock of the browser is behind', () => {
+  const all = [device(-3), device(2), device(200, { silent: true }), device(3000, { silent: true }), device(0, { lastMessage: null })]
+  expect(all.map((d) => heardText(d, NOW))).toEqual(['just now', '2 minutes ago', 'silent for 3 hours', 'silent for 2 days', 'no message yet'])
+})
+
+test.each<[string, Partial<LiveDevice>]>([
+  ['probably off', { silent: true, battery: { time: before(600), percent: 6 } }],
+  ['may not reach', { silent: true, battery: { time: before(6000), percent: 6 } }],
+  ['usually rests for 2', { silent: true, usualSilenceSeconds: 7200 }],
+  ['key ended', { silent: true, keyState: 'expired', expires: before(500) }],
+  ['key ends', { expires: before(-500) }],
+  ['no key', { silent: true, keyState: 'none' }],
+  ['may not reach', { silent: true, keyState: 'none', gateway: 'traccar' }],
+  ['could not be read', { counts: { read: 3, stored: 1, duplicate: 0, superseded: 0, rejected: 2 } }],
+])('a device in trouble says why: %s', (reason, state) => expect(troubleOf(device(600, state), NOW)).toContain(reason))
+
+test('a low battery, one bad record and a key with weeks to go are no trouble', () => {
+  expect(troubleOf(device(1, { battery: { time: before(1), percent: 3 }, expires: before(-30_000) }), NOW)).toBeUndefined()
+})
+
+test('the phone of somebody else never says where you are', () => {
+  const other = device(0, { own: false, position: position(0, 'Oslo') })
+  expect(headlineOf([other, device(2)], NOW)).toEqual(['*Your phone* tells where you are', 'Last message 2 minutes ago, from Ghent.'])
+  expect(headlineOf([other], NOW)).toEqual(['*Your phone* can tell where you are', 'Last message just now.'])
+})
+
+test('a new device is offered a name that is free', () => {
+  expect([freeName('overland', ['My phone', 'My phone 2']), freeName('webhook', ['My phone'])]).toEqual(['My phone 3', 'Webhook'])
+})
+
+test('a live source has the name of its device, even if its id sounds like another source', () => {
+  nameLiveSources([{ feed: 'live.photo-bag', name: 'Nora’s bag' }])
+  expect(['live.photo-bag', 'live.old-phone'].map(sourceName)).toEqual(['Nora’s bag', 'Old phone'])
+})
+
+test('a dot beyond the date line stands beside the middle of the map', () => {
+  expect(offsetIn({ lon: 135, lat: 0, zoom: 0 }, [-135, 0])).toEqual([128, 0])
+})
+
+test('a map does not move for a few steps, but for a kilometre', () => {
+  const view = { lon: 3.72, lat: 51.05, zoom: 14 }
+  expect([51.0501, 51.06].map((lat) => areAlike(view, { ...view, lat }))).toEqual([true, false])
+})
+
+test('dark modules beside each other become one box', () => expect(qrPath(['110', '001'])).toBe('M0 0h2v1H0zM2 1h1v1H2z'))
+
+test('a field is offered the values of an example, and the list of entries its lists', () => {
+  const values = [{ pointer: '/trips/0/points/0/y', value: '51' }, { pointer: '/gps/0', value: '3' }]
+  expect(choicesOf('records', values, undefined).map(([pointer]) => pointer)).toEqual(['/trips', '/trips/0/points'])
+  expect(choicesOf('lat', values, '/gone').map(([, text]) => text)).toEqual(['/trips/0/points/0/y: 51', '/gps/0: 3', '/gone'])
+})

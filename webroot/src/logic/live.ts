@@ -1,0 +1,102 @@
+import type { App, LiveDevice, Position, PositionFrame } from '../api/devices'
+import { w } from '../words'
+import { clock, recentDay, spanText, words } from './format'
+import { distance, type LonLat } from './geo'
+import { locale } from './locale'
+import type { Part } from './story'
+
+const MINUTE = 60_000
+const HOUR = 60 * MINUTE
+const DAY = 24 * HOUR
+/** An older position does not say where somebody is now. */
+const FRESH = HOUR
+/** So long before a key ends, its device says so. */
+const KEY_WARNING = 3 * DAY
+/** So near to a stay, one is still there. In metres. */
+const STILL_THERE = 150
+/** In percent. */
+export const LOW_BATTERY = 10
+
+const BRANDS: Partial<Record<App, string>> = {
+  owntracks: 'OwnTracks', overland: 'Overland', gpslogger: 'GPSLogger', 'traccar-client': 'Traccar Client', osmand: 'OsmAnd', 'traccar-server': 'Traccar',
+  'home-assistant': 'Home Assistant', phonetrack: 'PhoneTrack', ulogger: 'μlogger', colota: 'Colota', dawarich: 'Dawarich', webhook: 'Webhook',
+}
+export const appName = (app: App): string => BRANDS[app] ?? (app === 'api' ? w.live.program : w.live.otherApp)
+export const isPhoneApp = (app: App): boolean => !['traccar-server', 'home-assistant', 'api', 'webhook'].includes(app)
+
+/** A name for a new device that no other one has. */
+export function freeName(app: App, taken: string[]): string {
+  const plain = isPhoneApp(app) ? w.live.myPhone : appName(app)
+  let name = plain
+  for (let n = 2; taken.includes(name); n++) name = `${plain} ${n}`
+  return name
+}
+
+export type Located = LiveDevice & { position: Position }
+const timeOf = (d: LiveDevice): number => (d.position ? Date.parse(d.position.time) : -Infinity)
+export const lonLat = (p: Position): LonLat => [p.lon, p.lat]
+
+/** The devices of which it is known where they are now, the latest first. */
+export const located = (all: LiveDevice[], now: number): Located[] =>
+  all.filter((d): d is Located => now - timeOf(d) < FRESH).sort((a, b) => timeOf(b) - timeOf(a))
+
+/** A device after it has sent a position. A late one does not move it back. */
+export function moved(d: LiveDevice, frame: PositionFrame, now: number): LiveDevice {
+  const heard = { ...d, lastMessage: new Date(now).toISOString(), silent: false }
+  if (Date.parse(frame.time) < timeOf(d)) return heard
+  return { ...heard, position: frame, battery: frame.battery === undefined ? d.battery : { time: frame.time, percent: Math.round(frame.battery) } }
+}
+
+/** The stay of a day that goes on at a position, if there is one. */
+export function stayAt(parts: Part[], p: Position): (Part & { kind: 'stay' }) | undefined {
+  const last = parts.findLast((part) => part.kind === 'stay' || part.kind === 'move')
+  return last?.kind === 'stay' && Date.parse(p.time) - last.to < FRESH && distance([last.stay.lon, last.stay.lat], lonLat(p)) < STILL_THERE ? last : undefined
+}
+
+/** Today at 09:32. */
+export const when = (at: string, now: number): string => w.settings.when(recentDay(at, now), clock(at))
+
+/** Just now, 2 minutes ago, or from an hour on the time. */
+export function ago(at: string, now: number): string {
+  const age = now - Date.parse(at)
+  if (age < MINUTE) return w.live.justNow
+  return age < HOUR ? new Intl.RelativeTimeFormat(locale.tag).format(-Math.floor(age / MINUTE), 'minute') : when(at, now)
+}
+
+/** When a device was heard last, or for how long it has been silent. */
+export function heardText(d: LiveDevice, now: number): string {
+  if (!d.lastMessage) return w.live.nothingYet
+  const age = now - Date.parse(d.lastMessage)
+  if (!d.silent) return ago(d.lastMessage, now)
+  return age < 2 * DAY ? w.live.silentHours(Math.max(1, Math.floor(age / HOUR))) : w.live.silentDays(Math.floor(age / DAY))
+}
+
+/** What needs the person, with its reason as far as that is known. */
+export function troubleOf(d: LiveDevice, now: number): string | undefined {
+  const t = w.live.trouble
+  if (d.expires && d.keyState === 'expired') return t.expired(when(d.expires, now))
+  if (d.silent && d.lastMessage) {
+    if (d.keyState === 'none' && !d.gateway) return t.noKey
+    const { battery } = d
+    if (battery && battery.percent <= LOW_BATTERY && Date.parse(d.lastMessage) - Date.parse(battery.time) < HOUR) return t.empty(battery.percent, when(battery.time, now))
+    return d.usualSilenceSeconds ? `${t.usually(spanText(d.usualSilenceSeconds * 1000))} ${t.silent}` : t.silent
+  }
+  if (d.counts.rejected > d.counts.read / 2) return t.unread
+  return d.expires && Date.parse(d.expires) - now < KEY_WARNING ? t.expires(when(d.expires, now)) : undefined
+}
+
+/** The title of the page of all devices, and the sentence below it. */
+export function headlineOf(all: LiveDevice[], now: number): [title: string, lead: string] {
+  const t = w.live.titles
+  const heard = all.filter((d) => d.lastMessage).sort((a, b) => Date.parse(b.lastMessage ?? '') - Date.parse(a.lastMessage ?? ''))
+  const own = heard.find((d) => d.own && d.position)
+  const latest = own ?? heard[0]
+  if (!latest?.lastMessage) return [t.none, w.live.private]
+  return [!own ? t.none : own.silent ? t.silent : t.telling, w.live.lastMessage(ago(latest.lastMessage, now), own?.position?.town ?? '')]
+}
+
+/** Why a record was left out, and what that means. */
+export const reasonOf = (code: string): [name: string, meaning: string] => w.live.reasons[code] ?? w.add.reasons[code] ?? [words(code), '']
+
+/** The dark modules of a QR code as the path of an SVG. */
+export const qrPath = (rows: string[]): string => rows.flatMap((row, y) => [...row.matchAll(/1+/g)].map((run) => `M${run.index} ${y}h${run[0].length}v1H${run.index}z`)).join('')
