@@ -1,6 +1,6 @@
 <script lang="ts">
   import * as api from '../api/devices'
-  import { errorText } from '../api/http'
+  import { ApiError, errorText } from '../api/http'
   import { reasonOf } from '../logic/live'
   import { choicesOf, fieldName, recordText } from '../logic/mapping'
   import { toasts } from '../state/toasts.svelte'
@@ -28,7 +28,7 @@
     const [text, wish] = [example.trim(), chosen]
     let isLatest = true
     const show = (found: api.Preview | undefined, why = '') => isLatest && ([preview, wrong] = [found, why])
-    const ask = () => api.preview(text, wish).then((found) => (found.fields.length ? show(found) : show(undefined, s.unreadable)), (e: unknown) => show(undefined, errorText(e)))
+    const ask = () => api.preview(text, wish).then(show, (e: unknown) => show(undefined, e instanceof ApiError && e.status === 400 ? s.unreadable : errorText(e)))
     const timer = setTimeout(() => (text ? ask() : show(undefined)), TYPING_PAUSE)
     return () => {
       isLatest = false

@@ -3,6 +3,7 @@ package datapunk.lake.web;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.LakeModule;
 import datapunk.lake.edge.EdgeModule;
+import datapunk.lake.web.devices.PhoneAddress;
 import datapunk.lake.web.events.WebhookVerticle;
 import datapunk.lake.web.upload.NeededOriginals;
 import datapunk.lake.web.upload.Uploads;
@@ -12,6 +13,7 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 
@@ -24,6 +26,7 @@ public final class WebModule implements LakeModule {
     private final Bus bus;
     private final WebConfig config;
     private final EdgeModule edge;
+    private volatile Optional<WebRoutes> routes = Optional.empty();
     private long cleaning = -1;
     private volatile Optional<String> webhooks = Optional.empty();
     private volatile WebVerticle.Ports ports = new WebVerticle.Ports(0, 0);
@@ -53,6 +56,7 @@ public final class WebModule implements LakeModule {
         var uploads = new Uploads(vertx, config.uploads(), config.uploadLimit(), WebConfig.OWNER);
         var guard = new ConnectionGuard(InstantSource.system(), edge);
         var webRoutes = new WebRoutes(vertx, bus, config, uploads, guard);
+        routes = Optional.of(webRoutes);
         var needed = new NeededOriginals(bus);
         return vertx.deployVerticle(
                         () -> new WebVerticle(bus, config, webRoutes, guard, bound -> ports = bound),
@@ -75,6 +79,11 @@ public final class WebModule implements LakeModule {
     private int loops() {
         boolean anyPort = config.port() == 0;
         return anyPort ? 1 : Math.min(MAX_EVENT_LOOPS, Runtime.getRuntime().availableProcessors());
+    }
+
+    /** Tells where phones find the lake, which is known only once it has started. */
+    public void announce(Supplier<PhoneAddress> address) {
+        routes.orElseThrow().announce(address);
     }
 
     /** The port it listens on, once started. */

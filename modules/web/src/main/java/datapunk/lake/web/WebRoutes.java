@@ -43,6 +43,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 /** All routes in order: receivers, guards, public routes, sign-in, routes that need it, the page. */
 final class WebRoutes {
@@ -58,6 +59,8 @@ final class WebRoutes {
     /** New at every start. */
     private final String startId;
 
+    private volatile Supplier<PhoneAddress> phoneAddress;
+
     WebRoutes(Vertx vertx, Bus bus, WebConfig config, Uploads uploads, ConnectionGuard connections) {
         this.vertx = vertx;
         this.bus = bus;
@@ -65,6 +68,7 @@ final class WebRoutes {
         this.uploads = uploads;
         this.connections = connections;
         this.tileServer = new TileServerRoutes(vertx, config.maps(), WebConfig.OWNER, TILE_PATIENCE);
+        this.phoneAddress = () -> PhoneAddress.onlyHere(config.port());
         this.startId = UUID.randomUUID().toString().substring(0, 8);
     }
 
@@ -82,7 +86,7 @@ final class WebRoutes {
         router.route().handler(new SameOrigin(config.open(), config.edge().url()));
         var session = new SessionRoutes(bus, config.open(), config.version());
         var health = new HealthRoutes(bus, WebConfig.OWNER);
-        var devices = new DeviceRoutes(bus, this::phoneAddress, InstantSource.system());
+        var devices = new DeviceRoutes(bus, () -> phoneAddress.get(), InstantSource.system());
         devices.addPublic(router);
         health.addPublic(router);
         session.addPublic(router);
@@ -122,10 +126,8 @@ final class WebRoutes {
         router.get("/api/openapi.yaml").handler(WebRoutes::document);
     }
 
-    private PhoneAddress phoneAddress(HttpServerRequest request) {
-        URI url = URI.create(
-                request.scheme() + "://localhost:" + request.localAddress().port());
-        return new PhoneAddress(url, PhoneAddress.Reach.MACHINE, Optional.empty());
+    void announce(Supplier<PhoneAddress> address) {
+        phoneAddress = address;
     }
 
     private static void document(RoutingContext ctx) {

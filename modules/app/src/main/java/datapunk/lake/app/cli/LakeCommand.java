@@ -31,6 +31,7 @@ import picocli.CommandLine.ScopeType;
             ImportCommand.class,
             ImportsCommand.class,
             WatchCommand.class,
+            DevicesCommand.class,
             PauseCommands.Pause.class,
             PauseCommands.Resume.class,
             RereadCommand.class,

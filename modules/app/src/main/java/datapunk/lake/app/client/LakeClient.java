@@ -149,6 +149,11 @@ public final class LakeClient implements AutoCloseable {
         return send("POST", "/api/session/code", null);
     }
 
+    /** A request about the devices that send live. @param path what follows {@code /api/live/devices} */
+    public JsonObject devices(String method, String path, @Nullable JsonObject body) {
+        return send(method, "/api/live/devices" + path, body);
+    }
+
     /** Health of all parts. */
     public JsonObject health() {
         return send("GET", "/api/health", null);

@@ -1,6 +1,7 @@
 package datapunk.lake.app.run;
 
 import datapunk.lake.servers.ProcessLiveness;
+import datapunk.lake.web.devices.PhoneAddress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -75,6 +76,14 @@ public record RunningProcess(
     /** Whether other devices can reach it. */
     public boolean inNetwork() {
         return !LOOPBACK.contains(named.map(URI::getHost).orElse(host));
+    }
+
+    /** Where phones find it now. A broker on a loopback address is of no use to them, also not behind a web proxy. */
+    PhoneAddress forPhones(Optional<PhoneAddress.Broker> broker) {
+        URI address = address();
+        PhoneAddress.Reach reach = named.isPresent() ? PhoneAddress.Reach.CONFIGURED : PhoneAddress.Reach.NETWORK;
+        boolean reachable = inNetwork() && !LOOPBACK.contains(address.getHost());
+        return new PhoneAddress(address, reachable ? reach : PhoneAddress.Reach.MACHINE, broker.filter(_ -> !LOOPBACK.contains(host)));
     }
 
     private Path file(Path data) {

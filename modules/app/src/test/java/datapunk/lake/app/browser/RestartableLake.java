@@ -115,7 +115,8 @@ final class RestartableLake implements AutoCloseable {
         return url() + "/#code=" + running.orElseThrow().createCode(Duration.ofMinutes(15));
     }
 
-    private LakeClient client() {
+    /** A client as commands have it. */
+    LakeClient client() {
         RunningProcess runningProcess = RunningProcess.of(config.data()).orElseThrow();
         return new LakeClient(runningProcess.url(), runningProcess.key());
     }

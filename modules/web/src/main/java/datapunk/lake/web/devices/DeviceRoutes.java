@@ -24,6 +24,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Adds, lists, changes and removes devices, their keys and their journals. */
 public final class DeviceRoutes {
@@ -32,11 +33,11 @@ public final class DeviceRoutes {
     private static final int BODY_LIMIT = 1 << 16;
 
     private final Bus bus;
-    private final Function<HttpServerRequest, PhoneAddress> address;
+    private final Supplier<PhoneAddress> address;
     private final InstantSource clock;
 
-    /** @param address where phones find the lake that has got a request */
-    public DeviceRoutes(Bus bus, Function<HttpServerRequest, PhoneAddress> address, InstantSource clock) {
+    /** @param address where phones find the lake; it changes with the network of the machine */
+    public DeviceRoutes(Bus bus, Supplier<PhoneAddress> address, InstantSource clock) {
         this.bus = bus;
         this.address = address;
         this.clock = clock;
@@ -52,7 +53,7 @@ public final class DeviceRoutes {
             ctx.response()
                     .putHeader(HttpHeaders.CONTENT_TYPE, "text/plain; charset=utf-8")
                     .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
-                    .end(AppSetup.gpsLoggerProfile(address.apply(ctx.request()), key));
+                    .end(AppSetup.gpsLoggerProfile(address.get(), key));
         });
     }
 
@@ -82,7 +83,7 @@ public final class DeviceRoutes {
     private Future<JsonObject> list(RoutingContext ctx) {
         return devices(ctx).map(devices -> JsonObject.of(
                 "devices", devices.stream().map(this::json).toList(),
-                "address", AppSetup.of(address.apply(ctx.request()))));
+                "address", AppSetup.of(address.get())));
     }
 
     private Future<JsonObject> show(RoutingContext ctx) {
@@ -163,7 +164,7 @@ public final class DeviceRoutes {
         return status(ctx, id).map(status -> new JsonObject()
                 .put("device", json(status))
                 .put("key", key)
-                .put("setup", new AppSetup(address.apply(ctx.request()), status.device(), key).json()));
+                .put("setup", new AppSetup(address.get(), status.device(), key).json()));
     }
 
     private Future<List<DeviceStatus>> devices(RoutingContext ctx) {

@@ -10,9 +10,14 @@ import java.util.Optional;
  * @param broker the MQTT broker of the lake, if it is on
  */
 public record PhoneAddress(URI url, Reach reach, Optional<Broker> broker) {
+    /** That of a lake which listens only to its own machine. */
+    public static PhoneAddress onlyHere(int port) {
+        return new PhoneAddress(URI.create("http://localhost:" + port), Reach.MACHINE, Optional.empty());
+    }
+
     /** From where the address works. */
     public enum Reach {
-        /** From wherever the person has arranged it: it is their {@code lake.url}. */
+        /** From wherever the person has arranged it: it is their {@code lake.url} or the name in their certificate. */
         CONFIGURED,
         /** From the network of this machine. */
         NETWORK,

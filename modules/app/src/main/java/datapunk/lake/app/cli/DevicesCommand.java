@@ -1,0 +1,155 @@
+package datapunk.lake.app.cli;
+
+import datapunk.lake.app.cli.options.CommandException;
+import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.client.LakeClient;
+import datapunk.lake.app.output.DevicePrinter;
+import datapunk.lake.model.live.App;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Lists, adds and removes the devices that send live. */
+@Command(name = "devices", description = "List the phones and trackers that send live; connect one with a QR code.", synopsisSubcommandLabel = "[COMMAND]")
+final class DevicesCommand implements Callable<Integer> {
+    private static final String DEVICE = "The device, as `lake devices` lists it.";
+    private static final String YES = "Delete it now. This cannot be undone.";
+
+    @Mixin
+    private GlobalOptions shared = new GlobalOptions();
+
+    /** What is said about a new key. */
+    static final class KeyOptions {
+        @Option(names = "--key", paramLabel = "KEY", arity = "0..1", interactive = true,
+                description = "A key that the app has already, such as that of Dawarich. Without KEY it is asked for.")
+        private @Nullable String key;
+
+        @Option(names = "--days", paramLabel = "N", description = "Let the key expire after so many days.")
+        private @Nullable Integer days;
+
+        @Option(names = "--mqtt", description = "Set OwnTracks up for the lake's MQTT broker instead of HTTP.")
+        private boolean mqtt;
+
+        JsonObject json() {
+            if (days != null && days < 1) {
+                throw new CommandException("--days must be 1 or more.");
+            }
+            return new JsonObject().put("key", key).put("expires", days == null ? null : Instant.now().plus(Duration.ofDays(days)).toString());
+        }
+    }
+
+    /** The codes of all apps, for the help. */
+    static final class Apps implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return Stream.of(App.values()).map(App::code).iterator();
+        }
+    }
+
+    @Override
+    public Integer call() {
+        return list(shared);
+    }
+
+    @Command(name = "list", description = "List all devices with their last message, place and battery.")
+    int list(@Mixin GlobalOptions options) {
+        return print(options, lake -> lake.devices("GET", "", null), DevicePrinter::list);
+    }
+
+    @Command(name = "add", description = {"Add a device, and print the QR code that sets its app up.", "For example: ./lake devices add \"My phone\" --app overland"})
+    int add(
+            @Mixin GlobalOptions options,
+            @Parameters(paramLabel = "NAME", description = "What you call it.") String name,
+            @Option(names = "--app", paramLabel = "APP", defaultValue = "owntracks", completionCandidates = Apps.class,
+                    description = "One of ${COMPLETION-CANDIDATES}. Without it: ${DEFAULT-VALUE}.") String app,
+            @Option(names = "--someone-else", description = "It is no part of your days.") boolean someoneElse,
+            @Mixin KeyOptions key) {
+        JsonObject device = key.json().put("name", name).put("app", app).put("own", !someoneElse);
+        return print(options, lake -> lake.devices("POST", "", device), (out, made) -> out.setup(made, key.mqtt));
+    }
+
+    @Command(name = "key", description = "Give a device a new key and QR code. The old key stops working.")
+    int key(@Mixin GlobalOptions options, @Parameters(paramLabel = "ID", description = DEVICE) String id, @Mixin KeyOptions key) {
+        return print(options, lake -> lake.devices("POST", path(id, "key"), key.json()), (out, made) -> out.setup(made, key.mqtt));
+    }
+
+    @Command(name = "revoke", description = "Revoke the key of a device. What it has sent stays.")
+    int revoke(@Mixin GlobalOptions options, @Parameters(paramLabel = "ID", description = DEVICE) String id) {
+        return print(options, lake -> lake.devices("DELETE", path(id, "key"), null), DevicePrinter::revoked);
+    }
+
+    @Command(name = "journals", description = "Say what a device sent on each day, and what became of it.")
+    int journals(
+            @Mixin GlobalOptions options,
+            @Parameters(paramLabel = "ID", description = DEVICE) String id,
+            @Option(names = "--before", paramLabel = "DATE", description = "Only earlier days.") Optional<LocalDate> before) {
+        String query = "?limit=31" + before.map(day -> "&before=" + day).orElse("");
+        return print(options, lake -> lake.devices("GET", path(id, "journals") + query, null), DevicePrinter::journals);
+    }
+
+    @Command(name = "reread", description = "Read the rejected messages of a device again.")
+    int reread(@Mixin GlobalOptions options, @Parameters(paramLabel = "ID", description = DEVICE) String id) {
+        return print(options, lake -> lake.devices("POST", path(id, "reread"), null), DevicePrinter::recovered);
+    }
+
+    @Command(name = "forget", description = "Delete what a device sent on one day.")
+    int forget(
+            @Mixin GlobalOptions options,
+            @Parameters(index = "0", paramLabel = "ID", description = DEVICE) String id,
+            @Parameters(index = "1", paramLabel = "DATE", description = "The day it arrived, such as 2026-03-31.") String day,
+            @Option(names = "--yes", description = YES) boolean yes) {
+        confirm(yes, id + " sent on " + day + ", also late points of earlier days");
+        return print(options, lake -> lake.devices("DELETE", path(id, "journals", day), null), DevicePrinter::forgotten);
+    }
+
+    @Command(name = "remove", description = "Remove a device, its key and the devices that send through it.")
+    int remove(
+            @Mixin GlobalOptions options,
+            @Parameters(paramLabel = "ID", description = DEVICE) String id,
+            @Option(names = "--forget", description = "Also delete all that it has sent.") boolean forget,
+            @Option(names = "--yes", description = YES) boolean yes) {
+        confirm(yes || !forget, id + " has ever sent");
+        return print(options, lake -> lake.devices("DELETE", path(id) + "?forget=" + forget, null), DevicePrinter::removed);
+    }
+
+    private static void confirm(boolean yes, String what) {
+        if (!yes) {
+            throw new CommandException("This deletes all that " + what + ". It cannot be undone. Add --yes to do it.");
+        }
+    }
+
+    /** An empty part or one of dots would make it the path of something else. */
+    private static String path(String... parts) {
+        for (String part : parts) {
+            if (!part.matches("[a-z0-9-]+")) {
+                throw new CommandException("\"" + part + "\" is neither an id that ./lake devices lists nor a day like 2026-03-31.");
+            }
+        }
+        return "/" + String.join("/", parts);
+    }
+
+    private int print(GlobalOptions options, Function<LakeClient, JsonObject> request, BiConsumer<DevicePrinter, JsonObject> text) {
+        try (var lake = options.requireRunning()) {
+            JsonObject answer = request.apply(lake);
+            if (options.json || shared.json) {
+                System.out.println(answer.encode());
+            } else {
+                text.accept(new DevicePrinter(options.terminal(), ZoneId.systemDefault()), answer);
+            }
+        }
+        return 0;
+    }
+}
