@@ -2,6 +2,7 @@
   import { clock } from '../logic/format'
   import { box } from '../logic/ribbon'
   import type { Part } from '../logic/story'
+  import { offsetOf } from '../logic/zones'
   import { MODE_LINES } from '../map/modes'
 
   interface Props {
@@ -36,7 +37,8 @@
   const marks = $derived.by(() => {
     const every = (width < 700 ? 6 : 3) * HOUR
     const out: { x: number; text: string; anchor: string }[] = []
-    for (let t = start; t < end - HOUR; t += every) {
+    const pastTheHour = parts[0] ? (start + offsetOf(start, parts[0].zone) * 60_000) % HOUR : 0
+    for (let t = start - pastTheHour; t < end - HOUR; t += every) {
       const part = parts.find((p) => t >= p.from && t < p.to)
       const isFlying = part?.kind === 'move' && part.move.mode === 'plane'
       const near = moment !== undefined && Math.abs(x(t) - x(moment)) < 52
@@ -48,7 +50,7 @@
   })
   /** The end of a day is 24:00, and no other day's 00:00. */
   const midnight = (last: Part) => clock(end, last.zone).replace(/^00:/, '24:')
-  const nowZone = $derived(moment === undefined ? undefined : parts.find((p) => moment >= p.from && moment < p.to)?.zone)
+  const nowZone = $derived(moment === undefined ? undefined : parts.findLast((p) => moment >= p.from)?.zone)
 </script>
 
 {#each parts as p (p.from)}

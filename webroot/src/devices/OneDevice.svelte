@@ -72,7 +72,7 @@
           <span>{s.speed} <span class="dim">{s.speedText}</span></span>
           <Choice label={s.speed} options={[['', s.usualUnit], ...UNITS]} value={d.speedUnit ?? ''} onchoose={(unit) => change({ speedUnit: unit || null })} />
         </div>
-        {#if d.encrypted || d.counts.rejected || d.app === 'owntracks'}
+        {#if d.encrypted || d.app === 'owntracks' || (d.counts.rejected && d.app !== 'webhook')}
           <TextSetting name={s.secret} text={d.encrypted ? s.secretSet : s.secretNone} action={d.encrypted ? s.change : s.enter} most={64} isSecret
             onsave={(secret) => change({ secret })} onremove={d.encrypted ? () => change({ secret: null }) : undefined} />
         {/if}
@@ -127,7 +127,16 @@
     margin-top: var(--s8);
   }
 
+  .sections :global(:is(.line > span, th) > .dim) {
+    margin-inline-start: var(--s4);
+  }
+
   @media (max-width: 700px) {
+    .sections :global(:is(.line > span, th) > .dim) {
+      display: block;
+      margin: 0;
+    }
+
     .wraps {
       flex-wrap: wrap;
     }

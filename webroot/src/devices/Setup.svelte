@@ -11,6 +11,8 @@
   const s = w.live.connect
   /** The empty margin that a scanner needs, in modules. */
   const QUIET = 4
+  /** In pixels, of which each module gets a whole number. */
+  const WIDEST = 312
   let chosen = $state(0)
   const { ways } = $derived(issued.setup)
   const { app } = $derived(issued.device)
@@ -27,7 +29,7 @@
 {#if ways.length > 1}<div><Choice label={s.via} options={ways.map((way, i) => [i, way.via.toUpperCase()] as const)} value={chosen} onchoose={(i) => (chosen = i)} /></div>{/if}
 {#if code && !typing}
   {@const size = code.rows.length + 2 * QUIET}
-  <svg viewBox="{-QUIET} {-QUIET} {size} {size}" shape-rendering="crispEdges" role="img" aria-label={s.code} data-testid="code"><path d={qrPath(code.rows)} /></svg>
+  <svg viewBox="{-QUIET} {-QUIET} {size} {size}" width={size * Math.floor(WIDEST / size)} shape-rendering="crispEdges" role="img" aria-label={s.code} data-testid="code"><path d={qrPath(code.rows)} /></svg>
   <p class="dim">{s.scan[code.scan](appName(app))} {app === 'owntracks' ? s.allowLinks : code.scan === 'copy' ? s.where[app] : ''}</p>
   {#if code.scan === 'camera'}<a class="button here" href={code.text}>{s.openHere(appName(app))}</a>{/if}
 {:else}
@@ -46,7 +48,7 @@
   /* Dark on white in both themes: not every scanner reads the reverse. */
   svg {
     justify-self: center;
-    width: min(100%, 276px);
+    max-width: 100%;
     border-radius: var(--r);
     background: #fff;
     fill: #000;

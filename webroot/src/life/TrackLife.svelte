@@ -35,7 +35,7 @@
       points += d.count
       return points <= ENOUGH || d === days[0]
     })
-    tracks = Object.fromEntries(await Promise.all(latest.map(async ({ day }) => [day, trackOf(await api.day(day))])))
+    tracks = Object.fromEntries(await Promise.all(latest.map(async ({ day }) => [day, trackOf(await api.day(day), devices.others)])))
     loaded = true
   }
   $effect(() => {

@@ -1,11 +1,13 @@
 import { expect, test } from 'vitest'
 import type { LiveDevice } from '../api/devices'
+import type { Day } from '../api/types'
 import { areAlike, offsetIn } from './geo'
 import { sourceName } from './handover'
 import { freeName, headlineOf, heardText, located, moved, qrPath, stayAt, troubleOf } from './live'
 import { choicesOf } from './mapping'
 import { nameLiveSources } from './sources'
 import type { Part } from './story'
+import { trackOf } from './track'
 
 const NOW = Date.parse('2026-03-12T12:00:00Z')
 const before = (minutes: number) => new Date(NOW - minutes * 60_000).toISOString()
@@ -56,10 +58,15 @@ test('a low battery, one bad record and a key with weeks to go are no trouble', 
   expect(troubleOf(device(1, { battery: { time: before(1), percent: 3 }, expires: before(-30_000) }), NOW)).toBeUndefined()
 })
 
-test('the phone of somebody else never says where you are', () => {
+test('neither the phone of somebody else nor a late point says where you are', () => {
   const other = device(0, { own: false, position: position(0, 'Oslo') })
-  expect(headlineOf([other, device(2)], NOW)).toEqual(['*Your phone* tells where you are', 'Last message 2 minutes ago, from Ghent.'])
+  expect(headlineOf([other, device(1, { position: position(900, 'Bruges') }), device(2)], NOW)).toEqual(['*Your phone* tells where you are', 'Last message 2 minutes ago, from Ghent.'])
   expect(headlineOf([other], NOW)).toEqual(['*Your phone* can tell where you are', 'Last message just now.'])
+})
+
+test('the points of somebody else are no part of your way', () => {
+  const day = { fixes: { columns: ['time', 'lon', 'lat', 'source'], rows: [[0, 3, 51, 'live.phone'], [1000, 10, 60, 'live.van']] } } as Day
+  expect(trackOf(day, ['live.van'])).toMatchObject({ points: 1, metres: 0, bounds: [3, 51, 3, 51] })
 })
 
 test('a new device is offered a name that is free', () => {

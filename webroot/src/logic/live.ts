@@ -89,7 +89,7 @@ export function troubleOf(d: LiveDevice, now: number): string | undefined {
 export function headlineOf(all: LiveDevice[], now: number): [title: string, lead: string] {
   const t = w.live.titles
   const heard = all.filter((d) => d.lastMessage).sort((a, b) => Date.parse(b.lastMessage ?? '') - Date.parse(a.lastMessage ?? ''))
-  const own = heard.find((d) => d.own && d.position)
+  const [own] = heard.filter((d) => d.own && d.position).sort((a, b) => timeOf(b) - timeOf(a))
   const latest = own ?? heard[0]
   if (!latest?.lastMessage) return [t.none, w.live.private]
   return [!own ? t.none : own.silent ? t.silent : t.telling, w.live.lastMessage(ago(latest.lastMessage, now), own?.position?.town ?? '')]

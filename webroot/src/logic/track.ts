@@ -14,12 +14,14 @@ export interface Track {
 /** How many points the rest of a line may be shortened to. */
 const MOST = 20_000
 
-/** The points of a day, in order of time. Nobody knows by which means one moved. */
-export function trackOf(day: Day): Track {
+/** The points of a day, in order of time. Nobody knows by which means one moved. @param others sources that are not the person's */
+export function trackOf(day: Day, others: string[]): Track {
   const column = (name: string) => day.fixes.columns.indexOf(name)
   const [t, x, y] = [column('time'), column('lon'), column('lat')]
-  const every = Math.ceil(day.fixes.rows.length / MOST)
-  const all = day.fixes.rows
+  const source = column('source')
+  const rows = day.fixes.rows.filter((row) => !others.includes(String(row[source])))
+  const every = Math.ceil(rows.length / MOST)
+  const all = rows
     .filter((_, i) => i % every === 0)
     .map((row) => ({ time: new Date(row[t] as string | number).getTime(), at: [Number(row[x]), Number(row[y])] as LonLat }))
     .sort((a, b) => a.time - b.time)
@@ -27,5 +29,5 @@ export function trackOf(day: Day): Track {
   const path = all.map((p) => p.at)
   const known = path.length > 1 ? pieces({ mode: 'cycle' satisfies Mode, path, seconds: all.map((p) => (p.time - start) / 1000) }) : []
   const metres = path.reduce((sum, p, i) => sum + (i ? distance(path[i - 1] ?? p, p) : 0), 0)
-  return { pieces: known, points: day.fixes.rows.length, metres, bounds: boundsOf(known.length ? known.flatMap((p) => p.path) : path) }
+  return { pieces: known, points: rows.length, metres, bounds: boundsOf(known.length ? known.flatMap((p) => p.path) : path) }
 }

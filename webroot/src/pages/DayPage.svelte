@@ -52,7 +52,7 @@
     void lake.dataVersion
     diary.day(wanted).then(
       async (found) => {
-        const track = found ? undefined : trackOf(await api.day(isoOf(wanted)))
+        const track = found ? undefined : trackOf(await api.day(isoOf(wanted)), devices.others)
         if (wanted !== untrack(() => day)) return
         const before = untrack(() => shown)
         const isSame = JSON.stringify(found) === JSON.stringify(before?.diary) && Date.parse(found?.end ?? '') < Date.now()

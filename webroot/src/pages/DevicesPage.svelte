@@ -67,6 +67,10 @@
   }
 
   @media (max-width: 900px) {
+    aside:has(:global(.card)) {
+      order: -1;
+    }
+
     .none {
       display: none;
     }

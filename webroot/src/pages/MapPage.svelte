@@ -88,7 +88,7 @@
 
 <svelte:window {onkeydown} />
 
-<div class="page-map" data-idle={idle && !!places.all}>
+<div class="page-map" class:whole={life === null} data-idle={idle && !!places.all}>
   <h1 class="visually-hidden">{w.pages.map}</h1>
   <div class="picture" bind:clientWidth={width} bind:clientHeight={height}>
     {#if width && life !== undefined}
@@ -104,7 +104,7 @@
       {/each}
       <button class="chip" aria-pressed={hasPlaces} onclick={() => (hasPlaces = !hasPlaces)}><MapPin size={18} strokeWidth={1.75} aria-hidden="true" />{w.map.places}</button>
       <button class="chip" aria-pressed={hasNights} onclick={() => (hasNights = !hasNights)}><BedDouble size={18} strokeWidth={1.75} aria-hidden="true" />{w.map.nights}</button>
-      {#if here}<button class="chip" title={w.live.showNow} onclick={() => map?.fit(including(undefined, lonLat(here)), PADDING, Math.max(NEAREST, view?.zoom ?? 0))}><LocateFixed size={18} strokeWidth={1.75} aria-hidden="true" />{w.live.now}</button>{/if}
+      {#if here}<button class="chip now" title={w.live.showNow} onclick={() => map?.fit(including(undefined, lonLat(here)), PADDING, Math.max(NEAREST, view?.zoom ?? 0))}><LocateFixed size={18} strokeWidth={1.75} aria-hidden="true" />{w.live.now}</button>{/if}
     </div>
     <div class="zoom card">
       <button class="button plain icon tool" aria-label={w.map.nearer} onclick={() => map?.zoomBy(1)}><Plus size={20} strokeWidth={1.75} /></button>
@@ -144,6 +144,10 @@
     display: grid;
     grid-template-rows: minmax(0, 1fr) 96px;
     height: 100%;
+  }
+
+  .whole {
+    grid-template-rows: minmax(0, 1fr);
   }
 
   .picture {
@@ -246,6 +250,10 @@
     .chip {
       flex: none;
       padding: 0 10px;
+    }
+
+    .now {
+      order: -1;
     }
 
     .chip :global(svg),

@@ -58,9 +58,9 @@
     <!-- svelte-ignore a11y_autofocus -->
     <input type="search" placeholder={w.bar.search} aria-label={w.bar.search} value={text} autofocus oninput={(e) => router.update({ find: e.currentTarget.value || undefined })} />
   </label>
-  {#if !text}
+  {#if !text || life === null}
     <h1 class="large">{w.bar.search}</h1>
-    <p class="lead dim">{w.search.hint}</p>
+    <p class="lead dim">{life === null ? w.live.begunText : w.search.hint}</p>
   {:else if finds}
     <h1 class="large" aria-live="polite"><Rich text={w.search.title(text.replaceAll('*', ''), total)} /></h1>
     <p class="lead dim">{first ? w.search.days(finds.nights.length, monthYear(first.day)) : total ? '' : w.search.none}</p>

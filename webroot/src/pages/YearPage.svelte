@@ -109,7 +109,8 @@
     </div>
     {#if isPhone}<p class="actions">{@render picture()}</p>{/if}
   {:else if life !== undefined}
-    <h1 class="large">{w.year.unknown}</h1>
+    <h1 class="large">{life ? w.year.unknown : w.live.noYear}</h1>
+    {#if !life}<p class="lead dim">{w.live.begunText}</p>{/if}
     <p class="actions">{#each years as y (y.year)}<a class="link" href={href('years', y.year)}>{y.year}</a>{/each}</p>
   {/if}
 </div>

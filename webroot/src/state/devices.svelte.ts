@@ -14,6 +14,8 @@ class Devices {
   readonly located = $derived(located(this.all ?? [], this.now))
   /** Where the person is, if one of their devices has told lately. */
   readonly here = $derived(this.located.find((d) => d.own)?.position)
+  /** The sources that tell where somebody else is. */
+  readonly others = $derived(this.all?.filter((d) => !d.own).map((d) => d.feed) ?? [])
   /** Positions that came while the list was on its way, by device. */
   #meanwhile = new Map<string, api.PositionFrame>()
   #queue: Promise<unknown> = Promise.resolve()

@@ -1,4 +1,4 @@
-import { count, distanceText, plural } from '../logic/format'
+import { distanceText, plural } from '../logic/format'
 
 export const live: typeof import('./en-live').live = {
   now: 'Jetzt',
@@ -10,6 +10,7 @@ export const live: typeof import('./en-live').live = {
   map: 'Karte der letzten Position.',
   begun: 'Hier beginnen deine ersten Tage',
   begunText: 'Orte erscheinen, sobald du irgendwo eine Weile geblieben bist. Dateien bringen die Jahre davor.',
+  noYear: 'Noch kein Jahr zu erzählen',
   fromNowOn: 'Von heute an',
   fromNowOnText: 'Dein Handy kann jeden Tag selbst ergänzen.',
   orToday: 'Oder fang mit heute an.',
@@ -32,7 +33,7 @@ export const live: typeof import('./en-live').live = {
   passesOn: 'Sendet für andere Geräte',
   sendsFor: (names) => `Es sendet für ${names}.`,
   through: (name) => `über ${name}`,
-  leftOut: (n) => `${count(n)} weggelassen`,
+  leftOut: (n) => `${plural(n, 'Eintrag', 'Einträge')} weggelassen`,
   battery: 'Akku',
   myPhone: 'Mein Handy',
   program: 'Eigenes Programm',

@@ -1,5 +1,5 @@
 import type { App } from '../api/devices'
-import { count, distanceText, plural } from '../logic/format'
+import { distanceText, plural } from '../logic/format'
 
 /** Devices that send live. */
 export const live = {
@@ -12,6 +12,7 @@ export const live = {
   map: 'Map of the last position.',
   begun: 'Your first days begin here',
   begunText: 'Places appear once you have stayed somewhere for a while. Files bring the years before today.',
+  noYear: 'No year to tell yet',
   fromNowOn: 'From today on',
   fromNowOnText: 'Your phone can add each day by itself.',
   orToday: 'Or begin with today.',
@@ -34,7 +35,7 @@ export const live = {
   passesOn: 'Sends for other devices',
   sendsFor: (names: string) => `It sends for ${names}.`,
   through: (name: string) => `through ${name}`,
-  leftOut: (n: number) => `${count(n)} left out`,
+  leftOut: (n: number) => `${plural(n, 'entry', 'entries')} left out`,
   battery: 'Battery',
   myPhone: 'My phone',
   program: 'Your own program',

@@ -23,7 +23,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Lists, adds and removes the devices that send live. */
-@Command(name = "devices", description = "List the phones and trackers that send live; connect one with a QR code.", synopsisSubcommandLabel = "[COMMAND]")
+@Command(
+        name = "devices",
+        description = "List the phones and trackers that send live; connect one with a QR code.",
+        synopsisSubcommandLabel = "[COMMAND]")
 final class DevicesCommand implements Callable<Integer> {
     private static final String DEVICE = "The device, as `lake devices` lists it.";
     private static final String YES = "Delete it now. This cannot be undone.";
@@ -33,7 +36,11 @@ final class DevicesCommand implements Callable<Integer> {
 
     /** What is said about a new key. */
     static final class KeyOptions {
-        @Option(names = "--key", paramLabel = "KEY", arity = "0..1", interactive = true,
+        @Option(
+                names = "--key",
+                paramLabel = "KEY",
+                arity = "0..1",
+                interactive = true,
                 description = "A key that the app has already, such as that of Dawarich. Without KEY it is asked for.")
         private @Nullable String key;
 
@@ -47,7 +54,13 @@ final class DevicesCommand implements Callable<Integer> {
             if (days != null && days < 1) {
                 throw new CommandException("--days must be 1 or more.");
             }
-            return new JsonObject().put("key", key).put("expires", days == null ? null : Instant.now().plus(Duration.ofDays(days)).toString());
+            return new JsonObject()
+                    .put("key", key)
+                    .put(
+                            "expires",
+                            days == null
+                                    ? null
+                                    : Instant.now().plus(Duration.ofDays(days)).toString());
         }
     }
 
@@ -69,12 +82,22 @@ final class DevicesCommand implements Callable<Integer> {
         return print(options, lake -> lake.devices("GET", "", null), DevicePrinter::list);
     }
 
-    @Command(name = "add", description = {"Add a device, and print the QR code that sets its app up.", "For example: ./lake devices add \"My phone\" --app overland"})
+    @Command(
+            name = "add",
+            description = {
+                "Add a device, and print the QR code that sets its app up.",
+                "For example: ./lake devices add \"My phone\" --app overland"
+            })
     int add(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "NAME", description = "What you call it.") String name,
-            @Option(names = "--app", paramLabel = "APP", defaultValue = "owntracks", completionCandidates = Apps.class,
-                    description = "One of ${COMPLETION-CANDIDATES}. Without it: ${DEFAULT-VALUE}.") String app,
+            @Option(
+                            names = "--app",
+                            paramLabel = "APP",
+                            defaultValue = "owntracks",
+                            completionCandidates = Apps.class,
+                            description = "One of ${COMPLETION-CANDIDATES}. Without it: ${DEFAULT-VALUE}.")
+                    String app,
             @Option(names = "--someone-else", description = "It is no part of your days.") boolean someoneElse,
             @Mixin KeyOptions key) {
         JsonObject device = key.json().put("name", name).put("app", app).put("own", !someoneElse);
@@ -82,8 +105,14 @@ final class DevicesCommand implements Callable<Integer> {
     }
 
     @Command(name = "key", description = "Give a device a new key and QR code. The old key stops working.")
-    int key(@Mixin GlobalOptions options, @Parameters(paramLabel = "ID", description = DEVICE) String id, @Mixin KeyOptions key) {
-        return print(options, lake -> lake.devices("POST", path(id, "key"), key.json()), (out, made) -> out.setup(made, key.mqtt));
+    int key(
+            @Mixin GlobalOptions options,
+            @Parameters(paramLabel = "ID", description = DEVICE) String id,
+            @Mixin KeyOptions key) {
+        return print(
+                options,
+                lake -> lake.devices("POST", path(id, "key"), key.json()),
+                (out, made) -> out.setup(made, key.mqtt));
     }
 
     @Command(name = "revoke", description = "Revoke the key of a device. What it has sent stays.")
@@ -95,7 +124,8 @@ final class DevicesCommand implements Callable<Integer> {
     int journals(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "ID", description = DEVICE) String id,
-            @Option(names = "--before", paramLabel = "DATE", description = "Only earlier days.") Optional<LocalDate> before) {
+            @Option(names = "--before", paramLabel = "DATE", description = "Only earlier days.")
+                    Optional<LocalDate> before) {
         String query = "?limit=31" + before.map(day -> "&before=" + day).orElse("");
         return print(options, lake -> lake.devices("GET", path(id, "journals") + query, null), DevicePrinter::journals);
     }
@@ -109,10 +139,12 @@ final class DevicesCommand implements Callable<Integer> {
     int forget(
             @Mixin GlobalOptions options,
             @Parameters(index = "0", paramLabel = "ID", description = DEVICE) String id,
-            @Parameters(index = "1", paramLabel = "DATE", description = "The day it arrived, such as 2026-03-31.") String day,
+            @Parameters(index = "1", paramLabel = "DATE", description = "The day it arrived, such as 2026-03-31.")
+                    String day,
             @Option(names = "--yes", description = YES) boolean yes) {
         confirm(yes, id + " sent on " + day + ", also late points of earlier days");
-        return print(options, lake -> lake.devices("DELETE", path(id, "journals", day), null), DevicePrinter::forgotten);
+        return print(
+                options, lake -> lake.devices("DELETE", path(id, "journals", day), null), DevicePrinter::forgotten);
     }
 
     @Command(name = "remove", description = "Remove a device, its key and the devices that send through it.")
@@ -122,7 +154,8 @@ final class DevicesCommand implements Callable<Integer> {
             @Option(names = "--forget", description = "Also delete all that it has sent.") boolean forget,
             @Option(names = "--yes", description = YES) boolean yes) {
         confirm(yes || !forget, id + " has ever sent");
-        return print(options, lake -> lake.devices("DELETE", path(id) + "?forget=" + forget, null), DevicePrinter::removed);
+        return print(
+                options, lake -> lake.devices("DELETE", path(id) + "?forget=" + forget, null), DevicePrinter::removed);
     }
 
     private static void confirm(boolean yes, String what) {
@@ -135,13 +168,17 @@ final class DevicesCommand implements Callable<Integer> {
     private static String path(String... parts) {
         for (String part : parts) {
             if (!part.matches("[a-z0-9-]+")) {
-                throw new CommandException("\"" + part + "\" is neither an id that ./lake devices lists nor a day like 2026-03-31.");
+                throw new CommandException(
+                        "\"" + part + "\" is neither an id that ./lake devices lists nor a day like 2026-03-31.");
             }
         }
         return "/" + String.join("/", parts);
     }
 
-    private int print(GlobalOptions options, Function<LakeClient, JsonObject> request, BiConsumer<DevicePrinter, JsonObject> text) {
+    private int print(
+            GlobalOptions options,
+            Function<LakeClient, JsonObject> request,
+            BiConsumer<DevicePrinter, JsonObject> text) {
         try (var lake = options.requireRunning()) {
             JsonObject answer = request.apply(lake);
             if (options.json || shared.json) {

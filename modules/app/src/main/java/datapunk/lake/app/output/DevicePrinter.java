@@ -20,7 +20,8 @@ public final class DevicePrinter {
     /** Prints to this terminal. @param zone in which times are told */
     public DevicePrinter(Terminal out, ZoneId zone) {
         this.out = out;
-        this.times = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT).withZone(zone);
+        this.times =
+                DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT).withZone(zone);
     }
 
     /** All devices. */
@@ -42,7 +43,8 @@ public final class DevicePrinter {
         var facts = new ArrayList<String>();
         String heard = device.getBoolean("silent") ? "unusually silent since " : "last message ";
         facts.add(time(device, "lastMessage").map(heard::concat).orElse("no message yet"));
-        if (device.getValue("position") instanceof JsonObject position && !position.getString("town").isEmpty()) {
+        if (device.getValue("position") instanceof JsonObject position
+                && !position.getString("town").isEmpty()) {
             facts.add(position.getString("town"));
         }
         if (device.getValue("battery") instanceof JsonObject battery) {
@@ -55,7 +57,8 @@ public final class DevicePrinter {
             }
         }
         String state = device.getString("keyState");
-        time(device, "expires").ifPresent(end -> facts.add((state.equals("valid") ? "key until " : "key expired ") + end));
+        time(device, "expires")
+                .ifPresent(end -> facts.add((state.equals("valid") ? "key until " : "key expired ") + end));
         if (state.equals("none") && device.getString("gateway") == null) {
             facts.add("no key");
         }
@@ -73,18 +76,24 @@ public final class DevicePrinter {
             say("MQTT needs OwnTracks, and lake.mqtt.port on an address of the network. This is for HTTP.");
         }
         if (reachable && way.getValue("code") instanceof JsonObject code) {
-            say(switch (code.getString("scan")) {
-                case "camera" -> "Scan this with the camera of the phone."
- + (code.getString("text").startsWith("owntracks:") ? " If OwnTracks refuses, allow external configuration in its settings." : "");
-                case "app" -> "Scan this with the scanner in the settings of the app.";
-                default -> "Scan this with the phone, and paste the address into the app.";
-            });
+            say(
+                    switch (code.getString("scan")) {
+                        case "camera" ->
+                            "Scan this with the camera of the phone."
+                                    + (code.getString("text").startsWith("owntracks:")
+                                            ? " If OwnTracks refuses, allow external configuration in its settings."
+                                            : "");
+                        case "app" -> "Scan this with the scanner in the settings of the app.";
+                        default -> "Scan this with the phone, and paste the address into the app.";
+                    });
             out.qrCode(code.getString("text"));
         }
         say("To set " + id + " up by hand, enter this. The key is shown only now.");
-        way.getJsonObject("values").forEach(value -> out.say(String.format(Locale.ROOT, "  %-9s %s", value.getKey(), value.getValue())));
+        way.getJsonObject("values")
+                .forEach(value -> out.say(String.format(Locale.ROOT, "  %-9s %s", value.getKey(), value.getValue())));
         if (!reachable) {
-            say("No phone can reach this lake yet: it listens only to this machine. Behind a proxy, set lake.url. Otherwise:");
+            say(
+                    "No phone can reach this lake yet: it listens only to this machine. Behind a proxy, set lake.url. Otherwise:");
             out.say("  ./lake stop; LAKE_HOST=0.0.0.0 ./lake up");
             out.say("Then get a QR code with: ./lake devices key " + id);
         }
@@ -96,7 +105,9 @@ public final class DevicePrinter {
         List<String> fates = List.of("read", "stored", "duplicate", "superseded", "rejected");
         out.say(journals.isEmpty() ? "It has sent nothing." : row("day", "messages", fates.stream()));
         for (JsonObject journal : journals) {
-            out.say(row(journal.getString("day"), TextFormat.number(journal.getLong("messages")),
+            out.say(row(
+                    journal.getString("day"),
+                    TextFormat.number(journal.getLong("messages")),
                     fates.stream().map(journal.getJsonObject("counts")::getLong).map(TextFormat::number)));
             for (JsonObject reject : objects(journal, "rejects")) {
                 out.say("  " + TextFormat.number(reject.getLong("count")) + " rejected: " + reject.getString("reason"));
@@ -125,11 +136,15 @@ public final class DevicePrinter {
     /** A device was removed. */
     public void removed(JsonObject answer) {
         long removed = answer.getLong("removed");
-        say("The device is removed, and " + (removed == 0 ? "no observation" : TextFormat.number(removed, "observation")) + " with it.");
+        say("The device is removed, and "
+                + (removed == 0 ? "no observation" : TextFormat.number(removed, "observation")) + " with it.");
     }
 
     private static String row(String day, String messages, Stream<String> counts) {
-        return String.format(Locale.ROOT, ROW, Stream.concat(Stream.of(day, messages), counts).toArray());
+        return String.format(
+                Locale.ROOT,
+                ROW,
+                Stream.concat(Stream.of(day, messages), counts).toArray());
     }
 
     private Optional<String> time(JsonObject json, String member) {

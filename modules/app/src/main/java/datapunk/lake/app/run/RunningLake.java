@@ -105,7 +105,7 @@ public final class RunningLake implements AutoCloseable {
             Optional<String> token = OwnerAccount.createIfAbsent(bus);
             RunningProcess.forgetDead(config.data());
             RunningProcess runningProcess = describe(webConfig, web, certified, first.isEmpty());
-            web.announce(() -> runningProcess.forPhones(Optional.empty()));
+            web.announce(() -> runningProcess.forPhones(config.live().mqtt().broker()));
             runningProcess.write(config.data());
             closeables.push(() -> runningProcess.remove(config.data()));
             return new RunningLake(runningProcess, closeables, bus, token);

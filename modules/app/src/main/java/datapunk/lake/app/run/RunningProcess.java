@@ -1,5 +1,6 @@
 package datapunk.lake.app.run;
 
+import datapunk.lake.mqtt.broker.BrokerConfig;
 import datapunk.lake.servers.ProcessLiveness;
 import datapunk.lake.web.devices.PhoneAddress;
 import java.io.IOException;
@@ -79,11 +80,17 @@ public record RunningProcess(
     }
 
     /** Where phones find it now. A broker on a loopback address is of no use to them, also not behind a web proxy. */
-    PhoneAddress forPhones(Optional<PhoneAddress.Broker> broker) {
+    PhoneAddress forPhones(BrokerConfig mqtt) {
+        boolean tls = mqtt.tlsPort().isPresent();
+        Optional<PhoneAddress.Broker> broker = (tls ? mqtt.tlsPort() : mqtt.port())
+                .stream()
+                        .mapToObj(number -> new PhoneAddress.Broker(number, tls))
+                        .findAny();
         URI address = address();
         PhoneAddress.Reach reach = named.isPresent() ? PhoneAddress.Reach.CONFIGURED : PhoneAddress.Reach.NETWORK;
         boolean reachable = inNetwork() && !LOOPBACK.contains(address.getHost());
-        return new PhoneAddress(address, reachable ? reach : PhoneAddress.Reach.MACHINE, broker.filter(_ -> !LOOPBACK.contains(host)));
+        return new PhoneAddress(
+                address, reachable ? reach : PhoneAddress.Reach.MACHINE, broker.filter(_ -> !LOOPBACK.contains(host)));
     }
 
     private Path file(Path data) {

@@ -50,7 +50,7 @@ class DevicesIT extends BrowserTestCase {
             session.awaitText("Waiting for the first point");
 
             assertEquals(200, phone.send(55.6761, 80));
-            session.awaitText("Copenhagen, within 12");
+            session.awaitText("Copenhagen, within 39 ft");
             session.assertAccessible();
             session.awaitText("See it on Life").click();
             session.byTestId("now").waitFor();
@@ -66,7 +66,8 @@ class DevicesIT extends BrowserTestCase {
         session.go("#/map@12.5683,55.6761,12");
         double before = session.byTestId("now-dot").boundingBox().y;
         phone.send(55.6861, 79);
-        session.awaitTrue("() => document.querySelector('[data-testid=now-dot]').getBoundingClientRect().y < " + (before - 50));
+        session.awaitTrue(
+                "() => document.querySelector('[data-testid=now-dot]').getBoundingClientRect().y < " + (before - 50));
     }
 
     private static void isRenamedWhileItSends(BrowserSession session, Phone phone) {
@@ -93,7 +94,8 @@ class DevicesIT extends BrowserTestCase {
                 assertFalse((changed.encode() + all.encode()).contains(secret));
             }
             var printed = new ByteArrayOutputStream();
-            var printer = new DevicePrinter(new Terminal(new PrintStream(printed, true, StandardCharsets.UTF_8), false), ZoneOffset.UTC);
+            var printer = new DevicePrinter(
+                    new Terminal(new PrintStream(printed, true, StandardCharsets.UTF_8), false), ZoneOffset.UTC);
             printer.list(all);
             printer.journals(client.devices("GET", "/my-phone/journals", null));
             String text = printed.toString(StandardCharsets.UTF_8);
@@ -119,7 +121,9 @@ class DevicesIT extends BrowserTestCase {
         int width = picture.getWidth();
         int height = picture.getHeight();
         var seen = new RGBLuminanceSource(width, height, picture.getRGB(0, 0, width, height, null, 0, width));
-        return new QRCodeReader().decode(new BinaryBitmap(new GlobalHistogramBinarizer(seen)), Map.of(DecodeHintType.PURE_BARCODE, true)).getText();
+        return new QRCodeReader()
+                .decode(new BinaryBitmap(new GlobalHistogramBinarizer(seen)), Map.of(DecodeHintType.PURE_BARCODE, true))
+                .getText();
     }
 
     /** Does what GPSLogger does with a link: it fetches the profile and sends as that says. */
@@ -141,7 +145,10 @@ class DevicesIT extends BrowserTestCase {
         int send(double lat, int battery) {
             second += 60;
             String all = "lat=" + lat + "&lon=12.5683&acc=12&batt=" + battery + "&timestamp=" + second;
-            return network.page.request().get(url.replace("%ALL", all), RequestOptions.create().setHeader("Authorization", "Bearer " + key)).status();
+            return network.page
+                    .request()
+                    .get(url.replace("%ALL", all), RequestOptions.create().setHeader("Authorization", "Bearer " + key))
+                    .status();
         }
     }
 }

@@ -11,10 +11,12 @@ class DevicesCommandTest {
     @ValueSource(strings = {"forget phone 2026-03-31", "remove phone --forget"})
     void nothingIsDeletedWithoutAYes(String words) {
         var said = new StringBuilder();
-        new CommandLine(new DevicesCommand()).setExecutionExceptionHandler((refused, _, _) -> {
-            said.append(refused.getMessage());
-            return 1;
-        }).execute(words.split(" "));
+        new CommandLine(new DevicesCommand())
+                .setExecutionExceptionHandler((refused, _, _) -> {
+                    said.append(refused.getMessage());
+                    return 1;
+                })
+                .execute(words.split(" "));
         assertTrue(said.toString().endsWith("Add --yes to do it."), said.toString());
     }
 }

@@ -2,9 +2,11 @@ package datapunk.lake.app.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import datapunk.lake.mqtt.broker.BrokerConfig;
 import datapunk.lake.web.devices.PhoneAddress;
 import java.net.URI;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -13,10 +15,22 @@ class PhoneAddressTest {
     @CsvSource({
         "127.0.0.1, '', http://localhost:8080, MACHINE, false",
         "192.168.1.5, '', http://192.168.1.5:8080, NETWORK, true",
-        "127.0.0.1, https://lake.example, https://lake.example, CONFIGURED, false"})
-    void phonesAreToldOnlyWhatTheyCanReach(String host, String named, URI url, PhoneAddress.Reach reach, boolean withBroker) {
-        var process = new RunningProcess(1, host, 8080, "key", false, false, 0, Optional.of(named).filter(text -> !text.isEmpty()).map(URI::create));
-        var broker = Optional.of(new PhoneAddress.Broker(1883, false));
-        assertEquals(new PhoneAddress(url, reach, broker.filter(_ -> withBroker)), process.forPhones(broker));
+        "127.0.0.1, https://lake.example, https://lake.example, CONFIGURED, false"
+    })
+    void phonesAreToldOnlyWhatTheyCanReach(
+            String host, String named, URI url, PhoneAddress.Reach reach, boolean withBroker) {
+        var process = new RunningProcess(
+                1,
+                host,
+                8080,
+                "key",
+                false,
+                false,
+                0,
+                Optional.of(named).filter(text -> !text.isEmpty()).map(URI::create));
+        var broker = Optional.of(new PhoneAddress.Broker(8883, true));
+        assertEquals(
+                new PhoneAddress(url, reach, broker.filter(_ -> withBroker)),
+                process.forPhones(new BrokerConfig(host, OptionalInt.of(1883), OptionalInt.of(8883))));
     }
 }

@@ -67,25 +67,42 @@ final class AppSetup {
     private JsonObject overHttp(App app) {
         String lake = address.url().toString();
         return switch (app) {
-            case OWNTRACKS -> link(
-                    ownTracks(JsonObject.of("mode", OWNTRACKS_HTTP, "url", in)),
-                    JsonObject.of("mode", "HTTP", "url", in, "user", USER, "password", key));
-            case OVERLAND -> link(
-                    "overland://setup?url=" + escaped(in) + "&token=" + key + "&device_id=" + device.id(),
-                    JsonObject.of("url", in, "token", key));
-            case GPSLOGGER -> link(
-                    "gpslogger://properties/" + lake + "/setup/" + key + "/lake.properties",
-                    JsonObject.of("url", inWithKey + "?%ALL"));
+            case OWNTRACKS ->
+                link(
+                        ownTracks(JsonObject.of("mode", OWNTRACKS_HTTP, "url", in)),
+                        JsonObject.of("mode", "HTTP", "url", in, "user", USER, "password", key));
+            case OVERLAND ->
+                link(
+                        "overland://setup?url=" + escaped(in) + "&token=" + key + "&device_id=" + device.id(),
+                        JsonObject.of("url", in, "token", key));
+            case GPSLOGGER ->
+                link(
+                        "gpslogger://properties/" + lake + "/setup/" + key + "/lake.properties",
+                        JsonObject.of("url", inWithKey + "?%ALL"));
             case COLOTA -> link(colota(), JsonObject.of("url", in, "token", key));
             case TRACCAR_CLIENT -> code("app", inWithKey + "?id=" + device.id(), JsonObject.of("url", inWithKey));
-            case DAWARICH -> code(
-                    "app",
-                    JsonObject.of("server_url", lake + "/", "api_key", key).encode(),
-                    JsonObject.of("url", lake, "key", key));
-            case OSMAND -> copied(inWithKey + "?lat={0}&lon={1}&timestamp={2}&hdop={3}&altitude={4}&speed={5}&bearing={6}");
-            case PHONETRACK -> copied(inWithKey + "?lat=%LAT&lon=%LON&timestamp=%TIMESTAMP&alt=%ALT&acc=%ACC&speed=%SPD&bearing=%DIR&bat=%BATT");
+            case DAWARICH ->
+                code(
+                        "app",
+                        JsonObject.of("server_url", lake + "/", "api_key", key).encode(),
+                        JsonObject.of("url", lake, "key", key));
+            case OSMAND ->
+                copied(inWithKey + "?lat={0}&lon={1}&timestamp={2}&hdop={3}&altitude={4}&speed={5}&bearing={6}");
+            case PHONETRACK ->
+                copied(
+                        inWithKey
+                                + "?lat=%LAT&lon=%LON&timestamp=%TIMESTAMP&alt=%ALT&acc=%ACC&speed=%SPD&bearing=%DIR&bat=%BATT");
             case ULOGGER -> code("copy", inWithKey, JsonObject.of("url", inWithKey, "user", USER, "password", USER));
-            case TRACCAR_SERVER -> typed(JsonObject.of("forward.enable", "true", "forward.type", "json", "forward.url", inWithKey, "forward.retry.enable", "true"));
+            case TRACCAR_SERVER ->
+                typed(JsonObject.of(
+                        "forward.enable",
+                        "true",
+                        "forward.type",
+                        "json",
+                        "forward.url",
+                        inWithKey,
+                        "forward.retry.enable",
+                        "true"));
             case API -> typed(JsonObject.of("url", lake + "/api/observations", "token", key));
             case HOME_ASSISTANT, WEBHOOK -> typed(JsonObject.of("url", inWithKey));
             case OTHER -> copied(inWithKey);
@@ -95,24 +112,37 @@ final class AppSetup {
     private JsonObject overMqtt(PhoneAddress.Broker broker) {
         String host = address.url().getHost();
         return link(
-                ownTracks(JsonObject.of("mode", OWNTRACKS_MQTT, "host", host, "port", broker.port(), "tls", broker.tls(), "ws", false)),
-                JsonObject.of("mode", broker.tls() ? "MQTT, TLS" : "MQTT", "host", host, "port", String.valueOf(broker.port()), "user", USER, "password", key));
+                ownTracks(JsonObject.of(
+                        "mode", OWNTRACKS_MQTT, "host", host, "port", broker.port(), "tls", broker.tls(), "ws", false)),
+                JsonObject.of(
+                        "mode",
+                        broker.tls() ? "MQTT, TLS" : "MQTT",
+                        "host",
+                        host,
+                        "port",
+                        String.valueOf(broker.port()),
+                        "user",
+                        USER,
+                        "password",
+                        key));
     }
 
     private String ownTracks(JsonObject connection) {
         String id = device.id();
-        return "owntracks:///config?inline=" + packed(JsonObject.of("_type", "configuration")
-                .mergeIn(connection)
-                .put("auth", true)
-                .put("username", USER)
-                .put("password", key)
-                .put("deviceId", id)
-                .put("tid", id.substring(0, Math.min(2, id.length()))));
+        return "owntracks:///config?inline="
+                + packed(JsonObject.of("_type", "configuration")
+                        .mergeIn(connection)
+                        .put("auth", true)
+                        .put("username", USER)
+                        .put("password", key)
+                        .put("deviceId", id)
+                        .put("tid", id.substring(0, Math.min(2, id.length()))));
     }
 
     private String colota() {
         JsonObject auth = JsonObject.of("type", "bearer", "bearerToken", key);
-        return "colota://setup?config=" + packed(JsonObject.of("endpoint", in, "apiTemplate", "custom", "isOfflineMode", false, "auth", auth));
+        return "colota://setup?config="
+                + packed(JsonObject.of("endpoint", in, "apiTemplate", "custom", "isOfflineMode", false, "auth", auth));
     }
 
     private static JsonObject link(String link, JsonObject values) {

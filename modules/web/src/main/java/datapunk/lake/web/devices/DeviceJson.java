@@ -38,7 +38,11 @@ final class DeviceJson {
                 .put("encrypted", !settings.secret().isEmpty())
                 .put("mapping", new JsonObject(new TreeMap<>(settings.mapping())))
                 .put("created", time(status.created()))
-                .put("keyState", status.key().map(key -> key.expires().orElse(Long.MAX_VALUE) > now ? "valid" : "expired").orElse("none"))
+                .put(
+                        "keyState",
+                        status.key()
+                                .map(key -> key.expires().orElse(Long.MAX_VALUE) > now ? "valid" : "expired")
+                                .orElse("none"))
                 .put("expires", time(status.key().map(DeviceApi.Key::expires).orElse(OptionalLong.empty())))
                 .put("lastMessage", time(status.lastMessage()))
                 .put("usualSilenceSeconds", usual.isPresent() ? Long.valueOf(usual.getAsLong() / 1000) : null)

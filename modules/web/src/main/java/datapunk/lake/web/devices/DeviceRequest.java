@@ -32,7 +32,8 @@ final class DeviceRequest {
     static final List<String> OF_PROFILE =
             List.of("name", "app", "own", "forwards", "friends", "speedUnit", "secret", "mapping");
     static final List<String> OF_KEY = List.of("key", "expires");
-    static final List<String> OF_BOTH = Stream.concat(OF_PROFILE.stream(), OF_KEY.stream()).toList();
+    static final List<String> OF_BOTH =
+            Stream.concat(OF_PROFILE.stream(), OF_KEY.stream()).toList();
 
     private static final Pattern NAME = Pattern.compile("[^\\p{Cc}\\p{Cs}]{1,60}");
     private static final Pattern MAPPED = Pattern.compile("[^\\p{Cc}\\p{Cs}]{0,200}");
@@ -131,25 +132,34 @@ final class DeviceRequest {
     }
 
     private Optional<App> app() {
-        return text("app").map(code -> App.of(code).orElseThrow(() -> notAmong("app", Stream.of(App.values()).map(App::code))));
+        return text("app")
+                .map(code -> App.of(code)
+                        .orElseThrow(
+                                () -> notAmong("app", Stream.of(App.values()).map(App::code))));
     }
 
     private Optional<SpeedUnit> speedUnit() {
-        return text("speedUnit").map(code -> SpeedUnit.of(code)
-                .orElseThrow(() -> notAmong("speedUnit", Stream.of(SpeedUnit.values()).map(SpeedUnit::code))));
+        return text("speedUnit")
+                .map(code -> SpeedUnit.of(code)
+                        .orElseThrow(() -> notAmong(
+                                "speedUnit", Stream.of(SpeedUnit.values()).map(SpeedUnit::code))));
     }
 
     private String secret() {
         String secret = text("secret").orElse("");
-        if ((secret.getBytes(StandardCharsets.UTF_8).length > SECRET_BYTES && !secret.matches("\\p{XDigit}{64}")) || secret.indexOf(0) >= 0) {
-            throw malformed("The secret may have " + SECRET_BYTES + " bytes at most. Choose a shorter one in the app too.");
+        if ((secret.getBytes(StandardCharsets.UTF_8).length > SECRET_BYTES && !secret.matches("\\p{XDigit}{64}"))
+                || secret.indexOf(0) >= 0) {
+            throw malformed(
+                    "The secret may have " + SECRET_BYTES + " bytes at most. Choose a shorter one in the app too.");
         }
         return secret;
     }
 
     private Map<String, String> mapping() {
         Object given = Objects.requireNonNullElseGet(json.getValue("mapping"), JsonObject::new);
-        if (given instanceof JsonObject fields && fields.size() <= MOST_MAPPED && fields.stream().allMatch(DeviceRequest::isMapped)) {
+        if (given instanceof JsonObject fields
+                && fields.size() <= MOST_MAPPED
+                && fields.stream().allMatch(DeviceRequest::isMapped)) {
             return fields.fieldNames().stream().collect(Collectors.toMap(field -> field, fields::getString));
         }
         throw malformed("mapping gives a JSON Pointer for each field, such as {\"lat\": \"/gps/0\"}.");

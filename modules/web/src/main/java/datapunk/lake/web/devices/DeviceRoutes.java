@@ -13,7 +13,6 @@ import datapunk.lake.web.auth.Caller;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -81,9 +80,10 @@ public final class DeviceRoutes {
     }
 
     private Future<JsonObject> list(RoutingContext ctx) {
-        return devices(ctx).map(devices -> JsonObject.of(
-                "devices", devices.stream().map(this::json).toList(),
-                "address", AppSetup.of(address.get())));
+        return devices(ctx)
+                .map(devices -> JsonObject.of(
+                        "devices", devices.stream().map(this::json).toList(),
+                        "address", AppSetup.of(address.get())));
     }
 
     private Future<JsonObject> show(RoutingContext ctx) {
@@ -132,8 +132,13 @@ public final class DeviceRoutes {
         int limit = params.integer("limit", 100, 1, 1000);
         return bus.ask(JournalApi.LIST, new JournalApi.ListJournals(owner(ctx), id(ctx), before, limit + 1))
                 .map(found -> JsonObject.of(
-                        "journals", found.journals().stream().limit(limit).map(DeviceJson::of).toList(),
-                        "more", found.journals().size() > limit));
+                        "journals",
+                        found.journals().stream()
+                                .limit(limit)
+                                .map(DeviceJson::of)
+                                .toList(),
+                        "more",
+                        found.journals().size() > limit));
     }
 
     private Future<JsonObject> forget(RoutingContext ctx) {
@@ -145,8 +150,11 @@ public final class DeviceRoutes {
         var params = new Params(ctx.queryParams());
         int offset = params.integer("offset", 0, 0, Integer.MAX_VALUE);
         int limit = params.integer("limit", 100, 1, 1000);
-        return bus.ask(JournalApi.QUARANTINE, new JournalApi.ReadQuarantine(owner(ctx), id(ctx), day(ctx), offset, limit))
-                .map(page -> JsonObject.of("rejects", page.rejects().stream().map(DeviceJson::of).toList(), "total", page.total()));
+        return bus.ask(
+                        JournalApi.QUARANTINE,
+                        new JournalApi.ReadQuarantine(owner(ctx), id(ctx), day(ctx), offset, limit))
+                .map(page -> JsonObject.of(
+                        "rejects", page.rejects().stream().map(DeviceJson::of).toList(), "total", page.total()));
     }
 
     private Future<JsonObject> reread(RoutingContext ctx) {
@@ -161,10 +169,11 @@ public final class DeviceRoutes {
 
     /** The only answer that ever holds a key. */
     private Future<JsonObject> withKey(RoutingContext ctx, String id, String key) {
-        return status(ctx, id).map(status -> new JsonObject()
-                .put("device", json(status))
-                .put("key", key)
-                .put("setup", new AppSetup(address.get(), status.device(), key).json()));
+        return status(ctx, id)
+                .map(status -> new JsonObject()
+                        .put("device", json(status))
+                        .put("key", key)
+                        .put("setup", new AppSetup(address.get(), status.device(), key).json()));
     }
 
     private Future<List<DeviceStatus>> devices(RoutingContext ctx) {
@@ -172,10 +181,13 @@ public final class DeviceRoutes {
     }
 
     private Future<DeviceStatus> status(RoutingContext ctx, String id) {
-        return devices(ctx).map(devices -> devices.stream()
-                .filter(status -> status.device().id().equals(id))
-                .findAny()
-                .orElseThrow(() -> Fault.missing("device-unknown", "There is no such device; ./lake devices lists them.").exception()));
+        return devices(ctx)
+                .map(devices -> devices.stream()
+                        .filter(status -> status.device().id().equals(id))
+                        .findAny()
+                        .orElseThrow(() -> Fault.missing(
+                                        "device-unknown", "There is no such device; ./lake devices lists them.")
+                                .exception()));
     }
 
     private JsonObject json(DeviceStatus status) {

@@ -20,11 +20,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class AppSetupTest {
     private static final String KEY = "lk_0123456789abcdef";
-    private static final PhoneAddress ADDRESS = new PhoneAddress(URI.create("https://lake.example"), PhoneAddress.Reach.CONFIGURED, Optional.of(new PhoneAddress.Broker(8883, true)));
+    private static final PhoneAddress ADDRESS = new PhoneAddress(
+            URI.create("https://lake.example"),
+            PhoneAddress.Reach.CONFIGURED,
+            Optional.of(new PhoneAddress.Broker(8883, true)));
 
     private static String code(App app, int way) {
-        var device = new Device(new Owner(1), "p", Optional.empty(), new Device.Profile("P", true, false, false, MessageSettings.of(app)));
-        return new AppSetup(ADDRESS, device, KEY).json().getJsonArray("ways").getJsonObject(way).getJsonObject("code").getString("text");
+        var device = new Device(
+                new Owner(1),
+                "p",
+                Optional.empty(),
+                new Device.Profile("P", true, false, false, MessageSettings.of(app)));
+        return new AppSetup(ADDRESS, device, KEY)
+                .json()
+                .getJsonArray("ways")
+                .getJsonObject(way)
+                .getJsonObject("code")
+                .getString("text");
     }
 
     private static JsonObject unpacked(String link, String beginning) {
@@ -35,9 +47,25 @@ class AppSetupTest {
 
     @Test
     void ownTracksIsSetUpForHttpOrForTheBroker() {
-        JsonObject both = JsonObject.of("_type", "configuration", "auth", true, "username", "lake", "password", KEY, "deviceId", "p", "tid", "p");
-        assertEquals(both.copy().put("mode", 3).put("url", "https://lake.example/in"), unpacked(code(App.OWNTRACKS, 0), "owntracks:///config?inline="));
-        assertEquals(both.mergeIn(JsonObject.of("mode", 0, "host", "lake.example", "port", 8883, "tls", true, "ws", false)), unpacked(code(App.OWNTRACKS, 1), "owntracks:///config?inline="));
+        JsonObject both = JsonObject.of(
+                "_type",
+                "configuration",
+                "auth",
+                true,
+                "username",
+                "lake",
+                "password",
+                KEY,
+                "deviceId",
+                "p",
+                "tid",
+                "p");
+        assertEquals(
+                both.copy().put("mode", 3).put("url", "https://lake.example/in"),
+                unpacked(code(App.OWNTRACKS, 0), "owntracks:///config?inline="));
+        assertEquals(
+                both.mergeIn(JsonObject.of("mode", 0, "host", "lake.example", "port", 8883, "tls", true, "ws", false)),
+                unpacked(code(App.OWNTRACKS, 1), "owntracks:///config?inline="));
     }
 
     @Test
@@ -48,11 +76,14 @@ class AppSetupTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "OVERLAND|overland://setup?url=https%3A%2F%2Flake.example%2Fin&token=KEY&device_id=p",
-        "GPSLOGGER|gpslogger://properties/https://lake.example/setup/KEY/lake.properties",
-        "TRACCAR_CLIENT|https://lake.example/in/KEY?id=p",
-        "DAWARICH|{\"server_url\":\"https://lake.example/\",\"api_key\":\"KEY\"}"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "OVERLAND|overland://setup?url=https%3A%2F%2Flake.example%2Fin&token=KEY&device_id=p",
+                "GPSLOGGER|gpslogger://properties/https://lake.example/setup/KEY/lake.properties",
+                "TRACCAR_CLIENT|https://lake.example/in/KEY?id=p",
+                "DAWARICH|{\"server_url\":\"https://lake.example/\",\"api_key\":\"KEY\"}"
+            })
     void eachAppGetsTheCodeThatItReads(App app, String expected) {
         assertEquals(expected.replace("KEY", KEY), code(app, 0));
     }

@@ -25,11 +25,19 @@ class DeviceRequestTest {
 
     @Test
     void aChangeKeepsWhatItDoesNotNameAndNullRemoves() {
-        Device.Profile before = request("{`name`:` Van `,`app`:`traccar-server`,`speedUnit`:`kn`,`secret`:`s`,`mapping`:{`lat`:`/y`}}").profile();
+        Device.Profile before = request(
+                        "{`name`:` Van `,`app`:`traccar-server`,`speedUnit`:`kn`,`secret`:`s`,`mapping`:{`lat`:`/y`}}")
+                .profile();
         var settings = new MessageSettings(App.TRACCAR_SERVER, Optional.of(SpeedUnit.KNOTS), "s", Map.of("lat", "/y"));
 
-        assertEquals(new Device.Profile("Van", false, true, false, settings), request("{`own`:false}").change(before));
-        assertEquals(MessageSettings.of(App.TRACCAR_SERVER), request("{`speedUnit`:null,`secret`:null,`mapping`:null}").change(before).settings());
+        assertEquals(
+                new Device.Profile("Van", false, true, false, settings),
+                request("{`own`:false}").change(before));
+        assertEquals(
+                MessageSettings.of(App.TRACCAR_SERVER),
+                request("{`speedUnit`:null,`secret`:null,`mapping`:null}")
+                        .change(before)
+                        .settings());
     }
 
     @Test
@@ -40,11 +48,25 @@ class DeviceRequestTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "[1]|JSON object", "{`name`|JSON object", "{}|needs a name", "{`name`:`a\\u0000`}|needs a name", "{`name`:7}|must be text",
-        "{`nmae`:`a`}|only have", "{`name`:`a`,`app`:`x`}|owntracks", "{`name`:`a`,`own`:null}|true or false", "{`name`:`a`,`speedUnit`:`c`}|km/h",
-        "{`name`:`a`,`secret`:`äääääääääääääääää`}|32 bytes", "{`name`:`a`,`mapping`:{`lat`:`y`}}|Pointer", "{`name`:`a`,`key`:`short`}|16 to 128",
-        "{`name`:`a`,`key`:`0123456789/abcdef`}|16 to 128", "{`name`:`a`,`expires`:`1969-01-01T00:00:00Z`}|future", "{`name`:`a`,`expires`:`+999999999-01-01T00:00:00Z`}|future"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "[1]|JSON object",
+                "{`name`|JSON object",
+                "{}|needs a name",
+                "{`name`:`a\\u0000`}|needs a name",
+                "{`name`:7}|must be text",
+                "{`nmae`:`a`}|only have",
+                "{`name`:`a`,`app`:`x`}|owntracks",
+                "{`name`:`a`,`own`:null}|true or false",
+                "{`name`:`a`,`speedUnit`:`c`}|km/h",
+                "{`name`:`a`,`secret`:`äääääääääääääääää`}|32 bytes",
+                "{`name`:`a`,`mapping`:{`lat`:`y`}}|Pointer",
+                "{`name`:`a`,`key`:`short`}|16 to 128",
+                "{`name`:`a`,`key`:`0123456789/abcdef`}|16 to 128",
+                "{`name`:`a`,`expires`:`1969-01-01T00:00:00Z`}|future",
+                "{`name`:`a`,`expires`:`+999999999-01-01T00:00:00Z`}|future"
+            })
     void whatIsWrongIsNamed(String json, String hint) {
         FaultException refused = assertThrows(FaultException.class, () -> {
             request(json).profile();
