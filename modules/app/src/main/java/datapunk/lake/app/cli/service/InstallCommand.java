@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "install",
         description = "Start the lake now and at every boot, with the LAKE_ variables that are set now.",
-        footer = "Install again after an update, or to change the variables.")
+        footer = "Install again to change the variables.")
 final class InstallCommand implements Callable<Integer> {
     private static final Duration START = Duration.ofMinutes(5);
 
@@ -47,18 +47,20 @@ final class InstallCommand implements Callable<Integer> {
         }
         check(home, config);
         boolean installed = unit.isInstalledFor(config.data());
+        var environment = new HashMap<>(System.getenv());
+        environment.put("LAKE_DATA", config.data().toString());
+        environment.put("LAKE_JAVA", System.getProperty("java.home"));
+        unit.requireAllIn(environment);
         Systemd.wake();
         if (installed) {
             systemd.order("stop");
+            options.terminal().say("The service is stopped until this command has succeeded.");
         }
         if (options.process().isPresent()) {
             throw new CommandException(
                     "A lake already runs on " + config.data() + ". Stop it with: ./lake stop, then install again.");
         }
         tryOut(config);
-        var environment = new HashMap<>(System.getenv());
-        environment.put("LAKE_DATA", config.data().toString());
-        environment.put("LAKE_JAVA", System.getProperty("java.home"));
         unit.write(text, environment);
         Systemd.reload();
         systemd.order("enable");

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -114,6 +115,19 @@ record ServiceUnit(String name, boolean system, Path configuration) {
                     + " another service with --name.");
         }
         return true;
+    }
+
+    /** @throws CommandException if the service would lose a setting, and so perhaps serve another database */
+    void requireAllIn(Map<String, String> environment) throws IOException {
+        List<String> lines = Files.exists(settingsFile()) ? Files.readAllLines(settingsFile()) : List.of();
+        List<String> lost = lines.stream()
+                .map(line -> line.split("=", 2)[0])
+                .filter(variable -> variable.matches("LAKE_\\w+") && !environment.containsKey(variable))
+                .toList();
+        if (!lost.isEmpty()) {
+            throw new CommandException("The service has variables that are not set now: " + String.join(", ", lost)
+                    + ". Set them again, or delete their lines from " + settingsFile());
+        }
     }
 
     void write(String text, Map<String, String> environment) throws IOException {

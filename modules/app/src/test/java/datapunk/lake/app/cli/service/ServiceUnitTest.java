@@ -60,6 +60,13 @@ class ServiceUnitTest {
     }
 
     @Test
+    void installingAgainLosesNoSettingSilently() throws IOException {
+        ServiceUnit unit = written(true, Map.of("LAKE_PORT", "81", "TZ", "UTC"));
+        unit.requireAllIn(Map.of("LAKE_PORT", "82"));
+        assertThrows(CommandException.class, () -> unit.requireAllIn(Map.of()));
+    }
+
+    @Test
     void atBootNothingIsBuilt() throws IOException {
         Path launcher = Files.copy(Path.of("../../lake"), folder.resolve("lake"));
         assertEquals(
