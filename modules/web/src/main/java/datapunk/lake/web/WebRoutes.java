@@ -77,7 +77,11 @@ final class WebRoutes {
         router.route().handler(connections::asked);
         var authenticator = new Authenticator(bus, WebConfig.OWNER, config.localKey(), InstantSource.system());
         var receivers = new ReceiveHandler(
-                bus, new Senders(bus, authenticator), bodies, connections::known, ReceiveHandler.PATIENCE);
+                bus,
+                new Senders(bus, authenticator, connections.edge().limits()),
+                bodies,
+                connections::known,
+                ReceiveHandler.PATIENCE);
         router.route().handler(receivers);
         router.route().handler(new SecurityHeaders());
         router.route().handler(new AddressCheck());

@@ -16,7 +16,7 @@ tags:
   - name: life
     description: What the person did, worked out from all of it.
   - name: receivers
-    description: Where phones, trackers and programs send. Success means committed; after 503 send again.
+    description: Where phones, trackers and programs send. Success means committed; after 429 or 503 send again, as Retry-After says.
   - name: devices
     description: Phones and trackers that send live, their keys and their journals.
   - name: imports

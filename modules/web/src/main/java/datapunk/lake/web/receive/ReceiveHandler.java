@@ -115,7 +115,7 @@ public final class ReceiveHandler implements Handler<RoutingContext> {
 
     private Future<Device> identify(RoutingContext ctx, Envelope envelope) {
         return envelope.key()
-                .map(key -> senders.find(key, envelope.path()))
+                .map(key -> senders.admit(ctx, key, envelope.path()))
                 .orElseGet(() -> Future.failedFuture(KEY_MISSING.exception()))
                 .onSuccess(_ -> onKnown.accept(ctx.request().connection()));
     }

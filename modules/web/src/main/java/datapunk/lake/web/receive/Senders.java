@@ -4,11 +4,15 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.bus.store.live.DeviceApi;
 import datapunk.lake.bus.store.live.DeviceKeys;
+import datapunk.lake.edge.RateLimits;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.live.App;
 import datapunk.lake.model.live.MessageSettings;
 import datapunk.lake.web.auth.Authenticator;
+import datapunk.lake.web.auth.Client;
+import datapunk.lake.web.problem.LimitHeaders;
 import io.vertx.core.Future;
+import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 
 /** Finds the device in whose name a request is kept. For one event loop. */
@@ -19,16 +23,26 @@ public final class Senders {
     private final Bus bus;
     private final DeviceKeys keys;
     private final Authenticator accounts;
+    private final RateLimits limits;
 
     /** Asks on this bus. @param accounts knows the access tokens, which only the push API takes */
-    public Senders(Bus bus, Authenticator accounts) {
+    public Senders(Bus bus, Authenticator accounts, RateLimits limits) {
         this.bus = bus;
         this.keys = new DeviceKeys(bus);
         this.accounts = accounts;
+        this.limits = limits;
     }
 
-    /** The device of a key; fails like {@link DeviceKeys#find}. */
-    Future<Device> find(String key, ReceiverPath path) {
+    /** The device of a key, if the limits let its request in; fails like {@link DeviceKeys#find} too. */
+    Future<Device> admit(RoutingContext ctx, String key, ReceiverPath path) {
+        String address = Client.of(ctx).address();
+        return limits.identify(address, key, () -> find(key, path)).map(device -> {
+            limits.take(address, device).ifPresent(allowance -> LimitHeaders.require(ctx.response(), allowance));
+            return device;
+        });
+    }
+
+    private Future<Device> find(String key, ReceiverPath path) {
         if (path.app() != App.API || Envelope.isOfDevice(key)) {
             return keys.find(key);
         }
