@@ -8,6 +8,7 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.Router;
 import java.net.BindException;
 import java.time.InstantSource;
@@ -28,8 +29,8 @@ final class WebVerticle extends VerticleBase {
     private static final int MAX_BODY_PART = 256 * 1024;
 
     private static final int MAX_FRAME_BYTES = 64 * 1024;
-    /** Vert.x gives all servers that ask for the same negative port the same free one. */
-    private static final int SHARED_FREE_PORT = -1;
+    /** A free port, the same for all event loops. */
+    private static final SocketAddress FOR_COMMANDS = SocketAddress.sharedRandomPort(1, "127.0.0.1");
 
     private final Bus bus;
     private final WebConfig config;
@@ -68,30 +69,29 @@ final class WebVerticle extends VerticleBase {
 
     private Future<Ports> listen(Router router) {
         Optional<Certificate> certificate = guard.edge().certificate();
+        SocketAddress address = SocketAddress.inetSocketAddress(config.port(), config.host());
         if (certificate.isEmpty()) {
-            return listen(router, options()).map(port -> new Ports(port, 0));
+            return listen(router, address, options()).map(port -> new Ports(port, 0));
         }
         return listen(
                         router,
+                        address,
                         options()
                                 .setSsl(true)
                                 .setKeyCertOptions(certificate.get().options()))
-                .compose(port -> listen(router, options().setHost("127.0.0.1").setPort(SHARED_FREE_PORT))
-                        .map(commands -> new Ports(port, commands)));
+                .compose(port -> listen(router, FOR_COMMANDS, options()).map(commands -> new Ports(port, commands)));
     }
 
-    private Future<Integer> listen(Router router, HttpServerOptions options) {
+    private Future<Integer> listen(Router router, SocketAddress address, HttpServerOptions options) {
         return vertx.createHttpServer(options)
                 .connectionHandler(guard::opened)
                 .requestHandler(router)
-                .listen()
+                .listen(address)
                 .map(HttpServer::actualPort);
     }
 
     private HttpServerOptions options() {
         return new HttpServerOptions()
-                .setHost(config.host())
-                .setPort(config.port())
                 .setIdleTimeout(IDLE_MINUTES)
                 .setIdleTimeoutUnit(TimeUnit.MINUTES)
                 .setCompressionSupported(true)

@@ -10,7 +10,6 @@ import datapunk.lake.app.run.RunningLake;
 import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.app.run.StepPrinter;
 import datapunk.lake.testkit.SelfSigned;
-import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -34,13 +33,12 @@ class AlwaysOnIT {
     @TempDir
     static Path folder;
 
-    private static TestDatabase database;
     private static RunningLake lake;
     private static HttpClient https;
 
     @BeforeAll
     static void start() throws IOException, GeneralSecurityException {
-        database = TestServers.database();
+
         https = HttpClient.newBuilder()
                 .sslContext(SelfSigned.write(folder, "lake.example").trust())
                 .build();
@@ -57,7 +55,7 @@ class AlwaysOnIT {
                 "LAKE_DATA",
                 folder.toString(),
                 "LAKE_DATABASE_URL",
-                database.url(),
+                TestServers.database().url(),
                 "LAKE_REDIS_URL",
                 LakeUnderTest.NO_REDIS);
         lake = RunningLake.start(LakeConfig.read(variables), "test", new StepPrinter(_ -> {}));
@@ -67,7 +65,6 @@ class AlwaysOnIT {
     static void stop() {
         https.shutdownNow();
         lake.close();
-        database.close();
     }
 
     private static HttpResponse<String> post(String path, String key, String from, String body) {
