@@ -26,6 +26,7 @@ import datapunk.lake.bus.store.StoreApi.Account;
 import datapunk.lake.bus.store.StoreApi.Imports;
 import datapunk.lake.bus.store.StoreApi.Reject;
 import datapunk.lake.bus.store.StoreApi.Rejects;
+import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.bus.store.live.DeviceApi;
 import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.model.Owner;
@@ -81,6 +82,9 @@ public final class WebRig implements AutoCloseable {
     /** Sessions by the hash of their secret. */
     public final Map<String, SessionApi.Session> sessions = new ConcurrentHashMap<>();
 
+    /** Devices by the hash of their key. */
+    public final Map<String, Device> devices = new ConcurrentHashMap<>();
+
     private final Set<String> codes = ConcurrentHashMap.newKeySet();
     public final AtomicInteger accountsSearched = new AtomicInteger();
     public volatile Function<Question, Future<Answer>> lake = q -> Future.succeededFuture(json("{\"fine\":true}", 3));
@@ -123,8 +127,10 @@ public final class WebRig implements AutoCloseable {
         answerSessions();
         bus.answer(
                 DeviceApi.FIND,
-                _ -> Future.failedFuture(Fault.user(DeviceApi.KEY_UNKNOWN, "No device has this key.")
-                        .exception()));
+                find -> devices.containsKey(find.hash())
+                        ? Future.succeededFuture(devices.get(find.hash()))
+                        : Future.failedFuture(Fault.user(DeviceApi.KEY_UNKNOWN, "No device has this key.")
+                                .exception()));
         bus.answer(StoreApi.FIND_ACCOUNT, find -> {
             accountsSearched.incrementAndGet();
             return find.tokenHash().equals(TOKEN_HASH) || sessions.containsKey(find.tokenHash())

@@ -70,9 +70,9 @@ final class Elements implements Sink {
     }
 
     /** Whether attributes may be kept. What a batch says once is copied to all its points, so the sum has a limit too. */
-    boolean hasRoomFor(String attributes, int longest) {
+    boolean hasRoomFor(String attributes) {
         attributeLength += attributes.length();
-        return attributes.length() <= longest && attributeLength <= ALL_ATTRIBUTES;
+        return attributes.length() <= Fields.LONGEST && attributeLength <= ALL_ATTRIBUTES;
     }
 
     void speaks(App app) {

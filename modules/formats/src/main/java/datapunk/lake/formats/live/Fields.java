@@ -14,11 +14,14 @@ final class Fields {
     /** What templates write for a value that they do not have. */
     private static final Set<String> NOTHING = Set.of("", "null", "None", "unavailable", "NaN");
 
+    /** Most characters of one value, and of all attributes. */
+    static final int LONGEST = 4096;
+
     private static final int MOST = 256;
 
     private final JsonTree source;
     private final Map<String, JsonTree> values = new TreeMap<>();
-    private boolean tooMany;
+    private boolean tooLarge;
 
     /** The members of an object. */
     Fields(JsonTree source) {
@@ -37,17 +40,17 @@ final class Fields {
 
     /** Adds those members of an object whose names are new. */
     void add(JsonTree object) {
-        tooMany |= object.names().size() > MOST;
-        for (String name : tooMany ? Set.<String>of() : object.names()) {
+        tooLarge |= object.names().size() > MOST;
+        for (String name : tooLarge ? Set.<String>of() : object.names()) {
             if (!values.containsKey(name)) {
                 put(name, object.get(name));
             }
         }
     }
 
-    /** Whether members were not added because there are too many. */
-    boolean hasTooMany() {
-        return tooMany;
+    /** Whether members were not added because there are too many, or one is too long. */
+    boolean isTooLarge() {
+        return tooLarge;
     }
 
     /** Replaces an inner object by its members. */
@@ -62,7 +65,9 @@ final class Fields {
         boolean nothing = value instanceof JsonTree.TextNode
                 ? NOTHING.contains(value.text().orElse(""))
                 : !value.isPresent() || value.equals(JsonTree.emptyObject());
-        if (!nothing) {
+        if (name.length() + value.text().orElse("").length() > LONGEST) {
+            tooLarge = true;
+        } else if (!nothing) {
             values.put(name, value);
         }
     }
@@ -102,13 +107,13 @@ final class Fields {
         return OptionalDouble.empty();
     }
 
-    /** What is left as a JSON object, or null. It ends with the member that makes it longer than this. */
+    /** What is left as a JSON object, or null. It ends with the member that makes it too long. */
     @Nullable
-    String rest(int longest) {
+    String rest() {
         var rest = new AttributesBuilder();
         values.forEach((name, value) -> {
-            if (rest.length() <= longest) {
-                rest.putJson(name, JsonTreeWriter.toText(value, longest));
+            if (rest.length() <= LONGEST) {
+                rest.putJson(name, JsonTreeWriter.toText(value, LONGEST));
             }
         });
         return rest.build();

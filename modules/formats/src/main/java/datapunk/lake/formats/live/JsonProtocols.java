@@ -31,7 +31,8 @@ final class JsonProtocols {
     void read(JsonTree value) {
         if (elements.isMapped()) {
             new Mapping(elements.settings().mapping()).read(value, elements);
-        } else if (value.get("_type").isPresent()) {
+        } else if (value.get("_type").isPresent()
+                || (value.get("tid").isPresent() && value.get("tst").isPresent())) {
             OwnTracksMessages.read(value, elements);
         } else if (value.get("locations") instanceof JsonTree.ArrayNode(var features)) {
             overland(features);
@@ -99,7 +100,7 @@ final class JsonProtocols {
     private void nested(JsonTree value, JsonTree location) {
         boolean traccar = location.firstOf("coords", "timestamp").isPresent();
         elements.speaks(traccar ? App.TRACCAR_CLIENT : App.HOME_ASSISTANT);
-        var fields = new Fields(value);
+        var fields = new Fields(location, value);
         fields.put("location", location);
         fields.lift("location");
         fields.lift("coords");

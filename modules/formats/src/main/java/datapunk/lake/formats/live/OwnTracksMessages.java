@@ -31,7 +31,7 @@ final class OwnTracksMessages {
     }
 
     private static String type(JsonTree message) {
-        return message.get("_type").nonBlankText().orElse("");
+        return message.firstOf("_type", "type").nonBlankText().orElse("location");
     }
 
     private static void plain(JsonTree message, Elements elements) {

@@ -39,8 +39,6 @@ final class StatedPoint {
     /** A plus that was not escaped in a query arrives as a blank. */
     private static final Pattern LOST_PLUS = Pattern.compile("(:\\d\\d(?:\\.\\d{1,9})?) (\\d\\d:?\\d\\d)$");
 
-    private static final int LONGEST_ATTRIBUTES = 4096;
-
     private final Fields fields;
     private final Elements elements;
     private final String sender;
@@ -56,8 +54,8 @@ final class StatedPoint {
         this.sender = Name.DEVICE.take(fields).nonBlankText().orElse("");
         this.index = elements.next(sender);
         fields.take(SENDING);
-        if (fields.hasTooMany()) {
-            reject("record-too-large", "");
+        if (fields.isTooLarge() || !elements.hasRoomFor("")) {
+            reject("record-too-large", "attributes");
         }
         readTime();
     }
@@ -193,8 +191,8 @@ final class StatedPoint {
 
     private @Nullable String attributes() {
         fields.lift("attributes");
-        String rest = fields.rest(LONGEST_ATTRIBUTES);
-        if (fields.hasTooMany() || (rest != null && !elements.hasRoomFor(rest, LONGEST_ATTRIBUTES))) {
+        String rest = rejected ? null : fields.rest();
+        if (fields.isTooLarge() || (rest != null && !elements.hasRoomFor(rest))) {
             reject("record-too-large", "attributes");
         }
         return rest;
