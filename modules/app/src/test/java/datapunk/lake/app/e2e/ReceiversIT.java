@@ -159,7 +159,9 @@ class ReceiversIT {
         String boxed = JsonObject.of("_type", "encrypted", "data", box.seal(POINT.getBytes(StandardCharsets.UTF_8)))
                 .encode();
 
-        var answer = new JsonObject(send(anna, "POST", "/in", boxed).body());
+        var answer = new JsonObject(Await.value(
+                "Ben is among the friends",
+                () -> Optional.of(send(anna, "POST", "/in", boxed).body()).filter(body -> !body.equals("[]"))));
 
         assertEquals(
                 new JsonArray("""
