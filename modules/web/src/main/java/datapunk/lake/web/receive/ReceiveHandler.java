@@ -162,14 +162,15 @@ public final class ReceiveHandler implements Handler<RoutingContext> {
             return Future.succeededFuture(envelope.message(body, received));
         }
         return vertx.executeBlocking(
-                () -> {
-                    byte[] plain = packed ? PackedBody.unpack(body, share) : body;
-                    if (push) {
-                        Push.requireFewEnough(plain);
-                    }
-                    return envelope.message(plain, received);
-                },
-                false);
+                        () -> {
+                            byte[] plain = packed ? PackedBody.unpack(body, share) : body;
+                            if (push) {
+                                Push.requireFewEnough(plain);
+                            }
+                            return envelope.message(plain, received);
+                        },
+                        false)
+                .map(Objects::requireNonNull);
     }
 
     /** Whatever is not the sender's fault becomes 503, the one answer after which every app tries again. */
