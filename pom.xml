@@ -27,6 +27,7 @@
     <module>modules/monitor</module>
     <module>modules/web</module>
     <module>modules/mqtt</module>
+    <module>modules/pubsub</module>
     <module>modules/backup</module>
     <module>modules/app</module>
     <module>modules/bench</module>
@@ -58,6 +59,10 @@
     <snakeyaml.version>2.5</snakeyaml.version>
     <caffeine.version>3.3.1</caffeine.version>
     <bucket4j.version>8.21.0</bucket4j.version>
+    <pubsub.version>1.163.0</pubsub.version>
+    <!-- The two that this client of Pub/Sub names; Vert.x would choose an older Guava. -->
+    <guava.version>33.8.0-jre</guava.version>
+    <grpc.version>1.85.1</grpc.version>
     <xz.version>1.12</xz.version>
     <caffeine-simulator.version>3.2.4</caffeine-simulator.version>
     <lake.test.args/>
@@ -178,6 +183,11 @@
         <version>${bucket4j.version}</version>
       </dependency>
       <dependency>
+        <groupId>com.google.guava</groupId>
+        <artifactId>guava</artifactId>
+        <version>${guava.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.tukaani</groupId>
         <artifactId>xz</artifactId>
         <version>${xz.version}</version>
@@ -290,6 +300,11 @@
       <dependency>
         <groupId>datapunk.lake</groupId>
         <artifactId>lake-mqtt</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>datapunk.lake</groupId>
+        <artifactId>lake-pubsub</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

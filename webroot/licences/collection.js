@@ -7,7 +7,7 @@ const NAMES = [
   [/eclipse distribution/i, 'BSD-3-Clause'],
   [/eclipse public.*2/i, 'EPL-2.0'],
   [/eclipse public/i, 'EPL-1.0'],
-  [/bsd.?3/i, 'BSD-3-Clause'],
+  [/bsd.?3|bsd new/i, 'BSD-3-Clause'],
   [/bsd.?2|freebsd/i, 'BSD-2-Clause'],
   [/\bmit\b/i, 'MIT'],
 ]

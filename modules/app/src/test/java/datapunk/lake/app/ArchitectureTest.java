@@ -54,12 +54,13 @@ class ArchitectureTest {
             Map.entry("edge", Set.of("bus", "model")),
             Map.entry("web", Set.of("edge", "bus", "model")),
             Map.entry("mqtt", Set.of("edge", "bus", "model")),
+            Map.entry("pubsub", Set.of("bus", "model")),
             Map.entry("backup", Set.of("store", "servers", "pg", "bus", "model")),
             Map.entry(
                     "app",
                     Set.of(
                             "model", "bus", "formats", "geo", "store", "ingest", "cache", "monitor", "edge", "web",
-                            "servers", "sample", "pg", "backup", "mqtt")),
+                            "servers", "sample", "pg", "backup", "mqtt", "pubsub")),
             Map.entry("testkit", Set.of("servers")),
             Map.entry(
                     "bench",

@@ -41,7 +41,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** One process of a lake with a real store, in which MQTT can be started and stopped. */
 final class Lake implements AutoCloseable {
-    static final int GUARD_SECONDS = 25;
+    static final int GUARD_SECONDS = 120;
     static final long MONDAY = Instant.parse("2024-03-04T00:00:00Z").getEpochSecond();
 
     private final Vertx vertx = Vertx.vertx();

@@ -4,18 +4,20 @@ import datapunk.lake.mqtt.MqttConfig;
 import datapunk.lake.mqtt.broker.BrokerConfig;
 import datapunk.lake.mqtt.client.ClientConfig;
 import datapunk.lake.mqtt.topic.OutTopics;
+import datapunk.lake.pubsub.PubSubConfig;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /** The ways besides HTTP on which messages come. */
-public record LiveConfig(MqttConfig mqtt) {
+public record LiveConfig(MqttConfig mqtt, Optional<PubSubConfig> pubSub) {
     /** None of them. */
-    public static final LiveConfig OFF = new LiveConfig(MqttConfig.OFF);
+    public static final LiveConfig OFF = new LiveConfig(MqttConfig.OFF, Optional.empty());
 
     /** @param data folder against which files are resolved */
     static LiveConfig of(Settings s, Path data) {
         try {
-            return new LiveConfig(mqtt(s, data));
+            return new LiveConfig(mqtt(s, data), pubSub(s, data));
         } catch (IllegalArgumentException e) {
             throw new ConfigException(String.valueOf(e.getMessage()));
         }
@@ -40,6 +42,14 @@ public record LiveConfig(MqttConfig mqtt) {
                                 s.text(Setting.MQTT_CLIENT_TOPICS).orElse(""),
                                 s.text(Setting.MQTT_CLIENT_CA).map(data::resolve))),
                 s.text(Setting.MQTT_OUT).map(prefix -> new OutTopics(prefix, s.text(Setting.MQTT_DISCOVERY), id)));
+    }
+
+    private static Optional<PubSubConfig> pubSub(Settings s, Path data) {
+        return s.text(Setting.PUBSUB_SUBSCRIPTION)
+                .map(name -> new PubSubConfig(
+                        name,
+                        s.text(Setting.PUBSUB_CREDENTIALS).map(data::resolve),
+                        s.text(Setting.PUBSUB_ENDPOINT).orElse("")));
     }
 
     private static OptionalInt port(Settings s, Setting setting) {

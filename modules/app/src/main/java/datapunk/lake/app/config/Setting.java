@@ -60,6 +60,12 @@ public enum Setting {
     MQTT_OUT("lake.mqtt.out", ""),
     /** Beginning of the topics at which Home Assistant looks for devices; empty for none. */
     MQTT_DISCOVERY("lake.mqtt.discovery", ""),
+    /** Subscription of Google Pub/Sub that the lake pulls; empty for none. */
+    PUBSUB_SUBSCRIPTION("lake.pubsub.subscription", ""),
+    /** JSON key of a service account; empty for Google's default credentials. */
+    PUBSUB_CREDENTIALS("lake.pubsub.credentials", ""),
+    /** Server of Pub/Sub. */
+    PUBSUB_ENDPOINT("lake.pubsub.endpoint", "https://pubsub.googleapis.com"),
     /** Log level: SEVERE, WARNING, INFO, FINE. */
     LOG_LEVEL("lake.log.level", "INFO");
 

@@ -15,6 +15,7 @@ import datapunk.lake.ingest.IngestModule;
 import datapunk.lake.monitor.MonitorModule;
 import datapunk.lake.mqtt.MqttModule;
 import datapunk.lake.pg.DatabaseAddress;
+import datapunk.lake.pubsub.PubSubModule;
 import datapunk.lake.servers.FolderLock;
 import datapunk.lake.store.StoreConfig;
 import datapunk.lake.store.StoreModule;
@@ -169,6 +170,7 @@ public final class RunningLake implements AutoCloseable {
                     () -> RunningProcess.all(config.data()).stream().allMatch(one -> one.pid() == pid);
             modules.add(new MqttModule(vertx, bus, config.live().mqtt(), edge, alone));
         }
+        config.live().pubSub().ifPresent(source -> modules.add(new PubSubModule(vertx, bus, source)));
         return modules;
     }
 

@@ -1,5 +1,6 @@
 package datapunk.lake.model.live;
 
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -14,6 +15,10 @@ import java.util.Map;
  */
 public record Message(
         byte[] body, String mediaType, Map<String, String> parameters, String topic, App app, long received) {
+    /** Names of parameters that hold credentials, the likeliest first; receivers leave them out. */
+    public static final List<String> CREDENTIALS =
+            List.of("api_key", "token", "key", "apikey", "access_token", "password", "pass");
+
     public Message {
         parameters = Map.copyOf(parameters);
     }

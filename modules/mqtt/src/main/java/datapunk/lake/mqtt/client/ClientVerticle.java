@@ -113,11 +113,10 @@ public final class ClientVerticle extends VerticleBase {
         metrics.add(Metric.of("lake_mqtt_client_connected", connected ? 1 : 0));
         metrics.addAll(progress.metrics());
         if (standingBy) {
-            return new Report(
-                    "mqtt-client", Status.UP, "Another process of this lake talks to " + config + ".", metrics);
+            return new Report("mqtt-link", Status.UP, "Another process of this lake talks to " + config + ".", metrics);
         }
         return connected
-                ? source.report("mqtt-client", "Connected to " + config + ".", metrics)
-                : new Report("mqtt-client", Status.DOWN, "Not connected to " + config + ". " + trouble, metrics);
+                ? source.report("mqtt-link", "Connected to " + config + ".", metrics)
+                : new Report("mqtt-link", Status.DOWN, "Not connected to " + config + ". " + trouble, metrics);
     }
 }

@@ -14,6 +14,8 @@ import io.vertx.mqtt.MqttClient;
 import io.vertx.mqtt.MqttClientOptions;
 import io.vertx.mqtt.MqttConnectionException;
 import io.vertx.mqtt.messages.MqttPublishMessage;
+import java.net.ConnectException;
+import java.net.UnknownHostException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLException;
 
 /** One connection to the other broker, with MQTT 3.1.1 and a session that outlasts it. */
 final class Uplink {
@@ -123,7 +126,9 @@ final class Uplink {
             case MqttConnectionException refusal ->
                 "The broker refuses the lake (" + refusal.code()
                         + "); check user and password in lake.mqtt.client.url.";
-            case javax.net.ssl.SSLException _ ->
+            case ConnectException _, UnknownHostException _ ->
+                "No broker answers there; start it, or correct lake.mqtt.client.url.";
+            case SSLException _ ->
                 "TLS has failed. The certificate of the broker must be made for this host,"
                         + " and lake.mqtt.client.ca must name who has signed it.";
             case TooLongFrameException _ ->

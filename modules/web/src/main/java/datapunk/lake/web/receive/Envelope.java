@@ -23,9 +23,8 @@ final class Envelope {
     private static final String MASK = "hidden";
     private static final int SHORTEST_KEY = 16;
     private static final List<String> KEY_HEADERS = List.of("X-API-Key", "X-API-Token");
-    private static final List<String> KEY_FIELDS =
-            List.of("api_key", "token", "key", "apikey", "access_token", "password", "pass");
-    private static final Pattern KEY_IN_FORM = Pattern.compile("(^|[&?])(" + String.join("|", KEY_FIELDS) + ")=[^&?]*");
+    private static final Pattern KEY_IN_FORM =
+            Pattern.compile("(^|[&?])(" + String.join("|", Message.CREDENTIALS) + ")=[^&?]*");
 
     /** Some trackers let people set nothing but their name. */
     private static final List<String> NAME_FIELDS = List.of("id", "deviceid", "acct");
@@ -78,7 +77,7 @@ final class Envelope {
     }
 
     private void takeSecrets(Map<String, String> fields) {
-        KEY_FIELDS.forEach(field -> add(fields.remove(field)));
+        Message.CREDENTIALS.forEach(field -> add(fields.remove(field)));
         for (String field : NAME_FIELDS) {
             if (fields.getOrDefault(field, "").startsWith(OWN_KEY)) {
                 add(fields.get(field));
