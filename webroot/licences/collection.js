@@ -9,7 +9,7 @@ const NAMES = [
   [/eclipse public/i, 'EPL-1.0'],
   [/bsd.?3|bsd new/i, 'BSD-3-Clause'],
   [/bsd.?2|freebsd/i, 'BSD-2-Clause'],
-  [/\bmit\b/i, 'MIT'],
+  [/\bmit\b|bouncy castle/i, 'MIT'],
 ]
 
 /** The SPDX id of a licence by the name that a package gives it. Fails the build for an unknown one. */
