@@ -14,6 +14,9 @@ import java.util.function.Consumer;
 
 /** Finds the values in a body: one, an array of them, or one in each line. Of a damaged list it saves what it can. */
 final class JsonBody {
+    /** Beyond these the rest is one reject, so that millions of tiny values cannot keep other messages waiting. */
+    private static final int MOST_ELEMENTS = 100_000;
+
     private JsonBody() {}
 
     /** The first byte that is neither white space nor a byte order mark, or -1. */
@@ -39,7 +42,7 @@ final class JsonBody {
         } else if (whole.rejectReason().isEmpty()) {
             values.accept(whole.tree());
         } else if (first != '[' && hasLinesOfObjects(bytes)) {
-            lines(bytes, each);
+            lines(bytes, elements, each);
         } else if (first != '[' && first != '{') {
             elements.rejectUnknown(bytes);
         } else if (!list(bytes, elements, each)) {
@@ -65,15 +68,26 @@ final class JsonBody {
         return false;
     }
 
-    private static void lines(byte[] bytes, Consumer<JsonElement> each) {
+    private static void lines(byte[] bytes, Elements elements, Consumer<JsonElement> each) {
         var document = new JsonDocument();
         for (int from = 0, to; from < bytes.length; from = to + 1) {
             to = endOfLine(bytes, from);
             byte[] line = Arrays.copyOfRange(bytes, from, to);
             if (firstByte(line) >= 0) {
+                if (rejectsRest(elements)) {
+                    return;
+                }
                 each.accept(document.read(line));
             }
         }
+    }
+
+    private static boolean rejectsRest(Elements elements) {
+        boolean full = elements.index() + 1 >= MOST_ELEMENTS;
+        if (full) {
+            elements.rejectNext("too-many-records", "", "");
+        }
+        return full;
     }
 
     private static int endOfLine(byte[] bytes, int from) {
@@ -90,6 +104,9 @@ final class JsonBody {
         Optional<JsonElement> last = Optional.empty();
         try {
             for (Optional<JsonElement> next = list.next(); next.isPresent(); next = list.next()) {
+                if (rejectsRest(elements)) {
+                    return true;
+                }
                 each.accept(next.get());
                 last = next;
             }

@@ -290,6 +290,13 @@ class MessageReaderTest {
     }
 
     @Test
+    void theRestOfAnEndlessListIsOneReject() {
+        assertEquals(
+                "too-many-records",
+                read("[" + "1,".repeat(300_000) + "1]").sink.rejects.getLast().reason());
+    }
+
+    @Test
     void whatABatchSaysOnceCannotFillTheMemory() {
         Read read = read("{'note':'" + "x".repeat(4000) + "','location':[" + "{'lat':1,'lon':2},".repeat(2200)
                 + "{'lat':1,'lon':2}]}");

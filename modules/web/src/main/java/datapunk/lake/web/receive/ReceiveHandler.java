@@ -207,7 +207,7 @@ public final class ReceiveHandler implements Handler<RoutingContext> {
     }
 
     private static void send(HttpServerResponse response, ReceiverPath path, Reply reply) {
-        if (reply.body().length() < BodyMemory.FREE) {
+        if (!reply.body().isEmpty() && reply.body().length() < BodyMemory.FREE) {
             // Keeps Vert.x from starting a compressor for a few bytes.
             response.putHeader(HttpHeaders.CONTENT_ENCODING, HttpHeaders.IDENTITY);
         }
