@@ -51,6 +51,8 @@ class AlwaysOnIT {
                 lake.limit.key=2/100h
                 lake.limit.wrong=1/100h
                 """);
+        // Spares the start the seconds of writing the sample.
+        Files.createFile(Files.createDirectory(folder.resolve("sample")).resolve("eleven-years.zip"));
         var variables = Map.of(
                 "LAKE_DATA",
                 folder.toString(),
