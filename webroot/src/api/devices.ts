@@ -27,6 +27,7 @@ export interface Position {
   lat: number
   accuracy?: number | null
   town?: string
+  timeZone?: string
   countryCode?: string
 }
 

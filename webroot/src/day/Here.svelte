@@ -4,10 +4,10 @@
   import { w } from '../words'
 
   /** The last row of today. */
-  let { here, zone }: { here: Position; zone: string | undefined } = $props()
+  let { here }: { here: Position } = $props()
 </script>
 
-<p><time class="num">{clock(here.time, zone)}</time><i class="dot"></i>{w.live.youAreHere}</p>
+<p><time class="num">{clock(here.time, here.timeZone)}</time><i class="dot"></i>{w.live.youAreHere}</p>
 
 <style>
   p {

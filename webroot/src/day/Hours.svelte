@@ -61,8 +61,8 @@
     <path d={box(left, MIDDLE - high / 2, wide, high, calm ? 0 : 2)} fill="var(--{calm ? 'home' : 'town'}{p.stay.hue})" />
     {#if calm}<path d={box(left, MIDDLE + high / 2 - 1.5, wide, 1.5)} fill="var(--town{p.stay.hue})" />{/if}
     {#if fits(p.stay.place.name, wide)}<text class="name" x={left + 6} y={MIDDLE + 4.3} style:fill={calm ? 'var(--text)' : `var(--on-town${p.stay.hue})`}>{p.stay.place.name}</text>{/if}
-  {:else if p.kind === 'move'}
-    {@const dash = MODE_LINES[p.move.mode].dash}
+  {:else if p.kind === 'move' || (p.kind === 'gap' && p.metres)}
+    {@const dash = p.kind === 'move' ? MODE_LINES[p.move.mode].dash : undefined}
     <path d="M{left} {MIDDLE}h{wide}" stroke="var(--text)" stroke-width="2" stroke-dasharray={dash?.map((d) => Math.max(1.5, d * 2.2)).join(' ')} />
   {:else if p.kind === 'gap'}
     <path d={box(left, MIDDLE - LOW / 2, wide, LOW)} fill="url(#hatch)" />

@@ -57,12 +57,13 @@
   {#each parts as p, i (p.from)}
     {@const now = moment !== undefined && moment >= p.from && moment < p.to}
     {#if p.kind !== 'ahead'}
-      <li class="{p.kind} {p.kind === 'move' ? p.move.mode : ''}" class:calm={p.kind === 'stay' && p.stay.town === home} class:now class:open={open?.kind === p.kind && open.from === p.from}
+      <li class="{p.kind === 'gap' && p.metres ? 'move' : p.kind} {p.kind === 'move' ? p.move.mode : ''}" class:calm={p.kind === 'stay' && p.stay.town === home} class:now class:open={open?.kind === p.kind && open.from === p.from}
         style:--c={p.kind === 'stay' ? `var(--town${p.stay.hue})` : undefined} style:--h={p.kind === 'stay' ? `var(--home${p.stay.hue})` : undefined}>
         <button onclick={(e) => onopen(p, e.currentTarget)} onpointerenter={() => onpoint(p)} onfocus={() => onpoint(p)} aria-haspopup={p.kind === 'gap' ? undefined : 'menu'} disabled={p.kind === 'gap'}>
           <time>{p.kind === 'stay' || p.kind === 'gap' ? clock(p.from, p.zone) : ''}</time><i aria-hidden="true"></i>
           {#if p.kind === 'stay'}<strong>{p.stay.place.name}{@render sign(p)}</strong>
           {:else if p.kind === 'move'}<span>{w.modes[p.move.mode]}, {distanceText(p.move.distance_m)}{@render sign(p)}</span>
+          {:else if p.metres}<span>{w.day.onTheWay}, {distanceText(p.metres)}</span>
           {:else}<span>{w.day.nothing}</span>{/if}
           <span class="long num">{spanText(lengthOf(p))}</span>
         </button>

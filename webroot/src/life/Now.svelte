@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Position } from '../api/devices'
-  import { clock, isoOf, today } from '../logic/format'
-  import { ago, stayAt } from '../logic/live'
+  import { clock, isoOf } from '../logic/format'
+  import { ago, dayAt, stayAt } from '../logic/live'
   import { type Part, partsOf } from '../logic/story'
   import { devices } from '../state/devices.svelte'
   import { diary } from '../state/diary.svelte'
@@ -12,7 +12,7 @@
   /** Where the person is, in one sentence that leads to today. */
   let { here }: { here: Position } = $props()
   let parts = $state.raw<Part[]>([])
-  const day = $derived(today(Date.parse(here.time)))
+  const day = $derived(dayAt(here))
   $effect(() => {
     void lake.dataVersion
     diary.day(day).then((found) => (parts = found ? partsOf(found) : []), (e: unknown) => lake.report(e))

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest'
 import type { LiveDevice } from '../api/devices'
 import type { Day } from '../api/types'
+import { isoOf } from './format'
 import { areAlike, offsetIn } from './geo'
 import { sourceName } from './handover'
-import { freeName, headlineOf, heardText, located, moved, qrPath, stayAt, troubleOf } from './live'
+import { dayAt, freeName, headlineOf, heardText, located, moved, openWayOf, qrPath, stayAt, troubleOf, withOpenWay } from './live'
 import { choicesOf } from './mapping'
 import { nameLiveSources } from './sources'
 import type { Part } from './story'
@@ -36,6 +37,20 @@ test('a stay goes on only near its place, soon after it, and without a way since
   expect(stayAt([stay], { ...position(0), lat: 51.06 })).toBeUndefined()
   expect(stayAt([stay], position(-120))).toBeUndefined()
   expect(stayAt([stay, { kind: 'move' } as Part], position(0))).toBeUndefined()
+})
+
+test('today is the day where the phone is', () => {
+  expect(['Pacific/Auckland', 'Europe/Brussels'].map((timeZone) => isoOf(dayAt({ ...position(0), timeZone })))).toEqual(['2026-03-13', '2026-03-12'])
+})
+
+test('a way that goes on is told from its last silence, which stays a gap', () => {
+  const rows = [[61, 50, 'phone'], [100, 51, 'phone'], [105, 60, 'van'], [110, 51.01, 'phone']].map(([minute, lat, source]) => [Number(minute) * 60_000, 3, lat, source])
+  const fixes = { columns: ['time', 'lon', 'lat', 'source'], rows } as Day['fixes']
+  const parts = ([['stay', 0, 60], ['gap', 60, 111], ['ahead', 111, 1440]] as const).map(([kind, from, to]) => ({ kind, from: from * 60_000, to: to * 60_000 }) as Part)
+  const way = openWayOf(fixes, 'phone')
+  expect(way?.metres).toBeCloseTo(1112, 0)
+  expect(way && withOpenWay(parts, way).map((p) => `${'metres' in p ? 'way' : p.kind} ${p.from / 60_000}`)).toEqual(['stay 0', 'gap 60', 'way 100', 'ahead 111'])
+  expect([openWayOf(fixes, 'van'), openWayOf(fixes, 'watch')]).toEqual([undefined, undefined])
 })
 
 test('the last message is told as people say it, also if the clock of the browser is behind', () => {

@@ -1,9 +1,12 @@
 import type { App, LiveDevice, Position, PositionFrame } from '../api/devices'
+import type { Day } from '../api/types'
 import { w } from '../words'
-import { clock, recentDay, spanText, words } from './format'
+import { clock, type DayNumber, recentDay, spanText, today, words } from './format'
 import { distance, type LonLat } from './geo'
 import { locale } from './locale'
-import type { Part } from './story'
+import { GAP, type Part } from './story'
+import { type Track, trackOf } from './track'
+import { offsetOf } from './zones'
 
 const MINUTE = 60_000
 const HOUR = 60 * MINUTE
@@ -47,9 +50,38 @@ export function moved(d: LiveDevice, frame: PositionFrame, now: number): LiveDev
   return { ...heard, position: frame, battery: frame.battery === undefined ? d.battery : { time: frame.time, percent: Math.round(frame.battery) } }
 }
 
+/** The day of a position where it is, which need not be that of the browser. */
+export function dayAt(p: Position): DayNumber {
+  const time = Date.parse(p.time)
+  return p.timeZone ? Math.floor((time + offsetOf(time, p.timeZone) * MINUTE) / DAY) : today(time)
+}
+
+export const lastKnown = (parts: Part[]): Part | undefined => parts.findLast((part) => part.kind === 'stay' || part.kind === 'move')
+
+/** A way that has led to no stay yet. Times are UTC milliseconds. */
+export type OpenWay = Track & { from: number; to: number }
+
+/** The points of a source since its last silence, if they make a way. @param fixes in order of time */
+export function openWayOf({ columns, rows, ...rest }: Day['fixes'], source: string): OpenWay | undefined {
+  const own = rows.filter((row) => row[columns.indexOf('source')] === source)
+  const times = own.map((row) => Number(row[columns.indexOf('time')]))
+  const first = times.findLastIndex((time, i) => time - (times[i - 1] ?? -Infinity) > GAP)
+  const track = trackOf({ fixes: { ...rest, columns, rows: own.slice(first) } }, [])
+  return track.metres > STILL_THERE ? { ...track, from: times[first] ?? 0, to: times.at(-1) ?? 0 } : undefined
+}
+
+/** The story of today, in which an open way takes the place of "nothing recorded". */
+export function withOpenWay(parts: Part[], { from, to, metres }: OpenWay): Part[] {
+  const known = lastKnown(parts)?.to ?? 0
+  const rest = parts.filter((p) => p.from >= known)
+  const before = rest.map((p) => ({ ...p, to: Math.min(p.to, from) })).filter((p) => p.to - p.from > GAP)
+  const after = rest.map((p) => ({ ...p, from: Math.max(p.from, to) })).filter((p) => p.to - p.from > (p.kind === 'gap' ? GAP : 0))
+  return [...parts.filter((p) => p.from < known), ...before, { kind: 'gap', from, to, metres, zone: parts.at(-1)?.zone ?? '' }, ...after]
+}
+
 /** The stay of a day that goes on at a position, if there is one. */
 export function stayAt(parts: Part[], p: Position): (Part & { kind: 'stay' }) | undefined {
-  const last = parts.findLast((part) => part.kind === 'stay' || part.kind === 'move')
+  const last = lastKnown(parts)
   return last?.kind === 'stay' && Date.parse(p.time) - last.to < FRESH && distance([last.stay.lon, last.stay.lat], lonLat(p)) < STILL_THERE ? last : undefined
 }
 

@@ -5,15 +5,15 @@ import { type LonLat, unbroken } from './geo'
 export type Part = { from: number; to: number; zone: string } & (
   | { kind: 'stay'; stay: Stay }
   | { kind: 'move'; move: Move }
-  /** Nothing is known. */
-  | { kind: 'gap' }
+  /** Nothing is known. With `metres`, it is a way that still goes on: only the next stay makes a move of it. */
+  | { kind: 'gap'; metres?: number }
   /** It has not happened yet. */
   | { kind: 'ahead' }
 )
 
 const MINUTE = 60_000
 /** Shorter silences are not worth a word. */
-const GAP = 15 * MINUTE
+export const GAP = 15 * MINUTE
 
 /** The story of a day, without holes: what is not known is a gap, and what is still to come is ahead. */
 export function partsOf(day: DiaryDay, now: number = Date.now()): Part[] {

@@ -15,7 +15,7 @@ export interface Track {
 const MOST = 20_000
 
 /** The points of a day, in order of time. Nobody knows by which means one moved. @param others sources that are not the person's */
-export function trackOf(day: Day, others: string[]): Track {
+export function trackOf(day: Pick<Day, 'fixes'>, others: string[]): Track {
   const column = (name: string) => day.fixes.columns.indexOf(name)
   const [t, x, y] = [column('time'), column('lon'), column('lat')]
   const source = column('source')

@@ -16,7 +16,7 @@
   import { type DayNumber, dayOf, fullDay, hereOn, isoOf, longDay, weekdayName } from '../logic/format'
   import { including, type LonLat, viewOf } from '../logic/geo'
   import { startOfYear, yearOf } from '../logic/life'
-  import { lonLat } from '../logic/live'
+  import { dayAt, lastKnown, lonLat, type OpenWay, openWayOf, stayAt, withOpenWay } from '../logic/live'
   import { monthAxis, yearColumn } from '../logic/ribbon'
   import { type Part, partsOf } from '../logic/story'
   import { dayTitle, tripTitle, workoutTitle } from '../logic/titles'
@@ -80,13 +80,21 @@
   const entries = $derived(told && told.day === shown?.day ? told.entries : [])
 
   const story = $derived(shown?.diary)
-  const parts = $derived(story ? partsOf(story) : [])
+  const worked = $derived(story ? partsOf(story) : [])
   /** Where the person is, if that belongs to this day. */
-  const here = $derived.by(() => {
-    if (!shown || !devices.here) return undefined
-    const [{ start, end }, time] = [story ?? hereOn(shown.day), Date.parse(devices.here.time)]
-    return time >= Date.parse(start) && time < Date.parse(end) ? devices.here : undefined
+  const here = $derived(devices.here && dayAt(devices.here) === shown?.day ? devices.here : undefined)
+  const leftAt = $derived(lastKnown(worked)?.to)
+  const movingSource = $derived(here && !stayAt(worked, here) ? devices.carried?.feed : undefined)
+  let latestWay = $state.raw<OpenWay | undefined>()
+  $effect(() => {
+    const source = movingSource
+    if (!source || !story || !leftAt || leftAt >= Date.parse(story.end)) return
+    const stop = new AbortController()
+    api.points({ from: new Date(leftAt).toISOString(), to: story.end }, stop.signal).then((fixes) => (latestWay = openWayOf(fixes, source)), (e: unknown) => lake.report(e))
+    return () => stop.abort()
   })
+  const openWay = $derived(movingSource && latestWay && leftAt && latestWay.from >= leftAt ? latestWay : undefined)
+  const parts = $derived(openWay ? withOpenWay(worked, openWay) : worked)
   const marked = $derived(moment ?? (here && Date.parse(here.time)))
   /** The names of all devices, once a day needs them. */
   let named = $state.raw<Device[] | undefined>()
@@ -103,7 +111,10 @@
   const isPhone = $derived(width <= 700)
 
   const discs = $derived(discsOf(parts))
-  const ways = $derived(track ? { ways: track.pieces.map((p) => ({ ...p, mode: 'cycle' as const })), ends: [] } : waysOf(parts))
+  const ways = $derived.by(() => {
+    const known = waysOf(worked)
+    return { ...known, ways: [...known.ways, ...((track ?? openWay)?.pieces ?? []).map((p) => ({ ...p, mode: 'cycle' as const }))] }
+  })
   const marks = $derived(picked ? { rings: [{ at: picked, radius: 9 }], lines: [] } : ringAt(parts, discs, moment))
   const scene = $derived<Scene>({ ...EMPTY_SCENE, ...ways, discs, marks, names: true, theme: look.theme, tiles: { show: 'ways', url: `${location.origin}/api/ways/{z}/{x}/{y}.mvt`, faint: true } })
   const padding = $derived(isPhone ? { top: 44, right: 96, bottom: Math.round(height * 0.56) + 24, left: 32 } : { top: 56, right: 130, bottom: 48, left: 90 })
@@ -185,7 +196,7 @@
     {/if}
     {#if parts.length}
       <Story {parts} home={homeTown} {moment} onpoint={point} open={acting} onopen={act} {tellers} {entries} entry={entry?.entry} onentry={openEntry} />
-      {#if here}<Here {here} zone={parts.at(-1)?.zone} />{/if}
+      {#if here}<Here {here} />{/if}
       {#if tellers.length > 1}<Tellers {tellers} {parts} />{/if}
     {:else if shown}
       {@const { zone } = shown.diary ?? hereOn(shown.day)}
@@ -194,7 +205,7 @@
       {:else if told?.day === shown.day && !entries.length && !told.steps && !here}
         <p class="dim">{w.day.nearest}</p>
       {/if}
-      {#if here}<Here {here} {zone} />{/if}
+      {#if here}<Here {here} />{/if}
       {#if entries.length}<Entries {entries} isWay={false} {zone} open={entry?.entry} onopen={(e, row) => openEntry(e, zone, row)} />{/if}
     {/if}
     {#if told?.steps && told.day === shown?.day}<p class="dim steps num">{w.entries.steps(told.steps)}</p>{/if}

@@ -98,7 +98,7 @@
       </section>
       <section>
         <h2>{w.year.bestDays}</h2>
-        <p class="dim">{records ? w.year.records(records, years.length) : ' '}</p>
+        <p class="dim">{records && years.length > 1 ? w.year.records(records, years.length) : ' '}</p>
         <ul class="best">
           {#each best as b (b.kind)}
             <li><a href={href('day', b.date)} class:record={b.isRecord}><span>{w.year[b.kind]} <span class="dim">{[b.town, dayMonth(b.day)].filter(Boolean).join(', ')}</span></span><b class="num">{b.kind === 'new_places' ? count(b.value) : distanceText(b.value)}</b></a></li>

@@ -12,8 +12,9 @@ class Devices {
   /** The time in milliseconds, fine enough for "2 minutes ago". */
   now = $state(Date.now())
   readonly located = $derived(located(this.all ?? [], this.now))
-  /** Where the person is, if one of their devices has told lately. */
-  readonly here = $derived(this.located.find((d) => d.own)?.position)
+  /** The device that tells where the person is, if one has lately. */
+  readonly carried = $derived(this.located.find((d) => d.own))
+  readonly here = $derived(this.carried?.position)
   /** The sources that tell where somebody else is. */
   readonly others = $derived(this.all?.filter((d) => !d.own).map((d) => d.feed) ?? [])
   /** Positions that came while the list was on its way, by device. */

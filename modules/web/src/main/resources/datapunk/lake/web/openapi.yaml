@@ -3087,6 +3087,7 @@ components:
             lat: {type: number}
             accuracy: {type: [number, 'null'], description: Metres.}
             town: {type: string}
+            timeZone: {type: string}
             countryCode: {type: string}
         battery:
           type: [object, 'null']

@@ -78,6 +78,7 @@ final class DeviceJson {
                 .put("lat", position.lat())
                 .put("accuracy", Double.isFinite(position.accuracy()) ? Double.valueOf(position.accuracy()) : null)
                 .put("town", position.locality().town())
+                .put("timeZone", position.locality().timeZone())
                 .put("countryCode", position.locality().countryCode());
     }
 
