@@ -9,6 +9,7 @@ import io.vertx.redis.client.RedisOptions;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -92,7 +93,8 @@ final class RedisBuckets {
     private static void lower(List<Buckets.Sender> senders, Response lives) {
         for (int i = 0; i < senders.size(); i++) {
             Rate rate = senders.get(i).rate();
-            senders.get(i).lowerTo(rate.requests() - Math.round(lives.get(i).toLong() / millisEach(rate)));
+            long millis = Objects.requireNonNull(lives.get(i).toLong());
+            senders.get(i).lowerTo(rate.requests() - Math.round(millis / millisEach(rate)));
         }
     }
 
