@@ -1,5 +1,6 @@
 package datapunk.lake.store.live;
 
+import java.util.Objects;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.Change;
@@ -185,7 +186,7 @@ public final class JournalWriter {
     private <T> Future<T> write(Owner owner, Work<T> work) {
         return threads.executeBlocking(() -> connections.transaction(c -> commit(c, owner, work)), false)
                 .recover(error -> Future.failedFuture(SqlFaults.of(error)))
-                .compose(done -> publish.apply(done.change()).map(_ -> done.result()));
+                .<Committed<T>>map(Objects::requireNonNull).compose(done -> publish.apply(done.change()).map(_ -> done.result()));
     }
 
     /** Without a change of its own the change log has to be read: another process may have folded for this one. */
