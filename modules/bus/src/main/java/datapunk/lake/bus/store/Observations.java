@@ -32,9 +32,14 @@ public record Observations(List<FeedFixes> fixes, List<FeedMeasurements> measure
 
     /** Number of all observations. */
     public long size() {
-        return fixes.stream().mapToLong(f -> f.fixes().size()).sum()
-                + measurements.stream().mapToLong(m -> m.measurements().size()).sum()
-                + items.size();
+        long size = items.size();
+        for (FeedFixes f : fixes) {
+            size += f.fixes().size();
+        }
+        for (FeedMeasurements m : measurements) {
+            size += m.measurements().size();
+        }
+        return size;
     }
 
     /** Whether there is none. */

@@ -10,6 +10,7 @@ import datapunk.lake.pg.CopyReader;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.store.index.PendingFixes;
+import datapunk.lake.store.live.TailFormat.Packed;
 import datapunk.lake.store.write.DeletedTimes;
 import datapunk.lake.store.write.ObservationWriter;
 import datapunk.lake.store.write.Statements;
@@ -27,7 +28,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -68,7 +68,7 @@ final class Fold {
 
     /** Folds the rows that a statement takes out of the tail. @param row the number that it needs */
     void run(String statement, long row) throws SQLException {
-        Map<JournalKey, List<Delivery>> journals = take(statement, row);
+        Map<JournalKey, List<Packed>> journals = take(statement, row);
         if (journals.isEmpty()) {
             return;
         }
@@ -90,15 +90,15 @@ final class Fold {
         }
     }
 
-    private Map<JournalKey, List<Delivery>> take(String statement, long row) throws SQLException {
+    private Map<JournalKey, List<Packed>> take(String statement, long row) throws SQLException {
         List<byte[]> rows = new ArrayList<>();
         CopyReader.read(
                 connection, Sql.of(Fold.class, statement).formatted(shard, row), found -> rows.add(found.bytes()));
-        Map<JournalKey, List<Delivery>> journals = new LinkedHashMap<>();
+        Map<JournalKey, List<Packed>> journals = new LinkedHashMap<>();
         for (byte[] data : rows) {
             try {
-                for (Delivery delivery : TailFormat.deliveries(data)) {
-                    journals.computeIfAbsent(new JournalKey(delivery.device(), delivery.day()), _ -> new ArrayList<>())
+                for (Packed delivery : TailFormat.deliveries(data)) {
+                    journals.computeIfAbsent(delivery.journal(), _ -> new ArrayList<>())
                             .add(delivery);
                 }
             } catch (RuntimeException e) {
@@ -120,7 +120,7 @@ final class Fold {
         return devices;
     }
 
-    private void foldOrHold(JournalKey journal, List<Delivery> deliveries, LatestNews news, DeletedTimes deleted)
+    private void foldOrHold(JournalKey journal, List<Packed> deliveries, LatestNews news, DeletedTimes deleted)
             throws SQLException {
         Savepoint before = connection.setSavepoint();
         Booked booked;
@@ -139,7 +139,7 @@ final class Fold {
         if (!deliveries.isEmpty()) {
             book(
                     journal,
-                    deliveries.stream().mapToLong(Delivery::received).sorted().toArray(),
+                    deliveries.stream().mapToLong(Packed::received).sorted().toArray(),
                     booked,
                     news);
         }
@@ -150,13 +150,26 @@ final class Fold {
         statements.update("tail_hold", shard, why.detail(), journal, data);
     }
 
-    private Booked fold(JournalKey journal, List<Delivery> deliveries, LatestNews news, DeletedTimes deleted)
+    private Booked fold(JournalKey journal, List<Packed> deliveries, LatestNews news, DeletedTimes deleted)
             throws SQLException {
-        long rejected = -takeReplaced(deliveries);
+        long messages = 0;
+        long rejected = 0;
         var gathered = new Observations.Builder(deliveries.size());
         Map<Long, Locality> cells = new HashMap<>();
         Map<Long, String> names = new HashMap<>();
-        for (Delivery delivery : deliveries) {
+        for (Iterator<Packed> each = deliveries.iterator(); each.hasNext(); ) {
+            Delivery delivery = each.next().unpack();
+            if (delivery.replaces().isEmpty()) {
+                messages++;
+            } else {
+                long taken = statements.queryLong(
+                        "message_take", shard, delivery.replaces().getAsLong());
+                if (taken == 0) { // forgotten meanwhile, or another process has read it again too
+                    each.remove();
+                    continue;
+                }
+                rejected -= taken;
+            }
             gathered.addAll(delivery.observations());
             cells.putAll(delivery.localities());
             names.putAll(delivery.senders());
@@ -180,12 +193,7 @@ final class Fold {
             localities.addAll(cells.values());
             names.forEach((id, name) -> senders.put(id, new Sender(journal.device(), name)));
         }
-        return new Booked(
-                deliveries.stream()
-                        .filter(delivery -> delivery.replaces().isEmpty())
-                        .count(),
-                counts.plus(new Counts(rejected + gone, 0, 0, 0, rejected + gone)),
-                gone);
+        return new Booked(messages, counts.plus(new Counts(rejected + gone, 0, 0, 0, rejected + gone)), gone);
     }
 
     private static Set<Long> cellsOf(Observations observations) {
@@ -194,27 +202,6 @@ final class Fold {
                         .mapToObj(row ->
                                 LatestNews.cell(f.fixes().lon(row), f.fixes().lat(row))))
                 .collect(Collectors.toSet());
-    }
-
-    /**
-     * Takes the messages that were read again out of quarantine. The delivery of one that is gone is removed from the
-     * list: it was forgotten meanwhile, or another process has read it again too.
-     *
-     * @return number of their records that had been rejected
-     */
-    private long takeReplaced(List<Delivery> deliveries) throws SQLException {
-        long records = 0;
-        for (Iterator<Delivery> each = deliveries.iterator(); each.hasNext(); ) {
-            OptionalLong replaces = each.next().replaces();
-            if (replaces.isPresent()) {
-                long taken = statements.queryLong("message_take", shard, replaces.getAsLong());
-                records += taken;
-                if (taken == 0) {
-                    each.remove();
-                }
-            }
-        }
-        return records;
     }
 
     /** Puts a message into quarantine. @return number of its rejected records */

@@ -1,6 +1,5 @@
 package datapunk.lake.store.live;
 
-import java.util.Objects;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.Change;
@@ -28,6 +27,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -186,7 +186,8 @@ public final class JournalWriter {
     private <T> Future<T> write(Owner owner, Work<T> work) {
         return threads.executeBlocking(() -> connections.transaction(c -> commit(c, owner, work)), false)
                 .recover(error -> Future.failedFuture(SqlFaults.of(error)))
-                .<Committed<T>>map(Objects::requireNonNull).compose(done -> publish.apply(done.change()).map(_ -> done.result()));
+                .<Committed<T>>map(Objects::requireNonNull)
+                .compose(done -> publish.apply(done.change()).map(_ -> done.result()));
     }
 
     /** Without a change of its own the change log has to be read: another process may have folded for this one. */

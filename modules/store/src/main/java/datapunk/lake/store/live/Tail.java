@@ -41,7 +41,8 @@ public final class Tail {
     /** Commits deliveries with one statement. */
     Future<TailAppended> append(AppendTail asked) {
         int shard = asked.owner().shard();
-        Buffer data = Buffer.buffer(TailFormat.bytes(asked.deliveries()));
+        Buffer data = Buffer.buffer(TailFormat.bytes(
+                asked.deliveries().stream().map(TailFormat.Packed::of).toList()));
         String[] devices =
                 asked.deliveries().stream().map(Delivery::device).distinct().toArray(String[]::new);
         return asked.once()

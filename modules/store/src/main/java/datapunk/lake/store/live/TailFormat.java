@@ -53,16 +53,33 @@ final class TailFormat {
         T read(DataInputStream in) throws IOException;
     }
 
-    static byte[] bytes(List<Delivery> deliveries) {
-        return encode(deliveries, (out, all) -> writeAll(out, all, TailFormat::writeDelivery));
+    /**
+     * A delivery as bytes. A fold unpacks one at a time: thousands as objects would make the garbage collector stop
+     * all acknowledgements for tens of milliseconds.
+     */
+    record Packed(JournalKey journal, long received, byte[] content) {
+        static Packed of(Delivery delivery) {
+            return new Packed(
+                    new JournalKey(delivery.device(), delivery.day()),
+                    delivery.received(),
+                    encode(delivery, TailFormat::writeDelivery));
+        }
+
+        Delivery unpack() {
+            return decode(content, in -> readDelivery(in, this));
+        }
+    }
+
+    static byte[] bytes(List<Packed> deliveries) {
+        return encode(deliveries, (out, all) -> writeAll(out, all, TailFormat::writePacked));
     }
 
     static byte[] bytes(RejectedMessage message) {
         return encode(message, TailFormat::writeRejected);
     }
 
-    static List<Delivery> deliveries(byte[] bytes) {
-        return decode(bytes, in -> readAll(in, TailFormat::readDelivery));
+    static List<Packed> deliveries(byte[] bytes) {
+        return decode(bytes, in -> readAll(in, TailFormat::readPacked));
     }
 
     static RejectedMessage message(byte[] bytes) {
@@ -70,7 +87,7 @@ final class TailFormat {
     }
 
     private static <T> byte[] encode(T value, Writer<T> writer) {
-        var bytes = new ByteArrayOutputStream(4096);
+        var bytes = new ByteArrayOutputStream(512);
         try (var out = new DataOutputStream(bytes)) {
             out.writeByte(VERSION);
             writer.write(out, value);
@@ -123,10 +140,19 @@ final class TailFormat {
         return map;
     }
 
+    private static void writePacked(DataOutputStream out, Packed packed) throws IOException {
+        Binary.text(out, packed.journal().device());
+        out.writeLong(packed.journal().day().toEpochDay());
+        out.writeLong(packed.received());
+        Binary.bytes(out, packed.content());
+    }
+
+    private static Packed readPacked(DataInputStream in) throws IOException {
+        return new Packed(
+                new JournalKey(Binary.text(in), LocalDate.ofEpochDay(in.readLong())), in.readLong(), Binary.bytes(in));
+    }
+
     private static void writeDelivery(DataOutputStream out, Delivery delivery) throws IOException {
-        Binary.text(out, delivery.device());
-        out.writeLong(delivery.day().toEpochDay());
-        out.writeLong(delivery.received());
         writeAll(out, delivery.observations().fixes(), TailFormat::writeFixes);
         writeAll(out, delivery.observations().measurements(), TailFormat::writeMeasurements);
         writeAll(out, delivery.observations().items(), (_, item) -> {
@@ -142,13 +168,12 @@ final class TailFormat {
         Binary.optional(out, delivery.replaces());
     }
 
-    private static Delivery readDelivery(DataInputStream in) throws IOException {
-        String device = Binary.text(in);
-        Feed feed = Feed.live(device);
+    private static Delivery readDelivery(DataInputStream in, Packed packed) throws IOException {
+        Feed feed = Feed.live(packed.journal().device());
         return new Delivery(
-                device,
-                LocalDate.ofEpochDay(in.readLong()),
-                in.readLong(),
+                packed.journal().device(),
+                packed.journal().day(),
+                packed.received(),
                 new Observations(
                         readAll(in, _ -> readFixes(in, feed)),
                         readAll(in, _ -> readMeasurements(in, feed)),
