@@ -1,10 +1,5 @@
 package datapunk.lake.web.live;
 
-import datapunk.lake.bus.store.live.Event.Located;
-import datapunk.lake.bus.store.live.Event;
-import datapunk.lake.bus.store.live.EventApi.Events;
-import datapunk.lake.bus.store.live.EventApi;
-import datapunk.lake.bus.store.live.EventJson;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.ingest.IngestApi;
@@ -12,6 +7,11 @@ import datapunk.lake.bus.ingest.IngestApi.ImportFinished;
 import datapunk.lake.bus.ingest.IngestApi.ImportProgress;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.live.Event;
+import datapunk.lake.bus.store.live.Event.Located;
+import datapunk.lake.bus.store.live.EventApi;
+import datapunk.lake.bus.store.live.EventApi.Events;
+import datapunk.lake.bus.store.live.EventJson;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.auth.Authenticator;
 import datapunk.lake.web.auth.Caller;

@@ -32,7 +32,9 @@ public sealed interface Event {
 
         /** The type with this code, if there is one. */
         public static Optional<Type> of(String code) {
-            return Arrays.stream(values()).filter(type -> type.code().equals(code)).findAny();
+            return Arrays.stream(values())
+                    .filter(type -> type.code().equals(code))
+                    .findAny();
         }
 
         /** The name in SQL and the API. */
