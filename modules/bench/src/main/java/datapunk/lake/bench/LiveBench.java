@@ -152,7 +152,8 @@ final class LiveBench extends ServerBench {
                     lake,
                     "day_city_tile_ms",
                     i -> "/api/tiles/" + city + ".mvt?from=" + ReadLatency.monthsBefore(day, i) + to);
-            ask(lake, "day_diary_ms", i -> "/api/diary?limit=" + (100 + i) + "&from=" + day + "&to=" + day.plusDays(1)); ask(
+            ask(lake, "day_diary_ms", i -> "/api/diary?limit=" + (100 + i) + "&from=" + day + "&to=" + day.plusDays(1));
+            ask(
                     lake,
                     "day_points_ms",
                     i -> "/api/points?limit=1000&from=" + START.plusSeconds(60L * i) + "&to=" + day.plusDays(1));

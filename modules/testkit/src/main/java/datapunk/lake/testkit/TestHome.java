@@ -13,7 +13,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /** The temporary folder of this JVM's servers, and tasks for the end of the JVM (last registered, first run). */
-final class TestHome {
+public final class TestHome {
     private static final Logger LOG = Logger.getLogger(TestHome.class.getName());
     private static final String PREFIX = "lake-test-";
     private static final ConcurrentLinkedDeque<Cleanup> CLEANUPS = new ConcurrentLinkedDeque<>();
@@ -29,7 +29,7 @@ final class TestHome {
     private record Cleanup(String name, Action action) {}
 
     /** The folder, created at the first call. Also deletes the folders and servers that killed JVMs left behind. */
-    static Path ofThisJvm() {
+    public static Path ofThisJvm() {
         return Folder.PATH;
     }
 

@@ -17,7 +17,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -48,14 +47,8 @@ class EventsIT {
 
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
-        lake = LakeUnderTest.fresh(withoutSample(folder.resolve("one")));
-        second = LakeUnderTest.over(lake.database(), withoutSample(folder.resolve("two")));
-    }
-
-    /** Saves the seconds in which a new lake writes its sample. */
-    private static Path withoutSample(Path data) throws IOException {
-        Files.createFile(Files.createDirectories(data.resolve("sample")).resolve("eleven-years.zip"));
-        return data;
+        lake = LakeUnderTest.fresh(folder.resolve("one"));
+        second = LakeUnderTest.over(lake.database(), folder.resolve("two"));
     }
 
     @AfterAll

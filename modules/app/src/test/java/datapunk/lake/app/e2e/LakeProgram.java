@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.run.RunningProcess;
+import datapunk.lake.testkit.EmptySample;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,6 +24,7 @@ final class LakeProgram implements AutoCloseable {
     private final Map<String, String> environment = new TreeMap<>();
     private final List<Process> started = new ArrayList<>();
     private List<String> launcher = List.of();
+    private boolean writesSample;
 
     /** On a data folder, with this database and without Redis. */
     LakeProgram(Path data, String databaseUrl) {
@@ -46,6 +48,12 @@ final class LakeProgram implements AutoCloseable {
         String script = Path.of("serve.sh").toAbsolutePath().toString();
         String run = "say() { echo \"lake: $*\"; }; . \"$0\"; most_crashes=" + mostCrashes + "; serve \"$@\"";
         launcher = List.of("sh", "-euc", run, script);
+        return this;
+    }
+
+    /** The same, but its first start writes the sample life, which takes seconds. */
+    LakeProgram writingItsSample() {
+        writesSample = true;
         return this;
     }
 
@@ -163,17 +171,11 @@ final class LakeProgram implements AutoCloseable {
     }
 
     private ProcessBuilder builder(String... words) {
+        if (!writesSample && words.length > 0 && List.of("up", "import").contains(words[0])) {
+            EmptySample.in(data);
+        }
         List<String> command = new ArrayList<>(launcher);
-        command.addAll(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+ExitOnOutOfMemoryError",
-                "-Xmx256m",
-                "--enable-native-access=ALL-UNNAMED",
-                "-cp",
-                System.getProperty("java.class.path"),
-                "datapunk.lake.app.Main"));
+        command.addAll(JavaCommand.WORDS);
         command.addAll(List.of(words));
         var builder = new ProcessBuilder(command).directory(data.getParent().toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("LAKE_"));

@@ -4,6 +4,7 @@ import datapunk.lake.bench.process.LakeProcess;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.PrivateRedis;
 import datapunk.lake.servers.ServerSettings;
+import datapunk.lake.testkit.EmptySample;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -76,7 +77,7 @@ final class Cluster implements AutoCloseable {
             LakeProcess process = LakeProcess.start(
                     settings.jar(),
                     settings.flags(),
-                    folder.resolve("lake-" + lake),
+                    EmptySample.in(folder.resolve("lake-" + lake)),
                     Map.of(
                             "LAKE_DATABASE_URL",
                             postgres.url(),

@@ -13,6 +13,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,9 +22,18 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "service",
         description = "Start the lake at every boot: install, uninstall, status.",
-        synopsisSubcommandLabel = "COMMAND",
+        synopsisSubcommandLabel = "[COMMAND]",
         subcommands = InstallCommand.class)
-public final class ServiceCommand {
+public final class ServiceCommand implements Callable<Integer> {
+    @Mixin
+    private GlobalOptions shared = new GlobalOptions();
+
+    /** Without a command it says the status. */
+    @Override
+    public Integer call() throws IOException {
+        return status(shared, new Systemd());
+    }
+
     @Command(name = "status", description = "Say whether the service is installed and serves; exit code 1 if not.")
     int status(@Mixin GlobalOptions options, @Mixin Systemd systemd) throws IOException {
         return report(options, systemd) ? 0 : 1;

@@ -1,0 +1,90 @@
+package datapunk.lake.app.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import datapunk.lake.testkit.EmptySample;
+import datapunk.lake.testkit.TestHome;
+import datapunk.lake.testkit.TestServers;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.spi.ToolProvider;
+
+/**
+ * How tests start the program. They do so about a hundred times, so a first run leaves its classes in an archive (class
+ * data sharing), which needs them in jars.
+ */
+final class JavaCommand {
+    /** Everything before the arguments of the program. */
+    static final List<String> WORDS = prepare();
+
+    private JavaCommand() {}
+
+    private static List<String> prepare() {
+        try {
+            Path folder = Files.createTempDirectory(TestHome.ofThisJvm(), "program");
+            List<String> jars = new ArrayList<>();
+            for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
+                if (entry.endsWith(".jar")) {
+                    jars.add(entry);
+                } else if (entry.endsWith(File.separator + "classes")) {
+                    jars.add(folder.resolve(jars.size() + ".jar").toString());
+                    assertEquals(
+                            0,
+                            ToolProvider.findFirst("jar")
+                                    .orElseThrow()
+                                    .run(System.out, System.err, "c0f", jars.getLast(), "-C", entry, "."));
+                }
+            }
+            Path archive = folder.resolve("classes.jsa");
+            importOnce(words(jars, "-XX:ArchiveClassesAtExit=" + archive), folder);
+            return words(jars, "-XX:SharedArchiveFile=" + archive);
+        } catch (IOException | InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /** If this fails there is no archive, and the program only starts more slowly. */
+    private static void importOnce(List<String> words, Path folder) throws IOException, InterruptedException {
+        var run = new ProcessBuilder(new ArrayList<>(words))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        run.command()
+                .addAll(List.of(
+                        "import",
+                        Takeout.file(folder.resolve("records.json"), Takeout.records(0, 50))
+                                .toString()));
+        run.environment().keySet().removeIf(name -> name.startsWith("LAKE_"));
+        run.environment()
+                .putAll(Map.of(
+                        "LAKE_DATA",
+                        EmptySample.in(folder.resolve("data")).toString(),
+                        "LAKE_PORT",
+                        "0",
+                        "LAKE_DATABASE_URL",
+                        TestServers.database().url(),
+                        "LAKE_REDIS_URL",
+                        LakeUnderTest.NO_REDIS));
+        assertTrue(run.start().waitFor(Await.GUARD));
+    }
+
+    private static List<String> words(List<String> jars, String archive) {
+        return List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-Xmx256m",
+                "--enable-native-access=ALL-UNNAMED",
+                archive,
+                "-Xlog:disable",
+                "-cp",
+                String.join(File.pathSeparator, jars),
+                "datapunk.lake.app.Main");
+    }
+}
