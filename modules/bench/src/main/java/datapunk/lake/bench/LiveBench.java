@@ -31,7 +31,7 @@ final class LiveBench extends ServerBench {
     static final Instant START = Instant.parse("2024-01-01T00:00:00Z");
 
     private static final int HOUSEHOLD = 50;
-    private static final int WARM_UP = 1000;
+    private static final int WARM_UP = 600;
     private static final String BYTES = "select sum(pg_total_relation_size(relid)) from pg_stat_user_tables";
 
     @Option(names = "--connections", defaultValue = "32", description = "Phones that send at once (${DEFAULT-VALUE}).")
@@ -153,6 +153,14 @@ final class LiveBench extends ServerBench {
                     "day_city_tile_ms",
                     i -> "/api/tiles/" + city + ".mvt?from=" + ReadLatency.monthsBefore(day, i) + to);
             ask(lake, "day_diary_ms", i -> "/api/diary?limit=" + (100 + i) + "&from=" + day + "&to=" + day.plusDays(1));
+            String one = lake.json("/api/devices", lake.key())
+                    .getJsonArray("devices")
+                    .getJsonObject(0)
+                    .getString("id");
+            ask(
+                    lake,
+                    "day_of_one_phone_ms",
+                    i -> "/api/points?device=" + one + "&limit=" + (10_000 + i) + "&from=" + day + to);
             ask(
                     lake,
                     "day_points_ms",

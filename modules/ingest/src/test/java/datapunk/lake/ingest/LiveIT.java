@@ -234,6 +234,23 @@ class LiveIT {
                             .sorted(Comparator.comparing(row -> row.getLong(0)))
                             .toList(),
                     rows);
+            JsonArray last = rows.getLast();
+            var ofOne = new Question.Points(
+                    sparse.owner(),
+                    Optional.empty(),
+                    period,
+                    Optional.of(last.getString(8)),
+                    5000,
+                    Optional.empty(),
+                    asOf);
+            assertEquals(
+                    1900,
+                    lake.ask(StoreApi.ANSWER, ofOne)
+                            .body()
+                            .buffer()
+                            .toJsonObject()
+                            .getJsonArray("rows")
+                            .size());
         }
     }
 

@@ -20,6 +20,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Answers which fixes lie in an area and period, a page at a time. */
 final class PointsAnswer {
@@ -89,13 +91,17 @@ final class PointsAnswer {
         if (period.from() >= period.to()) {
             return false;
         }
+        Set<Long> without = device.map(this::liveStreamsWithout).orElse(Set.of());
         var candidates = new CandidateBlocks(snapshot, areaFilter, period);
         while (true) {
             List<DayKey> keys = candidates.next(Math.max(limit + 1 - given, MIN_READ));
             if (keys.isEmpty()) {
                 return false;
             }
-            for (BlockWindow window : BlockWindow.of(snapshot, keys, period)) {
+            for (BlockWindow window : BlockWindow.of(
+                    snapshot,
+                    keys.stream().filter(key -> !without.contains(key.stream())).toList(),
+                    period)) {
                 for (List<DayFixes> day : TimeOrder.byDay(window.read(snapshot, asOf))) {
                     if (!TimeOrder.each(
                             day,
@@ -105,6 +111,12 @@ final class PointsAnswer {
                 }
             }
         }
+    }
+
+    private Set<Long> liveStreamsWithout(long id) {
+        return snapshot.rows("streams_without_device", id).stream()
+                .map(row -> row.getLong(0))
+                .collect(Collectors.toSet());
     }
 
     private boolean fix(FixRowWriter rows, DayFixes of, int row) {
