@@ -8,8 +8,11 @@ import datapunk.lake.bus.monitor.MonitorApi.Status;
 import datapunk.lake.servers.Shell;
 import datapunk.lake.testkit.SelfSigned;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.NetServerOptions;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -59,6 +62,31 @@ class CertificateVerticleTest {
             certificate.refresh();
             assertEquals("CN=new.example", shown(files.trust(), port));
             assertEquals(Status.UP, certificate.report(Instant.now()).status());
+        } finally {
+            vertx.close().await();
+        }
+    }
+
+    @Test
+    void anUnfinishedHandshakeMakesRoomForTheNext() throws IOException, GeneralSecurityException {
+        SelfSigned files = SelfSigned.write(folder, "lake.example");
+        var options = new HttpServerOptions()
+                .setSsl(true)
+                .setSslHandshakeTimeout(3600)
+                .setSslEngineOptions(new Handshakes(1))
+                .setKeyCertOptions(read(files.certificate(), files.key()).options());
+        Vertx vertx = Vertx.vertx();
+        try {
+            int port = vertx.createHttpServer(options)
+                    .requestHandler(_ -> {})
+                    .listen(0, "127.0.0.1")
+                    .await()
+                    .actualPort();
+            try (var silent = new Socket(InetAddress.getLoopbackAddress(), port)) {
+                silent.setSoTimeout(30_000);
+                assertEquals("CN=lake.example", shown(files.trust(), port));
+                assertEquals(-1, silent.getInputStream().read());
+            }
         } finally {
             vertx.close().await();
         }

@@ -1,6 +1,7 @@
 package datapunk.lake.web;
 
 import datapunk.lake.edge.EdgeModule;
+import datapunk.lake.edge.Handshakes;
 import datapunk.lake.edge.OpenConnections;
 import datapunk.lake.web.auth.Client;
 import io.vertx.core.Vertx;
@@ -20,6 +21,7 @@ final class ConnectionGuard {
 
     private final InstantSource clock;
     private final EdgeModule edge;
+    private final Handshakes handshakes = new Handshakes(ROOM);
     private final OpenConnections<HttpConnection> connections = new OpenConnections<>(ROOM, HEADERS.toMillis());
 
     ConnectionGuard(InstantSource clock, EdgeModule edge) {
@@ -30,6 +32,11 @@ final class ConnectionGuard {
     /** What else guards connections: the certificate and the rate limits. */
     EdgeModule edge() {
         return edge;
+    }
+
+    /** Limits the connections that are not {@link #opened} yet. */
+    Handshakes handshakes() {
+        return handshakes;
     }
 
     /** Looks every second for connections whose headers take too long. @return what ends this */

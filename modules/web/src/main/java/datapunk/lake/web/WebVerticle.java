@@ -78,6 +78,7 @@ final class WebVerticle extends VerticleBase {
                         address,
                         options()
                                 .setSsl(true)
+                                .setSslEngineOptions(guard.handshakes())
                                 .setKeyCertOptions(certificate.get().options()))
                 .compose(port -> listen(router, FOR_COMMANDS, options()).map(commands -> new Ports(port, commands)));
     }
