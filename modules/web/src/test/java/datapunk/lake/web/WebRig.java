@@ -90,6 +90,7 @@ public final class WebRig implements AutoCloseable {
     public volatile Function<Question, Future<Answer>> lake = q -> Future.succeededFuture(json("{\"fine\":true}", 3));
     public volatile Optional<Instant> staleSince = Optional.empty();
     public volatile Optional<Fault> ingestFault = Optional.empty();
+    public volatile Future<?> accountsReachable = Future.succeededFuture();
     public volatile Status health = Status.UP;
     private final HttpClient client = vertx.createHttpClient();
     private final WebModule web;
@@ -134,7 +135,9 @@ public final class WebRig implements AutoCloseable {
         bus.answer(StoreApi.FIND_ACCOUNT, find -> {
             accountsSearched.incrementAndGet();
             return find.tokenHash().equals(TOKEN_HASH) || sessions.containsKey(find.tokenHash())
-                    ? vertx.timer(5, TimeUnit.MILLISECONDS).map(new Account(ANNA, "anna"))
+                    ? vertx.timer(5, TimeUnit.MILLISECONDS)
+                            .compose(_ -> accountsReachable)
+                            .map(new Account(ANNA, "anna"))
                     : Future.failedFuture(Fault.user("token-unknown", "No account has this token.")
                             .exception());
         });

@@ -7,6 +7,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,8 +24,13 @@ public final class SignInHandler implements Handler<RoutingContext> {
     private static final String OLD_COOKIE = "lake_session";
 
     private static final int MAX_TOKEN_LENGTH = 512;
+
+    /** Requests with a large body that wait for their check on one event loop; Vert.x holds a megabyte of each. */
+    private static final int MOST_WAITING = 16;
+
     private final Authenticator authenticator;
     private final Optional<Caller> anyone;
+    private int waiting;
 
     /** Checks tokens with this authenticator. @param open the owner, when the lake is open and everyone is the owner */
     public SignInHandler(Authenticator authenticator, Optional<Owner> open) {
@@ -39,7 +45,7 @@ public final class SignInHandler implements Handler<RoutingContext> {
             ctx.request().pause();
         }
         deleteOldCookie(ctx);
-        caller(ctx)
+        limited(ctx.request(), caller(ctx))
                 .onComplete(
                         caller -> {
                             caller.attach(ctx);
@@ -49,6 +55,27 @@ public final class SignInHandler implements Handler<RoutingContext> {
                             ctx.next();
                         },
                         ctx::fail);
+    }
+
+    private Future<Caller> limited(HttpServerRequest request, Future<Caller> check) {
+        if (check.isComplete() || !mayBeLarge(request)) {
+            return check;
+        }
+        if (waiting == MOST_WAITING) {
+            return Future.failedFuture(new Fault(
+                            Fault.Category.CAPACITY,
+                            "database-busy",
+                            "Too many uploads wait for the database; try again.")
+                    .exception());
+        }
+        waiting++;
+        return check.andThen(_ -> waiting--);
+    }
+
+    private static boolean mayBeLarge(HttpServerRequest request) {
+        String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
+        return request.headers().contains(HttpHeaders.TRANSFER_ENCODING)
+                || (length != null && !length.matches("\\d{1,4}"));
     }
 
     private Future<Caller> caller(RoutingContext ctx) {

@@ -16,6 +16,9 @@ public final class BodyMemory {
     /** Most bytes of a body, packed or not. */
     static final int LARGEST = 8 << 20;
 
+    /** The sender of all bodies whose key is still looked up. */
+    static final Object UNKNOWN = new Object();
+
     private static final long ALL = 3L * LARGEST;
 
     private static final Fault BUSY = new Fault(
@@ -36,15 +39,19 @@ public final class BodyMemory {
         if (bytes > 0 && (used + bytes > ALL || own > ALL / 2)) {
             return false;
         }
-        used += bytes;
-        bySender.put(sender, own);
-        bySender.remove(sender, 0L);
+        book(sender, bytes);
         return true;
+    }
+
+    private synchronized void book(Object sender, long bytes) {
+        used += bytes;
+        bySender.merge(sender, bytes, Long::sum);
+        bySender.remove(sender, 0L);
     }
 
     /** Used by one thread at a time. */
     final class Share {
-        private final Object sender;
+        private Object sender;
         private long held;
 
         private Share(Object sender) {
@@ -59,6 +66,16 @@ public final class BodyMemory {
             }
             held += Math.max(more, 0);
             return Optional.empty();
+        }
+
+        /** Counts it for another sender from now on. */
+        Share passTo(Object known) {
+            if (held > 0) {
+                book(known, held);
+                book(sender, -held);
+            }
+            sender = known;
+            return this;
         }
 
         void release() {

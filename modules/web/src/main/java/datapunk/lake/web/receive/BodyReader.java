@@ -54,6 +54,13 @@ final class BodyReader {
         return read.future();
     }
 
+    /** Drops what has arrived, and all that follows. */
+    void abandon() {
+        if (!read.future().isComplete()) {
+            fail(BROKEN);
+        }
+    }
+
     private void append(Buffer part) {
         if (read.future().isComplete()) {
             return;

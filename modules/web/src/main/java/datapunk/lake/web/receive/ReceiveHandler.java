@@ -122,27 +122,29 @@ public final class ReceiveHandler implements Handler<RoutingContext> {
 
     /** @param read the body, if it has been read in search of the key */
     private void keep(RoutingContext ctx, Envelope envelope, Future<Device> sender, Optional<byte[]> read) {
-        if (!ctx.request().isEnded()) {
-            ctx.request().pause();
-        }
-        sender.compose(device -> commit(ctx, envelope, device, read))
+        // Not paused until the sender is known: Vert.x would hold a megabyte of each body that nobody counts.
+        BodyMemory.Share share = memory.share(BodyMemory.UNKNOWN);
+        var reader = new BodyReader(ctx, share::growTo, patience);
+        Future<byte[]> body = read.map(Future::succeededFuture).orElseGet(reader::read);
+        sender.compose(device -> commit(ctx, envelope, device, body, share.passTo(device)))
+                .andThen(_ -> {
+                    reader.abandon();
+                    share.release();
+                })
                 .onComplete(
                         receipt -> answer(ctx.response(), envelope.path(), receipt), error -> ctx.fail(notKept(error)));
     }
 
-    private Future<Receipt> commit(RoutingContext ctx, Envelope envelope, Device device, Optional<byte[]> read) {
+    private Future<Receipt> commit(
+            RoutingContext ctx, Envelope envelope, Device device, Future<byte[]> read, BodyMemory.Share share) {
         Optional<String> idempotencyKey = idempotencyKey(ctx.request());
         String encoding = ctx.request().getHeader(HttpHeaders.CONTENT_ENCODING);
         if (encoding != null && !ENCODINGS.matcher(encoding).matches()) {
             throw Fault.user("media-type-unknown", "Send the body as it is, or packed with gzip or zstd.")
                     .exception();
         }
-        BodyMemory.Share share = memory.share(device);
-        return read.map(Future::succeededFuture)
-                .orElseGet(() -> new BodyReader(ctx, share::growTo, patience).read())
-                .compose(body -> message(ctx.vertx(), envelope, body, share))
-                .compose(message -> bus.ask(LiveApi.RECEIVE, new LiveApi.Receive(device, message, idempotencyKey)))
-                .andThen(_ -> share.release());
+        return read.compose(body -> message(ctx.vertx(), envelope, body, share))
+                .compose(message -> bus.ask(LiveApi.RECEIVE, new LiveApi.Receive(device, message, idempotencyKey)));
     }
 
     private static Optional<String> idempotencyKey(HttpServerRequest request) {

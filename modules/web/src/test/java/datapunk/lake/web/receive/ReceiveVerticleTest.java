@@ -20,7 +20,9 @@ import datapunk.lake.web.WebRig;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.PoolOptions;
 import io.vertx.ext.web.Router;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -204,6 +206,35 @@ class ReceiveVerticleTest {
         assertTrue(memory.share("a").growTo(BodyMemory.FREE).isEmpty());
         first.release();
         assertTrue(memory.share("d").growTo(BodyMemory.LARGEST).isEmpty());
+    }
+
+    @Test
+    void bodiesWhoseKeyIsStillLookedUpShareTheRoomOfOneDevice() {
+        var memory = new BodyMemory();
+        BodyMemory.Share first = memory.share(BodyMemory.UNKNOWN);
+        BodyMemory.Share second = memory.share(BodyMemory.UNKNOWN);
+        assertTrue(first.growTo(BodyMemory.LARGEST).isEmpty());
+        assertTrue(second.growTo(BodyMemory.LARGEST).isPresent());
+        first.passTo(PHONE);
+        assertTrue(second.growTo(BodyMemory.LARGEST).isEmpty());
+        assertTrue(memory.share(PHONE).growTo(BodyMemory.LARGEST).isPresent());
+    }
+
+    @Test
+    void whileTheDatabaseHangsOnlySomeLargeBodiesWaitForTheCheckOfTheirToken() {
+        rig.accountsReachable = Promise.promise().future();
+        int requests = 17;
+        var client = rig.vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(requests));
+        Promise<String> first = Promise.promise();
+        for (int i = 0; i < requests; i++) {
+            client.request(HttpMethod.POST, rig.port(), "127.0.0.1", "/api/uploads")
+                    .compose(request -> request.putHeader("Authorization", "Bearer " + WebRig.TOKEN)
+                            .send("x".repeat(10_000))
+                            .compose(HttpClientResponse::body))
+                    .onSuccess(body -> first.tryComplete(body.toJsonObject().getString("code")));
+        }
+        assertEquals("database-busy", WebRig.await(first.future()));
+        WebRig.await(client.close());
     }
 
     @ParameterizedTest
