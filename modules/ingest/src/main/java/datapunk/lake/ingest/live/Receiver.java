@@ -1,6 +1,5 @@
 package datapunk.lake.ingest.live;
 
-import datapunk.lake.bus.Done;
 import datapunk.lake.bus.ingest.LiveApi.Receipt;
 import datapunk.lake.bus.ingest.LiveApi.Receive;
 import datapunk.lake.bus.store.StoreWriteApi.RejectedRecord;
@@ -34,7 +33,7 @@ final class Receiver {
     private final MessageStages onLoop;
     private final MessageStages onWorker;
     private final ZoneId zone = ZoneId.systemDefault();
-    private Future<?> lastLarge = Future.succeededFuture(Done.DONE);
+    private final Turns large = new Turns(System::nanoTime);
 
     Receiver(Vertx vertx, Gateways gateways, Friends friends, GroupCommit commits, Supplier<MessageStages> stages) {
         this.vertx = vertx;
@@ -84,12 +83,9 @@ final class Receiver {
             MessageStages.Read read = onLoop.read(incoming);
             return behind(read).map(devices -> onLoop.stage(read, devices));
         }
-        Future<MessageStages.Staged> staged = lastLarge
-                .transform(_ -> vertx.executeBlocking(() -> onWorker.read(incoming)))
+        return large.take(() -> vertx.executeBlocking(() -> onWorker.read(incoming))
                 .compose(read ->
-                        behind(read).compose(devices -> vertx.executeBlocking(() -> onWorker.stage(read, devices))));
-        lastLarge = staged.map(Done.DONE);
-        return staged;
+                        behind(read).compose(devices -> vertx.executeBlocking(() -> onWorker.stage(read, devices)))));
     }
 
     private Future<Map<String, Device>> behind(MessageStages.Read read) {
