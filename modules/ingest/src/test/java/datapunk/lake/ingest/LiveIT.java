@@ -420,6 +420,36 @@ class LiveIT {
         assertEquals(new Counts(6, 6, 0, 0, 0), journals(broken).getFirst().counts());
     }
 
+    @Test
+    void aDeviceThatNamesEverNewSendersIsHeldAndItsKnownOnesGoOn() throws Exception {
+        Device phone = phone();
+        for (int first : List.of(0, 450, 900, 1350, 1800, 0)) {
+            List<String> named = IntStream.range(first, first + 450)
+                    .mapToObj(n -> point(n).replace("}", ",\"tid\":\"s" + n + "\"}"))
+                    .toList();
+            send(lake, phone, TUESDAY, List.of(named.toString()));
+            journals(phone);
+        }
+        assertEquals(
+                new Counts(4500, 3600, 900, 0, 0), journals(phone).getFirst().counts());
+        assertEquals("1", select(phone, "count(held) from tail"));
+    }
+
+    @Test
+    void aHugeItemIsRejectedAndOnlyTheFirstRejectsOfAMessageQuoteIt() throws Exception {
+        Device phone = phone();
+        String huge = "{\"_type\":\"status\",\"text\":\"" + "x".repeat(9000) + "\"}";
+        send(lake, phone, TUESDAY, List.of("[" + huge + ",7".repeat(1000) + "]"));
+        assertEquals(
+                Map.of("record-too-large", 1L, "protocol-unknown", 1000L),
+                journals(phone).getFirst().rejects());
+        Quarantine last =
+                lake.ask(JournalApi.QUARANTINE, new ReadQuarantine(phone.owner(), phone.id(), TUESDAY, 999, 2));
+        assertEquals(
+                List.of("7", ""),
+                last.rejects().stream().map(reject -> reject.fragment()).toList());
+    }
+
     private static void execute(String sql) throws SQLException {
         try (var connection = database.connect();
                 var statement = connection.createStatement()) {

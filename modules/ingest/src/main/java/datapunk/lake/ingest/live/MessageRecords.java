@@ -104,12 +104,19 @@ final class MessageRecords {
         };
         time.ifPresent(this::note);
         overflowed |= ++size > MOST_RECORDS || records.size() > MOST_SENDERS;
-        if (record instanceof PositionRecord p
-                && Objects.toString(p.attributes()).length() > LONGEST_ATTRIBUTES) {
+        if (characters(record) > LONGEST_ATTRIBUTES) {
             addReject("record-too-large", "", position, "");
         } else if (!overflowed && wanted.test(position)) {
             records.computeIfAbsent(sender, _ -> new ArrayList<>()).add(record);
         }
+    }
+
+    private static int characters(SourceRecord record) {
+        return switch (record) {
+            case PositionRecord p -> Objects.toString(p.attributes(), "").length();
+            case MeasurementRecord _ -> 0;
+            case ItemRecord i -> i.attributes().length() + i.texts().length();
+        };
     }
 
     private void note(long time) {

@@ -40,6 +40,10 @@ import java.util.stream.Collectors;
  */
 public final class MessageStages {
     private static final int CELL_CACHE_BITS = 12;
+
+    /** Rejects of a message that keep their fragment, which may take six times the room of what was sent. */
+    private static final int MOST_FRAGMENTS = 1_000;
+
     private static final UUID NO_IMPORT = new UUID(0, 0);
 
     private final MessageReader reader = new MessageReader();
@@ -107,6 +111,8 @@ public final class MessageStages {
         EnrichedBatch batch = run(device, own, read.records().rejects());
         rejects.addAll(batch.batch().rejects());
         rejects.sort(Comparator.comparingLong(RejectedRecord::position));
+        rejects.subList(Math.min(MOST_FRAGMENTS, rejects.size()), rejects.size())
+                .replaceAll(r -> new RejectedRecord(r.ordinal(), r.reason(), r.field(), r.position(), ""));
         int elements = read.records().overflowed() ? 1 : read.understood().elements();
         deliveries.add(delivery(
                 incoming,

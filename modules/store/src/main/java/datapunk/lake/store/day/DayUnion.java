@@ -27,6 +27,9 @@ public final class DayUnion<T extends DayTable<T>> {
     /** Number of observations, old and new, that are merged at a time, about; limits the memory. */
     private static final int OBSERVATIONS_AT_ONCE = 1 << 18;
 
+    /** A stored observation of a live day counts for so many, because it may have kilobytes of attributes. */
+    private static final int LIVE_WEIGHT = 64;
+
     private final StoredDays<T> stored;
     private final Supports supports;
 
@@ -46,9 +49,9 @@ public final class DayUnion<T extends DayTable<T>> {
             return existed() && (hash.length == 0 || !Arrays.equals(known.hash(), hash));
         }
 
-        /** Number of observations to be processed. A stored day without a hash is processed alone. */
+        /** Number of observations to be processed. Only live days have no hash. */
         int weight() {
-            return existed() && hash.length == 0 ? OBSERVATIONS_AT_ONCE : slice.size() + (differs() ? known.n() : 0);
+            return slice.size() + (differs() ? known.n() * (hash.length == 0 ? LIVE_WEIGHT : 1) : 0);
         }
 
         /** The union with what is stored. @param content null when that is the same, or nothing */

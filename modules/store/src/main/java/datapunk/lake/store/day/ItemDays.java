@@ -172,6 +172,9 @@ public final class ItemDays implements StoredDays<ItemTable> {
         if (days.isEmpty()) {
             return;
         }
+        if (stream.live()) {
+            days.values().forEach(merged -> LiveDay.requireRoom(merged.merge().merged()));
+        }
         var items = new ItemWriter(connection, shard, stream.id());
         for (Merged<ItemTable> merged : days.values()) {
             DaySlice<ItemTable> day = merged.merge().merged();

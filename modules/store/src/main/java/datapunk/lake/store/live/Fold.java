@@ -15,7 +15,6 @@ import datapunk.lake.store.write.DeletedTimes;
 import datapunk.lake.store.write.ObservationWriter;
 import datapunk.lake.store.write.Statements;
 import datapunk.lake.store.write.TransactionChange;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -29,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.logging.Logger;
@@ -51,6 +51,7 @@ final class Fold {
     private final List<PendingFixes> pending = new ArrayList<>();
     private final Set<Locality> localities = new HashSet<>();
     private final Map<Long, Sender> senders = new TreeMap<>();
+    private final SenderRoom senderRoom;
     private boolean rejectedAny;
 
     Fold(Connection connection, int shard, TransactionChange change) {
@@ -58,6 +59,7 @@ final class Fold {
         this.statements = new Statements(connection, Fold.class);
         this.shard = shard;
         this.change = change;
+        this.senderRoom = new SenderRoom(statements, shard);
         this.writer = new ObservationWriter(connection, shard, change.builder());
     }
 
@@ -73,6 +75,7 @@ final class Fold {
             return;
         }
         Map<String, LatestNews> devices = devices(journals.keySet());
+        senderRoom.read();
         DeletedTimes deleted = DeletedTimes.read(connection, shard);
         for (var journal : journals.entrySet()) {
             LatestNews news = devices.get(journal.getKey().device());
@@ -177,6 +180,7 @@ final class Fold {
                 rejected += keep(journal, delivery.rejected().get());
             }
         }
+        senderRoom.require(journal.device(), names.keySet());
         Observations stated = gathered.build();
         Observations kept = deleted.without(stated);
         long gone = stated.size() - kept.size();
@@ -207,17 +211,18 @@ final class Fold {
     /** Puts a message into quarantine. @return number of its rejected records */
     private int keep(JournalKey journal, RejectedMessage rejected) throws SQLException {
         rejectedAny = true;
-        var rejects = new JsonArray();
+        var rejects = new StringJoiner(",", "[", "]");
         rejected.rejects()
                 .forEach(r -> rejects.add(JsonObject.of(
-                        "index",
-                        r.position(),
-                        "reason",
-                        r.reason(),
-                        "field",
-                        Queries.storable(r.field()),
-                        "fragment",
-                        Queries.storable(r.fragment()))));
+                                "index",
+                                r.position(),
+                                "reason",
+                                r.reason(),
+                                "field",
+                                Queries.storable(r.field()),
+                                "fragment",
+                                Queries.storable(r.fragment()))
+                        .encode()));
         statements.update(
                 "message_keep",
                 shard,
@@ -225,9 +230,9 @@ final class Fold {
                 rejected.message().received(),
                 rejected.tells().start().orElseThrow(),
                 rejected.tells().end().orElseThrow(),
-                rejects.encode(),
+                rejects.toString(),
                 TailFormat.bytes(rejected));
-        return rejects.size();
+        return rejected.rejects().size();
     }
 
     private void book(JournalKey journal, long[] received, Booked booked, LatestNews news) throws SQLException {

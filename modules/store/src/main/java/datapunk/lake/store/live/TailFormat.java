@@ -170,6 +170,7 @@ final class TailFormat {
 
     private static Delivery readDelivery(DataInputStream in, Packed packed) throws IOException {
         Feed feed = Feed.live(packed.journal().device());
+        Map<String, Locality> localities = new HashMap<>();
         return new Delivery(
                 packed.journal().device(),
                 packed.journal().day(),
@@ -178,7 +179,10 @@ final class TailFormat {
                         readAll(in, _ -> readFixes(in, feed)),
                         readAll(in, _ -> readMeasurements(in, feed)),
                         readAll(in, _ -> Binary.item(in, feed, ObservationKind.valueOf(Binary.text(in))))),
-                readMap(in, DataInputStream::readLong, TailFormat::readLocality),
+                readMap(
+                        in,
+                        DataInputStream::readLong,
+                        _ -> localities.computeIfAbsent(Binary.text(in), TailFormat::locality)),
                 readMap(in, DataInputStream::readLong, Binary::text),
                 in.readBoolean() ? Optional.of(readRejected(in)) : Optional.empty(),
                 Binary.optional(in));
@@ -253,8 +257,8 @@ final class TailFormat {
                 String.join("\n", l.countryCode(), l.country(), l.regionCode(), l.region(), l.timeZone(), l.town()));
     }
 
-    private static Locality readLocality(DataInputStream in) throws IOException {
-        String[] names = Binary.text(in).split("\n", -1);
+    private static Locality locality(String lines) {
+        String[] names = lines.split("\n", -1);
         return new Locality(names[0], names[1], names[2], names[3], names[4], names[5]);
     }
 

@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Gatherers;
 
 /** Keeps the rollups of measurements: by the quarter of an hour, and by the minute where that is much less than all. */
 public final class RollupConsumer extends DayConsumer {
@@ -53,9 +54,13 @@ public final class RollupConsumer extends DayConsumer {
             var stored =
                     new BlockDays<>(connection, shard, stream.getKey(), BlockRows.MEASUREMENTS, new ChangeBuilder());
             Map<Integer, List<Rollup>> rollups = new TreeMap<>();
-            stored.contents(stream.getValue())
-                    .forEach((day, slice) ->
-                            rollups.put(day, rollups(slice, stream.getKey().kind())));
+            for (List<Integer> some : stream.getValue().stream()
+                    .gather(Gatherers.windowFixed(stream.getKey().daysAtOnce(DAYS_AT_ONCE)))
+                    .toList()) {
+                stored.contents(some)
+                        .forEach((day, slice) ->
+                                rollups.put(day, rollups(slice, stream.getKey().kind())));
+            }
             write(connection, shard, stream.getKey().id(), rollups);
         }
     }

@@ -59,8 +59,9 @@ final class DeviceDays {
                 "select id from stream_of_others where shard_key = " + shard,
                 row -> ofOthers.add(row.int8()));
         for (var days : changed.entrySet()) {
-            for (int from = 0; from < days.getValue().size(); from += DAYS_AT_ONCE) {
-                int to = Math.min(from + DAYS_AT_ONCE, days.getValue().size());
+            int atOnce = days.getKey().daysAtOnce(DAYS_AT_ONCE);
+            for (int from = 0; from < days.getValue().size(); from += atOnce) {
+                int to = Math.min(from + atOnce, days.getValue().size());
                 List<Integer> some = days.getValue().subList(from, to);
                 delete(days.getKey().id(), some);
                 if (!ofOthers.contains(days.getKey().id())) {

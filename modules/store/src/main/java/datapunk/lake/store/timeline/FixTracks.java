@@ -49,7 +49,7 @@ final class FixTracks {
                 row -> {
                     Block block = Block.read(row);
                     for (int i = 0; i < block.size(); i++) {
-                        block.copy(i, tracks.computeIfAbsent(block.device(i), d -> new Track(1024)));
+                        block.copy(i, tracks.computeIfAbsent(block.device(i), _ -> new Track(1)));
                     }
                 });
         return tracks;

@@ -2,12 +2,14 @@ package datapunk.lake.bus.store.live;
 
 import datapunk.lake.bus.store.Observations;
 import datapunk.lake.bus.store.StoreWriteApi.RejectedRecord;
+import datapunk.lake.model.Item;
 import datapunk.lake.model.Locality;
 import datapunk.lake.model.Span;
 import datapunk.lake.model.live.Message;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -39,10 +41,24 @@ public record Delivery(
     /** About how many bytes of memory it takes. */
     public long weight() {
         return 1000
-                + 200 * observations.size()
-                + rejected.map(r ->
-                                r.message().body().length + 200 * r.rejects().size())
-                        .orElse(0);
+                + 200 * (observations.size() + localities.size())
+                + 2 * characters()
+                + rejected.map(RejectedMessage::weight).orElse(0L);
+    }
+
+    /** What a batch says once is copied to all its points, so there may be far more than the message has. */
+    private long characters() {
+        long characters = 0;
+        for (Observations.FeedFixes stated : observations.fixes()) {
+            for (int row = 0; row < stated.fixes().size(); row++) {
+                characters +=
+                        Objects.toString(stated.fixes().attributes(row), "").length();
+            }
+        }
+        for (Item item : observations.items()) {
+            characters += item.attributes().length() + item.texts().length();
+        }
+        return characters;
     }
 
     /**
@@ -55,6 +71,13 @@ public record Delivery(
     public record RejectedMessage(Message message, int elements, List<RejectedRecord> rejects, Span tells) {
         public RejectedMessage {
             rejects = List.copyOf(rejects);
+        }
+
+        private long weight() {
+            return message.body().length
+                    + rejects.stream()
+                            .mapToLong(r -> 200 + 2L * r.fragment().length())
+                            .sum();
         }
     }
 }

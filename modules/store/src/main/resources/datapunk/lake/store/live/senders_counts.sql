@@ -1,0 +1,1 @@
+select live, count(*) from device where shard_key = ? and live is not null group by live
