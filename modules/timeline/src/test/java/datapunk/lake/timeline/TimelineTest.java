@@ -16,6 +16,7 @@ import datapunk.lake.timeline.track.Track;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -169,6 +170,31 @@ class TimelineTest {
         assertEquals(phone.track.size(), own(phone, tablet).size());
     }
 
+    @Test
+    void aNewPhoneThatOneCallsOnesOwnTellsItsFirstHourAtHome() {
+        Phone old = workingDay(workingDay(new Phone(MONDAY, HOME))).stay(8 * HOUR, 15);
+        for (String day : List.of("2019-05-08", "2019-05-09", "2020-05-09")) {
+            Phone fresh = new Phone(day + "T12:00:00Z", HOME).stay(HOUR, 5);
+            assertEquals(
+                    old.track.size() + fresh.track.size(), own(old, fresh, 2L).size(), day);
+        }
+    }
+
+    @Test
+    void aNewPhoneThatOneCallsOnesOwnNeedNotCatchUpWithTheTravelsOfTheOldOne() {
+        Phone old = workingDay(workingDay(workingDay(new Phone(MONDAY, HOME))));
+        Phone fresh = workingDay(new Phone("2019-05-10T00:00:00Z", HOME));
+        assertEquals(
+                old.track.size() + fresh.track.size(), own(old, fresh, 1L, 2L).size());
+    }
+
+    @Test
+    void onesOwnTabletThatWasLeftAtHomeDoesNotTellTheDaysOnWhichThePhoneIsSilent() {
+        Phone phone = workingDay(workingDay(new Phone(MONDAY, HOME)));
+        Phone tablet = new Phone(MONDAY, HOME).stay(5 * 24 * HOUR, 5);
+        assertEquals(phone.track.size(), own(phone, tablet, 1L, 2L).size());
+    }
+
     private static Phone workingDay(Phone phone) {
         return phone.stay(8 * HOUR, 15)
                 .go(WORK, 20)
@@ -177,10 +203,10 @@ class TimelineTest {
                 .stay(7 * HOUR + 20, 15);
     }
 
-    private static Track own(Phone phone, Phone other) {
+    private static Track own(Phone phone, Phone other, Long... claimed) {
         List<DeviceDay> days =
                 Stream.concat(phone.days(1).stream(), other.days(2).stream()).toList();
-        return PersonalDevice.choose(days).track(Map.of(1L, phone.track, 2L, other.track));
+        return PersonalDevice.choose(days, Set.of(claimed)).track(Map.of(1L, phone.track, 2L, other.track));
     }
 
     @Test

@@ -53,11 +53,7 @@ final class DeviceDays {
      */
     TreeSet<Integer> update(Map<Stream, List<Integer>> changed) throws SQLException {
         Map<Integer, List<Device>> before = used();
-        Set<Long> ofOthers = new HashSet<>();
-        CopyReader.read(
-                connection,
-                "select id from stream_of_others where shard_key = " + shard,
-                row -> ofOthers.add(row.int8()));
+        Set<Long> ofOthers = ids("select id from stream_of_others where shard_key = " + shard);
         for (var days : changed.entrySet()) {
             int atOnce = days.getKey().daysAtOnce(DAYS_AT_ONCE);
             for (int from = 0; from < days.getValue().size(); from += atOnce) {
@@ -82,6 +78,12 @@ final class DeviceDays {
             }
         });
         return touched;
+    }
+
+    private Set<Long> ids(String query) throws SQLException {
+        Set<Long> ids = new HashSet<>();
+        CopyReader.read(connection, query, row -> ids.add(row.int8()));
+        return ids;
     }
 
     /** Number of fixes of the person's own device on each day. */
@@ -138,6 +140,8 @@ final class DeviceDays {
     }
 
     private void choose() throws SQLException {
+        Set<Long> live = ids("select id from stream where feed like 'live.%' and shard_key = " + shard);
+        Set<Long> claimed = new HashSet<>();
         Map<Long, Device> devices = new HashMap<>();
         List<DeviceDay> days = new ArrayList<>();
         CopyReader.read(
@@ -147,10 +151,13 @@ final class DeviceDays {
                     int day = row.int4();
                     Device device = new Device(row.int8(), row.int8());
                     devices.put(device.number(), device);
+                    if (live.contains(device.stream)) {
+                        claimed.add(device.number());
+                    }
                     days.add(new DeviceDay(device.number(), day, row.int4(), row.int4(), row.int4()));
                 });
         Map<Integer, List<Long>> chosen =
-                new TreeMap<>(PersonalDevice.choose(days).byDay());
+                new TreeMap<>(PersonalDevice.choose(days, claimed).byDay());
         for (Correction correction : new CorrectionRows(connection, shard).all()) {
             if (correction instanceof CarryDevice carried) {
                 long number = new Device(Hash64.of(carried.source()), HexFormat.fromHexDigitsToLong(carried.device()))

@@ -1,6 +1,7 @@
 package datapunk.lake.timeline.track;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,12 +11,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Which device a person had with them, day by day. It is one that travels: a tablet stays at home, and a lent phone
  * travels less than its owner's. Among those that travel it is the one that recorded most, and it changes seldom.
  * Another one that travelled on the same day may fill its silences, and so may a watch that recorded a sport, which also
- * tells where the person was while the first one rested.
+ * tells where the person was while the first one rested. A device that the person calls their own need not have
+ * travelled yet: it tells the days that no other one tells, and the rest of the last day of the one before it.
  */
 public final class PersonalDevice {
     /** Days before and after that are compared. */
@@ -35,11 +38,18 @@ public final class PersonalDevice {
 
     /** Chooses among the days of all devices, in any order. */
     public static PersonalDevice choose(Collection<DeviceDay> days) {
+        return choose(days, Set.of());
+    }
+
+    /** The same, where the person has called some devices their own. */
+    public static PersonalDevice choose(Collection<DeviceDay> days, Set<Long> claimed) {
         Map<Long, TreeMap<Integer, DeviceDay>> all = days.stream()
                 .collect(Collectors.groupingBy(
                         DeviceDay::device,
                         TreeMap::new,
                         Collectors.toMap(DeviceDay::day, d -> d, (a, _) -> a, TreeMap::new)));
+        Map<Long, TreeMap<Integer, DeviceDay>> successors = new TreeMap<>(all);
+        successors.keySet().retainAll(claimed);
         all.keySet().retainAll(carried(all));
         PersonalDevice chosen = new PersonalDevice();
         Set<Integer> everyDay = new TreeSet<>();
@@ -66,7 +76,34 @@ public final class PersonalDevice {
             });
             chosen.devices.put(day, List.copyOf(used));
         }
+        successors.entrySet().removeIf(s -> !all.containsKey(s.getKey()) && chosen.wasLeftBehind(s.getValue(), all));
+        successors.values().stream()
+                .flatMap(recorded -> recorded.values().stream())
+                .sorted(Comparator.comparingDouble(DeviceDay::metres).reversed())
+                .forEach(day -> chosen.continueWith(day, all));
         return chosen;
+    }
+
+    /** Whether the person went out without a device, after the day on which it was set up. */
+    private boolean wasLeftBehind(
+            TreeMap<Integer, DeviceDay> recorded, Map<Long, TreeMap<Integer, DeviceDay>> carried) {
+        return recorded.values().stream()
+                .skip(1)
+                .filter(d -> d.metres() <= LEAVES)
+                .anyMatch(d -> devices.getOrDefault(d.day(), List.of()).stream()
+                        .anyMatch(used -> leaves(carried, used, d.day())));
+    }
+
+    private void continueWith(DeviceDay next, Map<Long, TreeMap<Integer, DeviceDay>> carried) {
+        List<Long> used = devices.getOrDefault(next.day(), List.of());
+        TreeMap<Integer, DeviceDay> before = used.isEmpty() ? null : carried.get(used.getFirst());
+        if (used.isEmpty() || (before != null && before.lastKey() == next.day())) {
+            devices.put(
+                    next.day(),
+                    Stream.concat(used.stream(), Stream.of(next.device()))
+                            .distinct()
+                            .toList());
+        }
     }
 
     private static Optional<Map.Entry<Long, Double>> best(Map<Long, Double> scores) {
