@@ -23,6 +23,7 @@ import datapunk.lake.timeline.stay.Stay;
 import datapunk.lake.timeline.track.Track;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,6 +37,9 @@ import java.util.TreeSet;
 
 /** The life of one person in the database, worked out a few days or everything at a time. */
 final class StoredLife {
+    /** The shortest wait before everything is worked out again. */
+    static final Duration SOON = Duration.ofSeconds(10);
+
     /** Fixes that are in memory at once; a long stay may need more. */
     private static final int FIXES_AT_ONCE = 250_000;
     /** Somebody who stays or moves for so many fixes is cut at midnight. */
@@ -94,7 +98,7 @@ final class StoredLife {
         }
         workOutSome(days);
         if (!days.isEmpty()) {
-            beDue();
+            beDue(SOON);
         }
     }
 
@@ -304,10 +308,11 @@ final class StoredLife {
         new WayRows(connection, shard).replace(updatePlaces(corrections), months);
     }
 
-    /** Lets everything be worked out again some time later. */
-    void beDue() throws SQLException {
+    /** Lets everything be worked out again some time later, unless it is due before. */
+    void beDue(Duration soonest) throws SQLException {
         try (var s = connection.prepareStatement(Sql.of(StoredLife.class, "due"))) {
-            s.setInt(1, shard);
+            s.setLong(1, soonest.toSeconds());
+            s.setInt(2, shard);
             s.executeUpdate();
         }
     }

@@ -10,6 +10,7 @@ import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.day.Stream;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,8 @@ public final class TimelineConsumer implements ChangeConsumer {
     private static final int FEW_DAYS = 31;
     /** A life with fewer fixes is worked out within a second, so that there is no need to wait. */
     private static final int SHORT_LIFE = 100_000;
+    /** Phones never stop adding, and habits change slowly. What is forgotten leaves the habits sooner. */
+    private static final Duration WHILE_SENDING = Duration.ofHours(1);
 
     private static final int FIRST_DAY = (int) Math.floorDiv(TimelineRows.FIRST, Fix.DAY);
     private static final int LAST_DAY = (int) Math.floorDiv(TimelineRows.LAST, Fix.DAY);
@@ -70,6 +73,8 @@ public final class TimelineConsumer implements ChangeConsumer {
         boolean isRenewed = changedDays.isRenewed(connection, shard);
         Map<Stream, List<Integer>> changed = changedDays.next(connection, shard, Integer.MAX_VALUE);
         var life = new StoredLife(connection, shard, shown);
+        boolean isLive = changed.keySet().stream().allMatch(Stream::live);
+        int before = isLive ? life.size() : 0;
         TreeSet<Integer> touched = life.update(changed);
         if (isRenewed) {
             life.renew();
@@ -77,7 +82,7 @@ public final class TimelineConsumer implements ChangeConsumer {
             life.workOutAll();
         } else if (!touched.isEmpty()) {
             life.workOutSome(touched);
-            life.beDue();
+            life.beDue(isLive && life.size() >= before ? WHILE_SENDING : StoredLife.SOON);
         }
         return false;
     }

@@ -1,14 +1,18 @@
 package datapunk.lake.store.ways;
 
 import datapunk.lake.model.Fix;
+import datapunk.lake.pg.CopyReader;
 import datapunk.lake.pg.CopyWriter;
 import datapunk.lake.store.index.Months;
 import datapunk.lake.timeline.life.Life;
 import datapunk.lake.timeline.move.Move;
 import datapunk.lake.timeline.stay.Stay;
+import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,28 +34,73 @@ public final class WayRows {
             s.setInt(1, shard);
             s.executeUpdate();
         }
-        write(life, Set.of());
+        CopyWriter copy = copy();
+        trace(life, Set.of(), row -> row.write(copy, shard));
+        copy.end();
     }
 
-    /** Writes some months anew, see {@link Months}. */
+    /** Brings some {@link Months} up to date. A phone does that with each point, so only rows that differ are written. */
     public void replace(Life life, Set<Integer> months) throws SQLException {
         if (months.isEmpty()) {
             return;
         }
-        try (var s = connection.prepareStatement("delete from way where shard_key = ? and month = any (?)")) {
-            s.setInt(1, shard);
-            s.setArray(2, connection.createArrayOf("int", months.toArray()));
-            s.executeUpdate();
+        Set<Row> gone = new HashSet<>();
+        CopyReader.read(
+                connection,
+                "select traffic::int,detail::int,cell,month,traces from way where shard_key = " + shard
+                        + " and month = any (array" + months + ")",
+                row -> gone.add(new Row(row.int4(), row.int4(), row.int4(), row.int4(), ByteBuffer.wrap(row.bytes()))));
+        List<Row> added = new ArrayList<>();
+        trace(life, months, row -> {
+            if (!gone.remove(row)) {
+                added.add(row);
+            }
+        });
+        delete(gone);
+        CopyWriter copy = copy();
+        for (Row row : added) {
+            row.write(copy, shard);
         }
-        write(life, months);
+        copy.end();
+    }
+
+    private void delete(Set<Row> rows) throws SQLException {
+        try (var s = connection.prepareStatement(
+                "delete from way where (shard_key, traffic, detail, cell, month) = (?, ?, ?, ?, ?)")) {
+            for (Row row : rows) {
+                s.setInt(1, shard);
+                s.setInt(2, row.traffic);
+                s.setInt(3, row.zoom);
+                s.setInt(4, row.cell);
+                s.setInt(5, row.month);
+                s.addBatch();
+            }
+            s.executeBatch();
+        }
+    }
+
+    private record Row(int traffic, int zoom, int cell, int month, ByteBuffer traces) {
+        void write(CopyWriter copy, int shard) throws SQLException {
+            byte[] bytes = new byte[traces.remaining()];
+            traces.get(0, bytes);
+            copy.row(6)
+                    .int4(shard)
+                    .int2(traffic)
+                    .int2(zoom)
+                    .int4(cell)
+                    .int4(month)
+                    .bytes(bytes, bytes.length);
+        }
+    }
+
+    private interface RowSink {
+        void take(Row row) throws SQLException;
     }
 
     private record Key(Traffic traffic, Detail detail, int cell) {}
 
-    /** @param months those that are written, or none for all */
-    private void write(Life life, Set<Integer> months) throws SQLException {
-        var copy = new CopyWriter(
-                connection, "copy way(shard_key,traffic,detail,cell,month,traces) from stdin (format binary)");
+    /** @param months those that are wanted, or none for all */
+    private static void trace(Life life, Set<Integer> months, RowSink sink) throws SQLException {
         var tracer = new Tracer(life);
         Map<Key, PackedTraces> packed = new HashMap<>();
         List<Stay> stays = life.stays();
@@ -75,10 +124,17 @@ public final class WayRows {
                     pack(Traffic.of(moves.get(move).mode()), tracer, packed);
                 }
             }
-            copy(copy, month, packed);
+            for (var entry : packed.entrySet()) {
+                Key key = entry.getKey();
+                sink.take(new Row(
+                        key.traffic.ordinal(),
+                        key.detail.zoom(),
+                        key.cell,
+                        month,
+                        ByteBuffer.wrap(entry.getValue().bytes())));
+            }
             packed.clear();
         }
-        copy.end();
     }
 
     private static int month(long time) {
@@ -100,17 +156,8 @@ public final class WayRows {
         }
     }
 
-    private void copy(CopyWriter copy, int month, Map<Key, PackedTraces> packed) throws SQLException {
-        for (var entry : packed.entrySet()) {
-            Key key = entry.getKey();
-            byte[] bytes = entry.getValue().bytes();
-            copy.row(6)
-                    .int4(shard)
-                    .int2(key.traffic.ordinal())
-                    .int2(key.detail.zoom())
-                    .int4(key.cell)
-                    .int4(month)
-                    .bytes(bytes, bytes.length);
-        }
+    private CopyWriter copy() throws SQLException {
+        return new CopyWriter(
+                connection, "copy way(shard_key,traffic,detail,cell,month,traces) from stdin (format binary)");
     }
 }

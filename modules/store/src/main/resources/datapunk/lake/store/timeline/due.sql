@@ -1,4 +1,4 @@
 -- Working out everything takes at most a twentieth of the time, however often some days change.
 update timeline
-set due = least(due, now() + greatest(10, 20 * seconds) * interval '1 second')
+set due = least(due, now() + greatest(?::bigint, 20 * seconds) * interval '1 second')
 where shard_key = ?

@@ -59,9 +59,13 @@ class TimelineIT {
     }
 
     private static Fix fix(long time, int lon) {
+        return fix(FEED, time, lon);
+    }
+
+    private static Fix fix(Feed feed, long time, int lon) {
         int none = Fix.ScaledMeasurements.NONE;
         var accuracy = new Fix.ScaledMeasurements(20_000, none, none, none, none);
-        return new Fix(FEED, time, lon, 556_867_000, 0, accuracy, 2, 7, ActivitySamples.NONE, null, 0, time);
+        return new Fix(feed, time, lon, 556_867_000, 0, accuracy, 2, 7, ActivitySamples.NONE, null, 0, time);
     }
 
     /** Imports a file, but works nothing out. */
@@ -112,6 +116,37 @@ class TimelineIT {
             assertEquals(
                     "1",
                     lake.text("select count(*) from stay where lon < 100000000 and shard_key = " + lake.owner.shard()));
+        }
+    }
+
+    @Test
+    void aNewPhoneAtHomeAddsOneStayAndLeavesTheGapAndTheHabitsAlone() throws SQLException {
+        try (var lake = new TestLake()) {
+            lake.load(days(0, 5), 1000);
+            String moves = hash(lake, "move");
+            List<Observation> sent = new ArrayList<>();
+            for (int minute = 0; minute < 60; minute++) {
+                sent.add(fix(Feed.live("new"), MONDAY + (9 * 1440L + 600 + minute) * 60_000, HOME + minute));
+            }
+            commit(lake, new TestFile("an hour at home", sent));
+            follow(lake);
+            String own = " where shard_key = " + lake.owner.shard();
+            assertEquals("60", lake.text("select fixes from stay" + own + " order by t_start desc limit 1"));
+            assertEquals(moves, hash(lake, "move"));
+            assertEquals("t", lake.text("select due > now() + interval '30 minutes' from timeline" + own));
+        }
+    }
+
+    @Test
+    void daysThatAreWorkedOutAgainKeepTheWaysThatAreTheSame() throws SQLException {
+        try (var lake = new TestLake()) {
+            lake.load(days(0, 5), 1000);
+            String versions =
+                    "select count(*) || ' ' || max(xmin::text) from way where shard_key = " + lake.owner.shard();
+            String before = lake.text(versions);
+            commit(lake, new TestFile("still at home", List.of(fix(MONDAY + 5 * Fix.DAY - 600_000, HOME))));
+            follow(lake);
+            assertEquals(before, lake.text(versions));
         }
     }
 
