@@ -4,6 +4,7 @@
   import { factsOf, familyOf, nameOf } from '../logic/entries'
   import { clock, distanceText, fileName, spanText } from '../logic/format'
   import { sourceName } from '../logic/sources'
+  import { devices } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'
   import { w } from '../words'
   import Curve from './Curve.svelte'
@@ -54,7 +55,7 @@
         const lines = new Map<unknown, Line>()
         for (const row of table.rows) {
           const value = row[h ?? -1]
-          if (typeof value !== 'number') continue
+          if (typeof value !== 'number' || devices.others.includes(String(row[s ?? -1]))) continue
           const line = lines.get(row[s ?? -1]) ?? []
           line.push([Number(row[t ?? -1]), value])
           lines.set(row[s ?? -1], line)

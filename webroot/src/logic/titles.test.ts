@@ -3,8 +3,8 @@ import type { DiaryDay } from '../api/types'
 import { dayOf } from './format'
 import { UNKNOWN } from './life'
 import { BOLOGNA, COPENHAGEN, diaryOf, GHENT, lifeOf, moveOf, NAPLES, ROME, SEA, stayOf, UTRECHT } from './lives'
-import { partsOf } from './story'
-import { country, dayTitle, tripTitle, workoutTitle } from './titles'
+import { type Part, partsOf } from './story'
+import { country, dayTitle, todayTitle, tripTitle, workoutTitle } from './titles'
 
 const plain = (text: string) => text.replaceAll('\u00a0', ' ')
 
@@ -48,6 +48,14 @@ describe('a day is called', () => {
   ])('%s', (title, date, stays, moves) => {
     const parts = partsOf(diaryOf(date, at('00:00'), '2020-01-02T00:00:00Z', stays, moves))
     expect(plain(dayTitle(life, dayOf(date), parts))).toBe(title)
+  })
+  test('by where one is, as long as it lasts', () => {
+    const told = (stays: DiaryDay['stays'], moves: DiaryDay['moves'], ...open: Part[]) =>
+      plain(todayTitle(life, life.first, [...partsOf(diaryOf('2020-01-01', at('00:00'), '2020-01-02T00:00:00Z', stays, moves)), ...open]))
+    const night = home('00:00', '08:00')
+    expect(told([night], [])).toBe('At home')
+    expect(told([night], [], { kind: 'gap', from: 0, to: 1, zone: 'UTC', metres: 11_000 })).toBe('On the way, 11 km so far')
+    expect(told([night, stay('09:00', '10:00', 'Office', 'Utrecht')], [way('08:00', '09:00', 12_000)])).toBe('Office, 12 km so far')
   })
 })
 

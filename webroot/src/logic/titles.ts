@@ -9,6 +9,8 @@ import { metresByMode } from './trail'
 
 /** More towns than this do not fit into a line. */
 const MOST_TOWNS = 3
+/** A day with no more than these is told without its distance. */
+const FEW_METRES = 500
 
 /** The name of a country in the language of the page. @param code ISO 3166-1 alpha-2 */
 export function country(code: string): string {
@@ -47,7 +49,18 @@ export function dayTitle(life: Life | null | undefined, day: DayNumber, parts: P
   const metres = metresOf(parts)
   const run = metresOf(parts.filter((p) => p.kind === 'move' && p.move.mode === 'run'))
   if (run > metres / 2) return `${dayTopic(life, day, parts)}, ${w.day.run(run)}`
-  return metres > 500 ? `${dayTopic(life, day, parts)}, ${distanceText(metres)}` : dayTopic(life, day, parts)
+  return metres > FEW_METRES ? `${dayTopic(life, day, parts)}, ${distanceText(metres)}` : dayTopic(life, day, parts)
+}
+
+/** Today, which is not over: it is about the way that goes on, or about the place at which the person has arrived. */
+export function todayTitle(life: Life | null | undefined, day: DayNumber, parts: Part[]): string {
+  const open = parts.reduce((sum, p) => sum + (p.kind === 'gap' ? (p.metres ?? 0) : 0), 0)
+  const metres = metresOf(parts) + open
+  const places = parts.flatMap((p) => (p.kind === 'stay' ? [p.stay.place] : []))
+  const last = places.at(-1)
+  const usual = dayTopic(life, day, parts)
+  const topic = open ? w.day.onTheWay : usual === w.day.home && last && last.id !== places[0]?.id ? last.name : usual
+  return metres > FEW_METRES ? `${topic}, ${w.day.soFar(distanceText(metres))}` : topic
 }
 
 /** A day without a known place, by its longest workout; undefined when there was none. */

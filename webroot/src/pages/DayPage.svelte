@@ -19,7 +19,7 @@
   import { dayAt, lastKnown, lonLat, type OpenWay, openWayOf, stayAt, withOpenWay } from '../logic/live'
   import { monthAxis, yearColumn } from '../logic/ribbon'
   import { type Part, partsOf } from '../logic/story'
-  import { dayTitle, tripTitle, workoutTitle } from '../logic/titles'
+  import { dayTitle, todayTitle, tripTitle, workoutTitle } from '../logic/titles'
   import { type Track, trackOf } from '../logic/track'
   import MapView from '../map/MapView.svelte'
   import { EMPTY_SCENE, nearestFor, ownDot, type Scene } from '../map/scene'
@@ -106,7 +106,7 @@
   const homeTown = $derived(life?.towns[life.home(day)]?.name)
   const trip = $derived(life?.trip(day))
   const track = $derived(shown?.track)
-  const title = $derived(!shown ? '' : parts.length || !(track || here || entries.length) ? dayTitle(life, shown.day, parts) : (workoutTitle(entries) ?? (here ? here.town || w.atSea : track ? w.day.onTheWay : w.day.noPlaces)))
+  const title = $derived(!shown ? '' : parts.length || !(track || here || entries.length) ? (here ? todayTitle : dayTitle)(life, shown.day, parts) : (workoutTitle(entries) ?? (here ? here.town || w.atSea : track ? w.day.onTheWay : w.day.noPlaces)))
   const hours = $derived(shown?.diary ? Math.round((Date.parse(shown.diary.end) - Date.parse(shown.diary.start)) / 3_600_000) : 24)
   const isPhone = $derived(width <= 700)
 

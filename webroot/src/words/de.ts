@@ -149,6 +149,7 @@ export const de: Words = {
     noPlaces: 'Keine Orte bekannt',
     onlyPoints: (points, metres) => `${many(points, 'Punkt', 'Punkte')}${metres ? ` auf ${distanceText(metres)}` : ''}, und kein Aufenthalt.`,
     onTheWay: 'Unterwegs',
+    soFar: (distance: string) => `bisher ${distance}`,
     story: 'Was an diesem Tag geschah',
     ribbon: 'Die Stunden dieses Tages',
     map: 'Karte dieses Tages.',

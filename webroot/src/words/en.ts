@@ -143,6 +143,7 @@ export const en = {
     noPlaces: 'No places known',
     onlyPoints: (points: number, metres: number) => `${many(points, 'point')}${metres ? ` along ${distanceText(metres)}` : ''}, and no stay.`,
     onTheWay: 'On the way',
+    soFar: (distance: string) => `${distance} so far`,
     story: 'What happened on this day',
     ribbon: 'The hours of this day',
     map: 'Map of this day.',
