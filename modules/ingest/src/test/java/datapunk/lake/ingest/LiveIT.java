@@ -400,6 +400,21 @@ class LiveIT {
     }
 
     @Test
+    void aTrackerBehindTraccarGetsItsNameFromThereAndIsKnownByItsIdentifier() throws Exception {
+        Device gateway = add(phone().owner(), true);
+        for (String tracker : List.of("1,'name':'Van'", "1,'name':'Renamed'", "2,'name':'Van'", "3")) {
+            String body = "{'position':{'latitude':55,'longitude':12},'device':{'uniqueId':" + tracker + "}}";
+            send(lake, gateway, TUESDAY, List.of(body.replace('\'', '"')));
+        }
+        assertEquals(
+                List.of("Van", "Van", "3"),
+                devices(gateway).stream()
+                        .skip(2)
+                        .map(status -> status.device().profile().name())
+                        .toList());
+    }
+
+    @Test
     void whatCannotBeFoldedIsHeldWithoutHinderingOthersAndFoldedAfterTheNextStart() throws Exception {
         Device broken = phone();
         Device sound = add(broken.owner(), false);

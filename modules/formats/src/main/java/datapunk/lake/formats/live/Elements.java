@@ -12,6 +12,8 @@ import datapunk.lake.model.live.Message;
 import datapunk.lake.model.live.MessageSettings;
 import datapunk.lake.model.live.SpeedUnit;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -31,6 +33,7 @@ final class Elements implements Sink {
     private final Message message;
     private final MessageSettings settings;
     private final Function<String, Sink> senders;
+    private final Map<String, String> names = new HashMap<>();
     private Sink sink;
     private String sender = "";
     private int index = -1;
@@ -113,6 +116,11 @@ final class Elements implements Sink {
         return new JsonElement("", next(named), tree, Optional.empty(), "");
     }
 
+    /** Notes what people call the sender of the present element. */
+    void senderIsCalled(String name) {
+        names.put(sender, name);
+    }
+
     /** Index of the present element; -1 before the first. */
     int index() {
         return index;
@@ -140,7 +148,7 @@ final class Elements implements Sink {
     }
 
     Understood understood() {
-        return new Understood(protocol, index + 1, encrypted);
+        return new Understood(protocol, index + 1, encrypted, names);
     }
 
     @Override

@@ -94,6 +94,7 @@ final class JsonProtocols {
         fields.put("battery", fields.take("batteryLevel"));
         fields.put("device", value.get("device").firstOf("uniqueId", "name"));
         new StatedPoint(fields, elements).emit(elements.speedUnitOr(SpeedUnit.KNOTS));
+        value.at("device", "name").nonBlankText().ifPresent(elements::senderIsCalled);
     }
 
     /** Traccar Client states the charge from 0 to 1; a command of Home Assistant, whose time lies outside, in percent. */

@@ -4,14 +4,20 @@ import datapunk.lake.model.live.App;
 import datapunk.lake.model.live.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What a message turned out to be.
  *
  * @param elements number of its records as the sender counts them
  * @param encrypted whether it was opened with the secret of its device
+ * @param names what people call its senders, by their identifiers, where the message says so
  */
-public record Understood(App protocol, int elements, boolean encrypted) {
+public record Understood(App protocol, int elements, boolean encrypted, Map<String, String> names) {
+    public Understood {
+        names = Map.copyOf(names);
+    }
+
     /** What the app has to be told. Traccar Client would take any text for a command. */
     public Reply reply() {
         return switch (protocol) {

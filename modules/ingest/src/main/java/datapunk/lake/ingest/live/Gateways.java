@@ -28,8 +28,8 @@ final class Gateways {
         known.clear();
     }
 
-    /** The devices of these senders. There is none without a name, and none when the account has too many. */
-    Future<Map<String, Device>> behind(Device gateway, Set<String> senders) {
+    /** The devices of these senders. A new one gets its name from {@code names}. There is none for a blank sender, and none when the account has too many. */
+    Future<Map<String, Device>> behind(Device gateway, Set<String> senders, Map<String, String> names) {
         Device.Profile profile = gateway.profile();
         if (!profile.forwards() || gateway.gateway().isPresent()) {
             return Future.succeededFuture(Map.of());
@@ -39,7 +39,7 @@ final class Gateways {
         for (String sender : senders) {
             if (!sender.isBlank()) {
                 var inherited = new Device.Profile(
-                        sender,
+                        MessageRecords.shortened(names.getOrDefault(sender, sender)),
                         profile.own(),
                         false,
                         false,

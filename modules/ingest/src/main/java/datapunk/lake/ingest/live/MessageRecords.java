@@ -71,9 +71,14 @@ final class MessageRecords {
         return times.getCount() == 0 ? Span.between(received, received) : Span.between(times.getMin(), times.getMax());
     }
 
+    /** As much of the name of a sender as is kept. */
+    static String shortened(String sender) {
+        return sender.substring(0, Math.min(sender.length(), LONGEST_SENDER));
+    }
+
     /** The sink for the records of one sender. */
     Sink of(String sender) {
-        String name = sender.substring(0, Math.min(sender.length(), LONGEST_SENDER));
+        String name = shortened(sender);
         return new Sink() {
             @Override
             public void record(SourceRecord record) {

@@ -90,6 +90,8 @@ final class Receiver {
 
     private Future<Map<String, Device>> behind(MessageStages.Read read) {
         return gateways.behind(
-                read.incoming().device(), read.records().bySender().keySet());
+                read.incoming().device(),
+                read.records().bySender().keySet(),
+                read.understood().names());
     }
 }
