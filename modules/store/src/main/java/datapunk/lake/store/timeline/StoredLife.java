@@ -139,10 +139,10 @@ final class StoredLife {
 
     /** Works out everything by new rules, and notes how many days are told differently. */
     void renew() throws SQLException {
-        Set<Object> before = told();
+        Set<Object> before = rows.told();
         workOutAll();
         shown.derived(TimelineRows.SHOWN_LIKE, 0, 0);
-        Set<Object> after = told();
+        Set<Object> after = rows.told();
         Set<Object> same = new HashSet<>(before);
         same.retainAll(after);
         before.addAll(after);
@@ -153,14 +153,6 @@ final class StoredLife {
             s.setInt(2, shard);
             s.executeUpdate();
         }
-    }
-
-    /** All stays and moves. */
-    private Set<Object> told() throws SQLException {
-        Timeline whole = rows.read(TimelineRows.FIRST, TimelineRows.LAST);
-        Set<Object> told = new HashSet<>(whole.stays());
-        whole.moves().forEach(move -> told.add(move.untimed()));
-        return told;
     }
 
     private static long day(Object told) {

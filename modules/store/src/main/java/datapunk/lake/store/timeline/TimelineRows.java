@@ -15,6 +15,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -155,5 +156,13 @@ final class TimelineRows {
 
     private static String text(long time) {
         return "'" + Instant.ofEpochMilli(Math.clamp(time, FIRST, LAST - 1)) + "'::timestamptz";
+    }
+
+    /** All stays and moves. */
+    Set<Object> told() throws SQLException {
+        Timeline whole = read(FIRST, LAST);
+        Set<Object> told = new HashSet<>(whole.stays());
+        whole.moves().forEach(move -> told.add(move.untimed()));
+        return told;
     }
 }
