@@ -96,6 +96,19 @@ final class DeviceDays {
         return fixes;
     }
 
+    /** Number of fixes from which the track of some days is made. @param end the day after the last */
+    long fixes(int first, int end) throws SQLException {
+        try (var s = connection.prepareStatement(Sql.of(DeviceDays.class, "used_fixes"))) {
+            s.setInt(1, shard);
+            s.setInt(2, first);
+            s.setInt(3, end);
+            try (var found = s.executeQuery()) {
+                found.next();
+                return found.getLong(1);
+            }
+        }
+    }
+
     /** The devices from which the track of each day is made, the person's own first. */
     private Map<Integer, List<Device>> used() throws SQLException {
         Map<Integer, List<Device>> used = new HashMap<>();

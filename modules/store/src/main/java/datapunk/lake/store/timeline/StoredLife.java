@@ -270,7 +270,7 @@ final class StoredLife {
                 .orElse(from);
     }
 
-    /** Works out some days again, with the habits that are known. */
+    /** Works out some days again, with the habits that are known; everything, if they do not fit into memory. */
     void workOutSome(TreeSet<Integer> days) throws SQLException {
         Locks.consumer(connection, shard, ROWS);
         Optional<Habits> known = known();
@@ -289,6 +289,10 @@ final class StoredLife {
             long from = rows.startBefore((first - 1) * Fix.DAY);
             long to = rows.startAfter((last + 2) * Fix.DAY);
             int end = to == TimelineRows.LAST ? Integer.MAX_VALUE : (int) Math.floorDiv(to, Fix.DAY) + CONTEXT;
+            if (deviceDays.fixes((int) Math.floorDiv(from, Fix.DAY) - CONTEXT, end) > MOST_FIXES + FIXES_AT_ONCE) {
+                workOutAll();
+                return;
+            }
             replace(workOut(from, end, corrections, habits, true).in(from, to));
             int lastMonth = Months.ofDay(to == TimelineRows.LAST ? last + 2 : (int) Math.floorDiv(to, Fix.DAY));
             int month = Months.ofDay(from == TimelineRows.FIRST ? first - 2 : (int) Math.floorDiv(from, Fix.DAY));
