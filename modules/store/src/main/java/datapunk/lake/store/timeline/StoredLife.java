@@ -278,7 +278,6 @@ final class StoredLife {
             workOutAll();
             return;
         }
-        Habits habits = known.get();
         List<Correction> corrections = new CorrectionRows(connection, shard).all();
         Set<Integer> months = new HashSet<>();
         for (Integer first = days.isEmpty() ? null : days.first(); first != null; ) {
@@ -293,7 +292,7 @@ final class StoredLife {
                 workOutAll();
                 return;
             }
-            replace(workOut(from, end, corrections, habits, true).in(from, to));
+            replace(workOut(from, end, corrections, known.get(), true).in(from, to));
             int lastMonth = Months.ofDay(to == TimelineRows.LAST ? last + 2 : (int) Math.floorDiv(to, Fix.DAY));
             int month = Months.ofDay(from == TimelineRows.FIRST ? first - 2 : (int) Math.floorDiv(from, Fix.DAY));
             for (; month <= lastMonth; month++) {
