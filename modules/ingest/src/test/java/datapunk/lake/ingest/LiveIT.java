@@ -255,6 +255,33 @@ class LiveIT {
     }
 
     @Test
+    void aDayWithMoreItemsThanAnAnswerCanHoldSaysWhereToAskInstead() throws Exception {
+        Device phone = phone();
+        String event =
+                "{\"_type\":\"transition\",\"event\":\"enter\",\"tst\":%d,\"more\":\"" + "ab ".repeat(2300) + "\"}";
+        send(
+                lake,
+                phone,
+                TUESDAY,
+                IntStream.range(0, 1500)
+                        .mapToObj(i -> event.formatted(MONDAY + i))
+                        .toList());
+        journals(phone);
+        int monday = (int) (MONDAY / 86_400);
+        assertEquals(
+                "day-too-dense",
+                assertThrows(
+                                FaultException.class,
+                                () -> lake.ask(StoreApi.ANSWER, new Question.Day(phone.owner(), monday)))
+                        .fault()
+                        .code());
+        assertTrue(lake.ask(StoreApi.ANSWER, new Question.Day(phone.owner(), monday + 1))
+                        .body()
+                        .size()
+                > 0);
+    }
+
+    @Test
     void aNewPointWritesOnlyItsHour() throws Exception {
         Device phone = phone();
         send(lake, phone, TUESDAY, points(0, 630));

@@ -22,6 +22,7 @@ final class DayAnswer {
     private DayAnswer() {}
 
     static Answer of(LakeSnapshot snapshot, Question.Day question) {
+        ItemScan.requireRoom(snapshot, question.period());
         Supplier<RowSet<Row>> items = ItemScan.begin(snapshot, Wanted.all(question.period(), MAX_ITEMS));
         var fixes = new PointsAnswer(
                 snapshot,

@@ -96,7 +96,7 @@ final class StoredLife {
         if (corrections.stream().anyMatch(CarryDevice.class::isInstance)) {
             days.addAll(deviceDays.update(Map.of()));
         }
-        workOutSome(days);
+        workOutSome(days, false);
         if (!days.isEmpty()) {
             beDue(SOON);
         }
@@ -186,11 +186,11 @@ final class StoredLife {
         if (parts.isEmpty()) {
             replace(Window.EMPTY);
         }
-        keep(habits, (System.nanoTime() - begin) / 1e9);
+        new HabitsRow(connection, shard).keep(habits, (System.nanoTime() - begin) / 1e9);
         new WayRows(connection, shard).replace(updatePlaces(corrections));
         TreeSet<Integer> corrected = madeMeanwhile(corrections);
         if (!corrected.isEmpty()) {
-            workOutSome(corrected);
+            workOutSome(corrected, false);
         }
     }
 
@@ -270,10 +270,15 @@ final class StoredLife {
                 .orElse(from);
     }
 
-    /** Works out some days again, with the habits that are known; everything, if they do not fit into memory. */
-    void workOutSome(TreeSet<Integer> days) throws SQLException {
+    /**
+     * Works out some days again, with the habits that are known; everything, if they do not fit into memory.
+     *
+     * @param isSent whether only phones have added to them. Then the sums of the whole life, which take far longer,
+     *     wait until there is {@link TimelineRows#hasNews news}.
+     */
+    void workOutSome(TreeSet<Integer> days, boolean isSent) throws SQLException {
         Locks.consumer(connection, shard, ROWS);
-        Optional<Habits> known = known();
+        Optional<Habits> known = new HabitsRow(connection, shard).known();
         if (known.isEmpty()) {
             workOutAll();
             return;
@@ -300,7 +305,9 @@ final class StoredLife {
             }
             first = days.higher(last);
         }
-        new WayRows(connection, shard).replace(updatePlaces(corrections), months);
+        if (!isSent || rows.hasNews()) {
+            new WayRows(connection, shard).replace(updatePlaces(corrections), months);
+        }
     }
 
     /** Lets everything be worked out again some time later, unless it is due before. */
@@ -318,23 +325,5 @@ final class StoredLife {
         new PlaceRows(connection, shard, shown).update(life, statements.names(), corrections);
         new OverviewRow(connection, shard, shown).update(life);
         return life;
-    }
-
-    private Optional<Habits> known() throws SQLException {
-        try (var s = connection.prepareStatement("select habits from timeline where shard_key = ?")) {
-            s.setInt(1, shard);
-            try (var found = s.executeQuery()) {
-                return found.next() ? Optional.of(Habits.ofBytes(found.getBytes(1))) : Optional.empty();
-            }
-        }
-    }
-
-    private void keep(Habits habits, double seconds) throws SQLException {
-        try (var s = connection.prepareStatement(Sql.of(StoredLife.class, "habits"))) {
-            s.setInt(1, shard);
-            s.setBytes(2, habits.bytes());
-            s.setDouble(3, seconds);
-            s.executeUpdate();
-        }
     }
 }

@@ -81,8 +81,9 @@ public final class TimelineConsumer implements ChangeConsumer {
         } else if (touched.size() > FEW_DAYS || life.isDue() || !touched.isEmpty() && life.size() < shortLife) {
             life.workOutAll();
         } else if (!touched.isEmpty()) {
-            life.workOutSome(touched);
-            life.beDue(isLive && life.size() >= before ? WHILE_SENDING : StoredLife.SOON);
+            boolean isSent = isLive && life.size() >= before;
+            life.workOutSome(touched, isSent);
+            life.beDue(isSent ? WHILE_SENDING : StoredLife.SOON);
         }
         return false;
     }

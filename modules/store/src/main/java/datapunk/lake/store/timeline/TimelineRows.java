@@ -31,9 +31,12 @@ final class TimelineRows {
     /** Answers that show stays and moves depend on these. */
     static final Set<ObservationKind> SHOWN_LIKE = Set.of(ObservationKind.STAY, ObservationKind.MOVE);
 
+    private static final long FIVE_MINUTES = 300_000;
+
     private final Connection connection;
     private final int shard;
     private final ChangeBuilder shown;
+    private boolean news;
 
     /** @param shown takes the days for which something else is shown */
     TimelineRows(Connection connection, int shard, ChangeBuilder shown) {
@@ -48,6 +51,7 @@ final class TimelineRows {
         if (known.stays().equals(timeline.stays()) && known.moves().equals(timeline.moves())) {
             return;
         }
+        news |= !known.moves().equals(timeline.moves()) || !roughly(known).equals(roughly(timeline));
         note(known.stays(), timeline.stays(), Stay::start, Stay::end);
         note(known.moves(), timeline.moves(), Move::start, Move::end);
         try (var s = connection.createStatement()) {
@@ -80,6 +84,24 @@ final class TimelineRows {
             moves.int4s(path, 0, path.length, DayTable.NONE).int4s(seconds, 0, seconds.length, DayTable.NONE);
         }
         moves.end();
+    }
+
+    /** Whether more was replaced than the end of a stay within the same five minutes of the clock. */
+    boolean hasNews() {
+        return news;
+    }
+
+    private static List<Stay> roughly(Timeline timeline) {
+        return timeline.stays().stream()
+                .map(s -> new Stay(
+                        s.start(),
+                        Math.ceilDiv(s.end(), FIVE_MINUTES) * FIVE_MINUTES,
+                        s.lon(),
+                        s.lat(),
+                        0,
+                        s.statedBy(),
+                        s.isCorrected()))
+                .toList();
     }
 
     /** Notes the days from the first difference to the last. */

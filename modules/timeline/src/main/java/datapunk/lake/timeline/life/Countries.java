@@ -51,9 +51,12 @@ public final class Countries {
 
     /** Whether somebody only changed planes between these times. */
     private static boolean isChange(List<Stay> stays, long from, long to) {
+        if (to - from > LONGEST_CHANGE) {
+            return false;
+        }
         List<Stay> between =
                 stays.stream().filter(s -> s.start() >= from && s.end() <= to).toList();
-        if (between.isEmpty() || to - from > LONGEST_CHANGE) {
+        if (between.isEmpty()) {
             return false;
         }
         Stay first = between.getFirst();

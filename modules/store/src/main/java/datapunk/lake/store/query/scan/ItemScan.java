@@ -161,4 +161,19 @@ public final class ItemScan {
     public static OffsetDateTime time(long millis) {
         return Instant.ofEpochMilli(Math.clamp(millis, EARLIEST, LATEST)).atOffset(ZoneOffset.UTC);
     }
+
+    /** Refuses a period whose items from devices, which may send any number, do not fit into one answer. */
+    public static void requireRoom(LakeSnapshot snapshot, Period period) {
+        if (snapshot.beginPlannedOnce(
+                        Sql.of(ItemScan.class, "items_too_many"), period.from() / 1000.0, period.to() / 1000.0)
+                .get()
+                .iterator()
+                .next()
+                .getBoolean(0)) {
+            throw Fault.user(
+                            "day-too-dense",
+                            "Devices have sent too much about this day for one answer; /api/shapes and /api/points give it page by page.")
+                    .exception();
+        }
+    }
 }
