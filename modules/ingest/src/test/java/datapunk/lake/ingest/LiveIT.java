@@ -63,7 +63,9 @@ import java.util.UUID;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -126,9 +128,8 @@ class LiveIT {
     }
 
     private static void send(RealLake to, Device device, LocalDate day, List<String> bodies) throws Exception {
-        for (List<String> some : bodies.stream()
-                .gather(java.util.stream.Gatherers.windowFixed(500))
-                .toList()) {
+        for (List<String> some :
+                bodies.stream().gather(Gatherers.windowFixed(500)).toList()) {
             Future.all(some.stream()
                             .map(body -> to.bus.ask(LiveApi.RECEIVE, message(device, day, body, Optional.empty())))
                             .toList())
@@ -385,6 +386,22 @@ class LiveIT {
                         .fault()
                         .code());
         assertEquals(new Counts(2, 2, 0, 0, 0), journals(phone).getFirst().counts());
+    }
+
+    @Test
+    void anotherQueryWithAKnownIdempotencyKeyIsRefusedRatherThanDropped() throws Exception {
+        Device phone = phone();
+        Function<String, Receive> at = lat -> new Receive(
+                phone,
+                new Message(
+                        new byte[0], "", Map.of("lat", lat, "lon", "12"), "", App.OTHER, System.currentTimeMillis()),
+                Optional.of("a"));
+        lake.ask(LiveApi.RECEIVE, at.apply("55"));
+        assertEquals(
+                "idempotency-key-reused",
+                assertThrows(FaultException.class, () -> lake.ask(LiveApi.RECEIVE, at.apply("56")))
+                        .fault()
+                        .code());
     }
 
     @Test

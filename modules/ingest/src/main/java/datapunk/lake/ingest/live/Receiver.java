@@ -18,6 +18,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
 
@@ -52,11 +53,17 @@ final class Receiver {
         Optional<Idempotency> once = asked.idempotencyKey()
                 .map(key -> new Idempotency(
                         UUID.nameUUIDFromBytes((device.id() + "/" + key).getBytes(StandardCharsets.UTF_8)),
-                        UUID.nameUUIDFromBytes(message.body())));
+                        content(message)));
         return stage(new MessageStages.Incoming(device, message, day, Optional.empty()))
                 .compose(staged -> commits.commit(new AppendTail(device.owner(), staged.deliveries(), once))
                         .compose(replayed -> friends.reply(device, message, staged.understood())
                                 .map(reply -> new Receipt(reply, staged.elements(), staged.rejects(), replayed))));
+    }
+
+    /** A hash of what a message states, which some apps put into the query. */
+    private static UUID content(Message message) {
+        String stated = UUID.nameUUIDFromBytes(message.body()) + " " + new TreeMap<>(message.parameters());
+        return UUID.nameUUIDFromBytes(stated.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Reads a message of the quarantine again. @return whether it is understood better now, and was committed */

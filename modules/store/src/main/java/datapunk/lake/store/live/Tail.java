@@ -56,7 +56,7 @@ public final class Tail {
         if (row.getBoolean(2)) {
             throw Fault.user(
                             "idempotency-key-reused",
-                            "This idempotency key came with another body before; use a new key for each body.")
+                            "This idempotency key came with another message before; use a new key for each message.")
                     .exception();
         }
         return new TailAppended(row.getBoolean(1), Set.of(row.getArrayOfStrings(0)));
