@@ -42,6 +42,16 @@ with_users() { # the modules given, and those whose pom names one of them, and s
   echo "$*"
 }
 
+want_headless_browser() { # Chromium without its windows needs half the CPU time; where it cannot be had, the whole one does
+  if have chromium-headless-shell || [ -n "${LAKE_CHROMIUM:-}" ]; then return 0; fi
+  refresh
+  if [ "$(id -u)" = 0 ] && apt-get install --simulate chromium-headless-shell >/dev/null 2>&1; then
+    want chromium-headless-shell
+  else
+    want_browser
+  fi
+}
+
 forget_unchecked() { # Maven would not compile again what a quick build compiled without Error Prone and NullAway
   for classes in modules/*/target/classes; do
     if [ ! -f target/checked ] || [ -n "$(find "$classes" -name '*.class' -newer target/checked 2>/dev/null | head -n 1)" ]; then
@@ -86,7 +96,7 @@ fi
 want_build_tools
 if [ -z "$fast" ]; then
   want_servers
-  want_browser
+  want_headless_browser
   want_mosquitto
 fi
 install

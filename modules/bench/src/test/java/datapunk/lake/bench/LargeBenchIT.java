@@ -13,6 +13,7 @@ class LargeBenchIT {
 
     @BeforeAll
     static void measureTheBuiltLake() {
+        System.setProperty("lake.flags", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED");
         if (System.getProperty(JAR) == null) {
             System.setProperty(JAR, "../app/target/lake.jar");
         }

@@ -24,6 +24,8 @@ final class Chromium implements AutoCloseable {
     static final Path PACKAGES =
             Path.of("../../webroot/node_modules").toAbsolutePath().normalize();
 
+    private static final Path HEADLESS = Path.of("/usr/bin/chromium-headless-shell");
+
     private static final List<String> QUIET = List.of(
             "--no-sandbox",
             "--disable-quic",
@@ -51,8 +53,9 @@ final class Chromium implements AutoCloseable {
     }
 
     private static Chromium start(String... more) {
-        Path program =
-                Path.of(Optional.ofNullable(System.getenv("LAKE_CHROMIUM")).orElse("/usr/bin/chromium"));
+        Path program = Optional.ofNullable(System.getenv("LAKE_CHROMIUM"))
+                .map(Path::of)
+                .orElse(Files.exists(HEADLESS) ? HEADLESS : Path.of("/usr/bin/chromium"));
         Assumptions.assumeTrue(
                 Files.isExecutable(program), () -> "no Chromium at " + program + " (LAKE_CHROMIUM names another)");
         Path core = PACKAGES.resolve("playwright-core");
