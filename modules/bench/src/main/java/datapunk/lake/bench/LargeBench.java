@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
         description = "Import very large files and compare the memory with that for a tenth of each.",
         mixinStandardHelpOptions = true)
 final class LargeBench extends ImportBench {
-    private static final int LOOK_MILLIS = 250;
+
     private static final int TENTH = 10;
     private static final double QUICK = 0.001;
 
@@ -75,7 +75,8 @@ final class LargeBench extends ImportBench {
             LargeContent content, LargeContent.Written written, LakeProcess lake, PrivatePostgres postgres)
             throws IOException, InterruptedException {
         var ended = new AtomicReference<>(new JsonObject());
-        Cpu.Cost cost = Cpu.of(postgres.pid(), lake.pid(), () -> ended.set(imported(written.files(), lake)));
+        Cpu.Cost cost =
+                Cpu.of(postgres.pid(), lake.pid(), () -> ended.set(lake.awaitEnd(lake.importFiles(written.files()))));
         JsonObject ledger = ended.get();
         long found = ledger.getLong("read");
         long kept = ledger.getLong("stored") + ledger.getLong("superseded");
@@ -94,16 +95,5 @@ final class LargeBench extends ImportBench {
                 .put("peak_rss_mb", Math.round(Cpu.peakMegabytes(lake.pid())));
         say(content.name().toLowerCase(Locale.ROOT) + ": " + measured.encode());
         return measured;
-    }
-
-    /** Imports the files together. @return the ledger when that has ended */
-    private static JsonObject imported(List<Path> files, LakeProcess lake) throws IOException, InterruptedException {
-        LakeProcess.StartedImport started = lake.importFiles(files);
-        JsonObject ledger = lake.ledger(started);
-        while (LakeProcess.isRunning(ledger)) {
-            lake.pause(LOOK_MILLIS);
-            ledger = lake.ledger(started);
-        }
-        return ledger;
     }
 }

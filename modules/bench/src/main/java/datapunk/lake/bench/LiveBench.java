@@ -7,6 +7,7 @@ import datapunk.lake.bench.live.Load;
 import datapunk.lake.bench.live.Phone;
 import datapunk.lake.bench.live.Wire;
 import datapunk.lake.bench.process.LakeProcess;
+import datapunk.lake.sample.RecordsFile;
 import datapunk.lake.servers.PrivatePostgres;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -31,6 +32,9 @@ final class LiveBench extends ServerBench {
     static final Instant START = Instant.parse("2024-01-01T00:00:00Z");
 
     private static final int HOUSEHOLD = 50;
+    /** Points of an export, enough for more than 60 days. */
+    private static final int IMPORTED = 100_000;
+
     private static final int WARM_UP = 600;
     private static final String BYTES = "select sum(pg_total_relation_size(relid)) from pg_stat_user_tables";
 
@@ -56,7 +60,8 @@ final class LiveBench extends ServerBench {
         try (LakeProcess lake = start(folder, postgres);
                 Connection database = reference.connect()) {
             if (!quick) {
-                day(lake, reference);
+                List<Phone> household = day(lake, reference);
+                importedDays(lake, household, folder.resolve("Records.json"));
             }
             List<Phone> phones = add(lake, "owntracks", connections);
             reference.prepare();
@@ -125,8 +130,8 @@ final class LiveBench extends ServerBench {
         put("fold_delay_ms", Math.max(0, during - between));
     }
 
-    /** Nearly a day as fast as it is taken, point by point; then questions, while the phones go on at their own pace. */
-    private void day(LakeProcess lake, ReferenceTable database) throws IOException, InterruptedException {
+    /** Nearly a day as fast as it is taken, point by point; then questions, while the phones go on at their own pace. @return the phones */
+    private List<Phone> day(LakeProcess lake, ReferenceTable database) throws IOException, InterruptedException {
         long empty = database.number(BYTES);
         List<Phone> phones = add(lake, "owntracks", HOUSEHOLD);
         say("a day of " + HOUSEHOLD + " phones …");
@@ -140,10 +145,7 @@ final class LiveBench extends ServerBench {
             lake.seconds("/api/sources");
             database.run("vacuum"); // in a real hour autovacuum has sixty turns
         }
-        try (var _ = new Load(
-                phones,
-                Wire.http(lake.port()),
-                new Load.Plan(1, Duration.ofSeconds(Phone.INTERVAL), Integer.MAX_VALUE, false))) {
+        try (var _ = atOwnPace(lake, phones)) {
             LocalDate day = ReadLatency.firstDay(lake);
             String city = ReadLatency.busiestTile(lake, 12);
             String to = "&to=" + day.plusYears(1);
@@ -170,6 +172,31 @@ final class LiveBench extends ServerBench {
                 "day_bytes_per_point",
                 (double) (database.number(BYTES) - empty)
                         / phones.stream().mapToInt(Phone::acknowledged).sum());
+        return phones;
+    }
+
+    /** The questions for points that {@code bench ingest} asks, while the phones go on. */
+    private void importedDays(LakeProcess lake, List<Phone> phones, Path file)
+            throws IOException, InterruptedException {
+        ImportBench.write(file, out -> RecordsFile.write(IMPORTED, out));
+        try (var _ = atOwnPace(lake, phones)) {
+            lake.awaitEnd(lake.importFile(file));
+            LocalDate first = ReadLatency.firstDay(lake);
+            ReadLatency.p95(
+                    lake,
+                    result,
+                    ServerBench::say,
+                    "imported_day_ms",
+                    i -> ReadLatency.points(first.plusDays(i % 60), 1, i));
+            ask(lake, "imported_thirty_days_ms", i -> ReadLatency.points(first.plusDays(i % 30), 30, i));
+        }
+    }
+
+    private static Load atOwnPace(LakeProcess lake, List<Phone> phones) {
+        return new Load(
+                phones,
+                Wire.http(lake.port()),
+                new Load.Plan(1, Duration.ofSeconds(Phone.INTERVAL), Integer.MAX_VALUE, false));
     }
 
     private void ask(LakeProcess lake, String name, ReadLatency.NumberedPath path)

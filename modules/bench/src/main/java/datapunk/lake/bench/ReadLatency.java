@@ -54,7 +54,8 @@ final class ReadLatency {
         p95(lake, result, out, "thirty_days_ms", i -> points(first.plusDays(i % (days - 30)), 30, i));
     }
 
-    private static String points(LocalDate from, int days, int i) {
+    /** The i-th way to ask for all points of some days. */
+    static String points(LocalDate from, int days, int i) {
         return "/api/points?limit=" + (LIMIT - i) + "&from=" + from + "&to=" + from.plusDays(days);
     }
 

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 
 /** A lake in a separate process, started from its jar and used through its API. */
 public final class LakeProcess implements AutoCloseable {
+    private static final int LEDGER_MILLIS = 250;
     private static final Set<String> RUNNING = Set.of("queued", "running", "waiting");
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
@@ -191,6 +192,16 @@ public final class LakeProcess implements AutoCloseable {
     /** The ledger of an import. */
     public JsonObject ledger(StartedImport started) throws IOException, InterruptedException {
         return json("/api/imports/" + started.id, started.token);
+    }
+
+    /** Waits until an import has ended. @return its ledger */
+    public JsonObject awaitEnd(StartedImport started) throws IOException, InterruptedException {
+        JsonObject ledger = ledger(started);
+        while (isRunning(ledger)) {
+            pause(LEDGER_MILLIS);
+            ledger = ledger(started);
+        }
+        return ledger;
     }
 
     /** Whether an import with this ledger goes on. */

@@ -84,12 +84,7 @@ public final class WebBench implements Callable<Integer> {
 
     /** Imports the file and waits until everything is worked out. @return the answer of {@code /api/life} */
     private static JsonObject fill(LakeProcess lake, Path file) throws IOException, InterruptedException {
-        LakeProcess.StartedImport started = lake.importFile(file);
-        JsonObject ledger = lake.ledger(started);
-        while (LakeProcess.isRunning(ledger)) {
-            lake.pause(LOOK_MILLIS);
-            ledger = lake.ledger(started);
-        }
+        JsonObject ledger = lake.awaitEnd(lake.importFile(file));
         if (!"done".equals(ledger.getString("status"))) {
             throw new IOException("the import did not end well: " + ledger.encode());
         }
