@@ -34,7 +34,7 @@ public final class ImportResumer {
     /** While devices send there is always something to catch up with; the rest between is so many times the work. */
     private static final int REST_FACTOR = 4;
 
-    private static final Duration LONGEST_REST = Duration.ofSeconds(10);
+    private static final Duration LONGEST_REST = Duration.ofSeconds(3);
 
     private static final String SET_ASIDE = "The lake ended twice while it read these files, without getting further."
             + " The import was set aside, so that the lake can go on without it; what was read before is kept."
