@@ -58,6 +58,8 @@
       top: calc(var(--from) + var(--pulled));
       border-radius: var(--r) var(--r) 0 0;
       box-shadow: var(--shadow);
+      /* Without a graphics card, Chromium leaves out the wrong part of a map that lies under something opaque. */
+      opacity: 0.999;
       transition: top var(--slide);
     }
 
