@@ -88,7 +88,7 @@
 <style>
   button {
     display: grid;
-    grid-template-columns: 48px 40px 26px 1fr;
+    grid-template-columns: var(--clock) 40px 26px 1fr;
     align-items: start;
     width: calc(100% + 16px);
     margin: 0 -8px;

@@ -12,7 +12,7 @@
 <style>
   p {
     display: grid;
-    grid-template-columns: minmax(60px, auto) 28px 1fr;
+    grid-template-columns: calc(var(--clock) + 12px) 28px 1fr;
     align-items: center;
     padding: 6px 0;
   }

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { clock } from '../logic/format'
+  import { locale } from '../logic/locale'
   import { box } from '../logic/ribbon'
   import type { Part } from '../logic/story'
   import { offsetOf } from '../logic/zones'
@@ -42,14 +43,15 @@
       const part = parts.find((p) => t >= p.from && t < p.to)
       const isFlying = part?.kind === 'move' && part.move.mode === 'plane'
       const near = moment !== undefined && Math.abs(x(t) - x(moment)) < 52
-      if (part && !isFlying && !near) out.push({ x: x(t), text: clock(t, part.zone), anchor: t === start ? 'start' : 'middle' })
+      if (part && !isFlying && !near) out.push({ x: x(t), text: hour(t, part.zone), anchor: t === start ? 'start' : 'middle' })
     }
     const last = parts.at(-1)
     if (last && (moment === undefined || x(end) - x(moment) > 52)) out.push({ x: width, text: midnight(last), anchor: 'end' })
     return out
   })
+  const hour = (t: number, zone: string) => (locale.hour12 ? clock(t, zone).replace(':00', '') : clock(t, zone))
   /** The end of a day is 24:00, and no other day's 00:00. */
-  const midnight = (last: Part) => clock(end, last.zone).replace(/^00:/, '24:')
+  const midnight = (last: Part) => hour(end, last.zone).replace(/^00:/, '24:')
   const nowZone = $derived(moment === undefined ? undefined : parts.findLast((p) => moment >= p.from)?.zone)
 </script>
 

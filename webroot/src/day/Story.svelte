@@ -84,7 +84,7 @@
   li > button,
   p {
     display: grid;
-    grid-template-columns: 48px 40px 1fr auto;
+    grid-template-columns: var(--clock) 40px 1fr auto;
     width: calc(100% + 16px);
     margin: 0 -8px;
     padding: 2px 8px;
@@ -137,7 +137,7 @@
     content: '';
     position: absolute;
     z-index: 1;
-    inset-inline-start: 60px;
+    inset-inline-start: calc(var(--clock) + 12px);
     top: 0;
     bottom: 0;
     width: 12px;
@@ -160,7 +160,7 @@
   }
 
   .move::before {
-    inset-inline-start: 65px;
+    inset-inline-start: calc(var(--clock) + 17px);
     width: 2px;
     background: var(--text);
   }
@@ -174,13 +174,13 @@
   }
 
   .run::before {
-    inset-inline-start: 64px;
+    inset-inline-start: calc(var(--clock) + 16px);
     width: 4px;
     background: radial-gradient(circle at 2px 3px, var(--text) 1.75px, transparent 2px) 0 0 / 4px 6px;
   }
 
   .car::before {
-    inset-inline-start: 63.5px;
+    inset-inline-start: calc(var(--clock) + 15.5px);
     width: 5px;
     border: solid var(--text);
     border-width: 0 1.5px;
@@ -188,7 +188,7 @@
   }
 
   .bus::before {
-    inset-inline-start: 63px;
+    inset-inline-start: calc(var(--clock) + 15px);
     width: 6px;
     background:
       radial-gradient(circle at 3px 7px, var(--text) 2.75px, transparent 3px) 0 0 / 6px 14px,

@@ -33,6 +33,7 @@ class Look {
   async begin(): Promise<void> {
     const locale = localeOf(navigator.languages, this.chosen)
     setLocale(locale)
+    document.documentElement.toggleAttribute('data-hour12', locale.hour12)
     await speak(locale.tag)
   }
 

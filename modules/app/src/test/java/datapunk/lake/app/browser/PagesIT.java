@@ -100,6 +100,23 @@ class PagesIT extends BrowserTestCase {
     }
 
     @Test
+    void timesOfATwelveHourClockFitTheirColumn() {
+        try (BrowserSession session = chromium.open(lake.url(), Screen.PHONE)) {
+            session.page.addInitScript("localStorage.setItem('lake-look', '{\"hour12\":true}')");
+            session.go("#/day/2025-05-18")
+                    .byTestId("story")
+                    .getByText("12:00 am")
+                    .first()
+                    .waitFor();
+            session.screenshot("day-twelve-hours");
+            assertEquals(
+                    0,
+                    session.number("() => [...document.querySelectorAll('[data-testid=story] time')]"
+                            + ".filter(time => time.scrollWidth > time.clientWidth).length"));
+        }
+    }
+
+    @Test
     void aDayOfTwoDevicesSaysWhichOneToldTheRun() {
         try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
             session.go("#/day/2025-05-18")
