@@ -3,6 +3,7 @@ package datapunk.lake.web;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.ingest.IngestApi.ImportFinished;
@@ -20,6 +21,10 @@ import io.vertx.core.http.WebSocket;
 import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.http.WebSocketConnectOptions;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -219,5 +224,27 @@ class LiveVerticleTest {
     @Test
     void aPlainRequestIsToldToUpgrade() {
         assertEquals(426, rig.get("/ws").status());
+    }
+
+    @Test
+    void pongsDoNotPileUpForAPageThatReadsNothing() throws IOException {
+        byte[] pings = ("\u0089\u00fd" + "\0".repeat(4 + 125)).repeat(1000).getBytes(StandardCharsets.ISO_8859_1);
+        try (var page = new Socket("127.0.0.1", rig.port())) {
+            page.setSendBufferSize(pings.length);
+            page.setSoTimeout((int) TimeUnit.SECONDS.toMillis(WebRig.GUARD_SECONDS));
+            var out = page.getOutputStream();
+            out.write(("GET /ws HTTP/1.1\r\nHost: localhost\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
+                            + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n"
+                            + "Authorization: Bearer " + WebRig.TOKEN + "\r\n\r\n")
+                    .getBytes(StandardCharsets.UTF_8));
+            assertEquals("HTTP/1.1 101", new String(page.getInputStream().readNBytes(12), StandardCharsets.UTF_8));
+            for (int i = 0; i < 150; i++) {
+                out.write(pings);
+            }
+            byte[] close = {(byte) 0x88, (byte) 0x80, 0, 0, 0, 0};
+            out.write(close);
+            long pongs = page.getInputStream().transferTo(OutputStream.nullOutputStream()) / (2 + 125);
+            assertTrue(pongs > 100 && pongs < 150_000, pongs + " pongs");
+        }
     }
 }

@@ -8,6 +8,7 @@ import datapunk.lake.bus.store.live.EventFilter;
 import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.Authenticator;
 import datapunk.lake.web.auth.Caller;
+import datapunk.lake.web.live.Pings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
@@ -49,8 +50,7 @@ public final class EventRoute {
                     .exception();
         }
         Future<Outlet> opened = ctx.request().headers().contains("Sec-WebSocket-Key")
-                ? ctx.request()
-                        .toWebSocket()
+                ? Pings.guardedSocket(ctx.request())
                         .map(socket -> new Outlet.Socket(socket.exceptionHandler(_ -> socket.close())))
                 : Future.succeededFuture(Outlet.EventStream.open(ctx.response()));
         opened.onSuccess(outlet -> serve(Caller.of(ctx), filter, after, outlet)).onFailure(ctx::fail);

@@ -76,8 +76,7 @@ public final class LiveRoute {
                     .exception();
         }
         Caller caller = Caller.of(ctx);
-        ctx.request()
-                .toWebSocket()
+        Pings.guardedSocket(ctx.request())
                 .onSuccess(socket ->
                         welcome(new Viewer(socket, caller.owner(), () -> authenticator.isSignedIn(caller)), socket))
                 .onFailure(ctx::fail);
