@@ -112,6 +112,21 @@ class ClientIT {
     }
 
     @Test
+    void aMessageThatIsTooLargeHoldsUpNoneBehindIt() throws Exception {
+        try (var session = new Mosquitto("mosquitto_sub " + at + " -c -i large -t large/# -E")) {
+            assertEquals(0, session.end());
+        }
+        Mosquitto.publish(at + " -t large/ida/phone -f " + Files.write(folder.resolve("large"), new byte[5_000_000]));
+        Mosquitto.publish(at + " -t large/ida/phone -m " + point(1));
+        try (var _ = lake.start(client("large", "large/#", Optional.empty()), EdgeConfig.DIRECT)) {
+            awaitPoints("ida/phone", 1);
+            assertEquals(
+                    1, lake.number("select count(*) from rejected_message where rejects::text like '%5000000 bytes%'"));
+        }
+        lake.ask(DeviceApi.REMOVE, new DeviceApi.RemoveDevice(owner, "mqtt", true));
+    }
+
+    @Test
     void itConnectsAgainAndLosesNothingOfQosZeroWhileCommitsFail() throws Exception {
         try (var _ = lake.start(client("again", "again/#", Optional.empty()), EdgeConfig.DIRECT)) {
             broker.await(" as again ");

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Carries the packets of one socket to vertx-mqtt, no faster than they are wanted. The library's own server hides its
- * sockets, so it can neither stop reading nor limit those that never sign in. This is the only class that knows the
+ * sockets, so it can neither stop reading nor limit those that never sign in. This is the only class of the broker that knows the
  * inside of the library.
  */
 final class Wire {

@@ -3,7 +3,6 @@ package datapunk.lake.mqtt.client;
 import datapunk.lake.bus.Done;
 import datapunk.lake.mqtt.flow.Window;
 import datapunk.lake.mqtt.topic.OutTopics;
-import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.mqtt.MqttQoS;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -29,7 +28,7 @@ import javax.net.ssl.SSLException;
 
 /** One connection to the other broker, with MQTT 3.1.1 and a session that outlasts it. */
 final class Uplink {
-    private static final int LARGEST_PACKET = 4 << 20;
+
     private static final int ANSWER_SECONDS = 15;
 
     /** Brokers take about twenty messages at once. */
@@ -64,7 +63,7 @@ final class Uplink {
         var options = new MqttClientOptions()
                 .setClientId(config.id())
                 .setCleanSession(false)
-                .setMaxMessageSize(LARGEST_PACKET)
+                .setMaxMessageSize(LargeMessages.LARGEST)
                 .setMaxInflightQueue(MOST_UNACKNOWLEDGED)
                 .setAckTimeout(4 * ANSWER_SECONDS)
                 .setSsl(config.tls())
@@ -106,6 +105,7 @@ final class Uplink {
         config.topics().forEach(filter -> topics.put(filter.toString(), 1));
         return client.connect(config.port(), config.url().getHost())
                 .compose(answer -> {
+                    LargeMessages.replaceIn(client);
                     resumed = answer.isSessionPresent();
                     return client.subscribe(topics);
                 })
@@ -131,9 +131,7 @@ final class Uplink {
             case SSLException _ ->
                 "TLS has failed. The certificate of the broker must be made for this host,"
                         + " and lake.mqtt.client.ca must name who has signed it.";
-            case TooLongFrameException _ ->
-                "A message is larger than 4 MiB. Leave its topic out of"
-                        + " lake.mqtt.client.topics, and choose a new lake.mqtt.client.id.";
+
             default -> "The connection has failed: " + error.getMessage() + ".";
         };
     }
