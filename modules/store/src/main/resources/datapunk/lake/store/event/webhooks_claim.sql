@@ -1,4 +1,4 @@
--- No rest is as long as two hours: such a time is from before the clock was set back.
+-- No claim lasts a minute and no rest two hours: a later time is from before the clock was set back.
 update webhook w
 set claim = $1, due = now() + $2::int * interval '1 ms',
     missed = missed + greatest(free.dropped - mark, 0), mark = greatest(mark, free.dropped)
@@ -6,7 +6,8 @@ from (
     select shard_key, id, dropped, last
     from webhook
     join event_log using (shard_key)
-    where mark < last and (due <= now() or due > now() + interval '2 hours')
+    where mark < last
+      and (due <= now() or due > now() + case when failures = 0 then interval '1 minute' else interval '2 hours' end)
     for update of webhook skip locked
 ) free
 where w.shard_key = free.shard_key and w.id = free.id

@@ -9,7 +9,8 @@ select d.*, j.*, usual.silence,
        c.day * 86400000::bigint + c.t[c.at] as battery_time, c.value[c.at] as battery
 from live_device d
 cross join lateral (
-    select max(last) as last, coalesce(sum(stored), 0)::bigint as stored, coalesce(sum(duplicate), 0)::bigint as duplicate,
+    select coalesce(max(last) filter (where day <= current_date + 1), max(last)) as last,
+           coalesce(sum(stored), 0)::bigint as stored, coalesce(sum(duplicate), 0)::bigint as duplicate,
            coalesce(sum(superseded), 0)::bigint as superseded, coalesce(sum(rejected), 0)::bigint as rejected
     from journal where shard_key = $1 and device = d.id
 ) j

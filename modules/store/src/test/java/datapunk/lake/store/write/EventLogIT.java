@@ -280,4 +280,14 @@ class EventLogIT {
         WebhookStatus status = got(BUS.ask(WebhookApi.READ, hook));
         assertEquals(List.of(3L, 5L), List.of(status.missed(), status.waiting()));
     }
+
+    @Test
+    void aWebhookGoesOnWhenTheClockIsSetBackButKeepsTheRestThatItAskedFor() throws Exception {
+        addWebhook();
+        locate(0, 1);
+        update("webhook", "due = now() + interval '1 hour', failures = 1");
+        assertEquals(Optional.empty(), claim(UUID.randomUUID()));
+        update("webhook", "failures = 0");
+        assertTrue(claim(UUID.randomUUID()).isPresent());
+    }
 }

@@ -24,18 +24,25 @@ final class RecentAccounts {
     }
 
     /** @param at when the database named the account @param until valid before @param next when to ask again */
-    private record Found(Account account, long at, long until, long next) {}
+    private record Found(Account account, long at, long until, long next) {
+        /** Whether it is not yet that time. After the clock was set back, nobody knows how long ago this was found. */
+        boolean isBefore(long end, long now) {
+            return at <= now && now < end;
+        }
+    }
 
     Optional<Account> of(String secretHash) {
         Found known = found.get(secretHash);
-        return known == null || known.until <= clock.millis() ? Optional.empty() : Optional.of(known.account);
+        return known == null || !known.isBefore(known.until, clock.millis())
+                ? Optional.empty()
+                : Optional.of(known.account);
     }
 
     /** Whether it is time to ask the database again; true for one caller every few seconds. */
     boolean isDue(String secretHash) {
         Found known = found.get(secretHash);
         long now = clock.millis();
-        if (known == null || known.next > now) {
+        if (known == null || known.isBefore(known.next, now)) {
             return false;
         }
         found.put(secretHash, new Found(known.account, known.at, known.until, now + ASKED_AGAIN.toMillis()));
@@ -45,7 +52,7 @@ final class RecentAccounts {
     /** Whether {@link #ofWhileAway} would find an account. */
     boolean remembers(String secretHash) {
         Found known = found.get(secretHash);
-        return known != null && known.at + VALIDITY_WHILE_AWAY.toMillis() > clock.millis();
+        return known != null && known.isBefore(known.at + VALIDITY_WHILE_AWAY.toMillis(), clock.millis());
     }
 
     /** The account while the database is away; if it was found recently, it is valid for some seconds more. */

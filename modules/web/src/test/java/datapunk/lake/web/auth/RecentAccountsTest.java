@@ -40,4 +40,13 @@ class RecentAccountsTest {
         assertEquals(Optional.of(anna), recent.of("hash1"));
         assertEquals(Optional.of(anna), recent.of("hash256"));
     }
+
+    @Test
+    void aClockThatIsSetBackKeepsNoEndedSessionAlive() {
+        now.set(3_600_000);
+        recent.add("hash", anna);
+        now.set(0);
+        assertEquals(Optional.empty(), recent.of("hash"));
+        assertFalse(recent.remembers("hash"));
+    }
 }
