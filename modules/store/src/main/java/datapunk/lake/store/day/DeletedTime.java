@@ -1,5 +1,6 @@
 package datapunk.lake.store.day;
 
+import datapunk.lake.model.Feed;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Span;
@@ -26,6 +27,18 @@ public record DeletedTime(long start, long end) {
 
     /** What ends so shortly after the beginning, or begins so shortly before the end, is another stay or way. */
     private static final long NEIGHBOUR = 300_000;
+
+    /**
+     * Whether the observations of a kind and feed say where somebody was. Trackers also report that they have entered a
+     * region, and may name one in their state.
+     */
+    public static boolean concerns(ObservationKind kind, String feed) {
+        return switch (kind) {
+            case APP_USE -> Feed.isLive(feed) || feed.equals("owntracks");
+            case DEVICE_STATE -> Feed.isLive(feed);
+            default -> KINDS.contains(kind);
+        };
+    }
 
     /** Whether an instant lies in it. */
     public boolean contains(long instant) {

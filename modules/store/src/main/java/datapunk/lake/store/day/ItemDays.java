@@ -96,7 +96,7 @@ public final class ItemDays implements StoredDays<ItemTable> {
                         "select t, id, payload from item where " + range(first, last) + " order by t",
                         row -> {
                             long millis = row.instant();
-                            int day = millis == Long.MIN_VALUE ? DayTable.TIMELESS : day(millis);
+                            int day = day(millis);
                             int time = day == DayTable.TIMELESS ? 0 : (int) (millis - day * Fix.DAY);
                             found.addStored(day, time, row.uuid(), row.uuid());
                         }));
@@ -137,7 +137,7 @@ public final class ItemDays implements StoredDays<ItemTable> {
     }
 
     private static int day(long millis) {
-        return (int) Math.floorDiv(millis, Fix.DAY);
+        return millis == Long.MIN_VALUE ? DayTable.TIMELESS : (int) Math.floorDiv(millis, Fix.DAY);
     }
 
     /** Condition for the items of these days, both ends included. */

@@ -69,7 +69,7 @@ public record DeletedTimes(List<DeletedTime> times) {
     }
 
     private boolean takes(Item item) {
-        return DeletedTime.KINDS.contains(item.kind())
+        return DeletedTime.concerns(item.kind(), item.feed().name())
                 && times.stream().anyMatch(deleted -> deleted.takes(item.span()));
     }
 }

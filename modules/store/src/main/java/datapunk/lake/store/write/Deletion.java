@@ -5,6 +5,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.store.day.DayRemoval;
 import datapunk.lake.store.day.DeletedTime;
+import datapunk.lake.store.day.KindCodes;
 import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.day.StoredDays;
 import datapunk.lake.store.day.Stream;
@@ -68,11 +69,14 @@ final class Deletion {
 
     private List<Stream> streams() throws SQLException {
         List<Stream> streams = new ArrayList<>();
-        String[] kinds = DeletedTime.KINDS.stream().map(ObservationKind::code).toArray(String[]::new);
-        try (var s = statements.prepare("location_streams", shard, kinds);
+        String[] kinds = KindCodes.of(Change.ALL_KINDS);
+        try (var s = statements.prepare("streams_of_kinds", shard, kinds);
                 var found = s.executeQuery()) {
             while (found.next()) {
-                streams.add(Stream.of(found.getLong(1), found.getString(2), found.getString(3)));
+                var stream = Stream.of(found.getLong(1), found.getString(2), found.getString(3));
+                if (DeletedTime.concerns(stream.kind(), found.getString(3))) {
+                    streams.add(stream);
+                }
             }
         }
         return streams;

@@ -59,14 +59,19 @@ final class KindRemoval {
         }
         List<UUID> concerned = ids("kinds_lines", shard, statements.uuids(all));
         statements.update("kinds_left_out", kinds, shard, statements.uuids(all));
+        var removal = new ReadingRemoval(connection, shard, change);
+        long removed = 0;
         if (asked.id().isEmpty()) {
-            own.addAll(ids("kinds_journals", shard));
+            Set<UUID> journals = Set.copyOf(ids("kinds_journals", shard));
+            own.addAll(journals);
             change.events().forgetKinds(asked.kinds());
             if (asked.kinds().contains(ObservationKind.FIX)) {
                 statements.update("messages_deleted", shard, Long.MIN_VALUE, Long.MAX_VALUE);
+                // Of a device, these are the regions that it has entered and left.
+                removed += removal.removeKinds(journals, KindCodes.of(Set.of(ObservationKind.APP_USE)));
             }
         }
-        long removed = new ReadingRemoval(connection, shard, change).removeKinds(own, kinds);
+        removed += removal.removeKinds(own, kinds);
         statements.update("kinds_unwanted", kinds, shard, meant);
         return new Outcome(removed, concerned, change.log());
     }
