@@ -69,6 +69,7 @@ final class RestoreCommand implements Callable<Integer> {
         }
         aside.ifPresent(path -> out.say("What the lake held before is in " + path
                 + ". Delete that folder when you do not need it any more; to go back: ./lake restore " + path));
+        out.say("The keys of devices are those of that time. If you have revoked one since, revoke it again.");
         out.say("Start the lake with: ./lake up");
         if (options.json) {
             System.out.println(new JsonObject()

@@ -2,6 +2,7 @@ package datapunk.lake.store.live;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.monitor.MonitorApi;
 import datapunk.lake.bus.monitor.MonitorApi.Metric;
 import datapunk.lake.bus.monitor.MonitorApi.Report;
@@ -12,6 +13,7 @@ import datapunk.lake.bus.store.live.TailApi.TailAppended;
 import datapunk.lake.bus.store.live.TailApi.TailFolded;
 import datapunk.lake.bus.store.live.TailApi.TailGrew;
 import datapunk.lake.model.Owner;
+import datapunk.lake.pg.SqlFaults;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.time.Instant;
@@ -40,6 +42,9 @@ public final class TailVerticle extends VerticleBase {
     private long commits;
     private long folds;
     private long foldNanos;
+
+    /** Why the last commit was refused, if that was for want of room. No other part of the lake notices it. */
+    private Optional<String> full = Optional.empty();
 
     /** Answers with this tail, and folds with this writer. */
     public TailVerticle(Bus bus, Tail tail, JournalWriter writer) {
@@ -72,7 +77,8 @@ public final class TailVerticle extends VerticleBase {
     }
 
     private Future<TailAppended> append(AppendTail asked) {
-        return tail.append(asked).map(appended -> {
+        return tail.append(asked).onFailure(this::noteIfFull).map(appended -> {
+            full = Optional.empty();
             unfolded.merge(
                     asked.owner(),
                     asked.deliveries().stream().mapToLong(Delivery::weight).sum(),
@@ -80,6 +86,13 @@ public final class TailVerticle extends VerticleBase {
             bus.publish(TailApi.GREW, new TailGrew(++commits, Instant.now(), Tail.coming(asked)));
             return appended;
         });
+    }
+
+    private void noteIfFull(Throwable error) {
+        if (error instanceof FaultException e && e.fault().code().equals(SqlFaults.FULL)) {
+            full = Optional.of(
+                    "The last message of a device was refused. " + e.fault().detail());
+        }
     }
 
     /** The database knows also what a process has left that died. */
@@ -132,9 +145,10 @@ public final class TailVerticle extends VerticleBase {
                 .findFirst();
         return new Report(
                 "live",
-                why.isEmpty() ? MonitorApi.Status.UP : MonitorApi.Status.DEGRADED,
-                why.map(sentence -> "Some of what devices have sent is kept but not shown, and tried again every hour. "
-                                + sentence)
+                why.isEmpty() && full.isEmpty() ? MonitorApi.Status.UP : MonitorApi.Status.DEGRADED,
+                full.or(() -> why.map(sentence ->
+                                "Some of what devices have sent is kept but not shown, and tried again every hour. "
+                                        + sentence))
                         .orElse("Devices can send."),
                 List.of(
                         Metric.of("lake_tail_commits_total", commits),
