@@ -10,12 +10,14 @@ import datapunk.lake.model.SourceRecord;
 import datapunk.lake.model.Span;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.regex.Pattern;
 
@@ -39,6 +41,8 @@ final class MessageRecords {
     private static final long LATEST = Instant.parse("2200-01-01T00:00:00Z").toEpochMilli();
 
     private final LongPredicate wanted;
+    private final Runnable afterEach;
+    private final Set<String> senders = new HashSet<>();
     private final Map<String, List<SourceRecord>> records = new LinkedHashMap<>();
     private final List<RejectedRecord> rejects = new ArrayList<>();
     private int size;
@@ -48,7 +52,8 @@ final class MessageRecords {
     private boolean overflowed;
 
     /** @param received UTC milliseconds @param wanted the indexes of the elements that are collected */
-    MessageRecords(long received, LongPredicate wanted) {
+    MessageRecords(long received, LongPredicate wanted, Runnable afterEach) {
+        this.afterEach = afterEach;
         this.wanted = wanted;
         this.received = received;
     }
@@ -59,6 +64,11 @@ final class MessageRecords {
 
     List<RejectedRecord> rejects() {
         return overflowed ? List.of(new RejectedRecord(0, "too-many-records", "", 0, "")) : rejects;
+    }
+
+    /** All that the message names, also those of which it has only rejects. */
+    Set<String> senders() {
+        return senders;
     }
 
     /** Whether the message is rejected as a whole. */
@@ -79,10 +89,14 @@ final class MessageRecords {
     /** The sink for the records of one sender. */
     Sink of(String sender) {
         String name = shortened(sender);
+        if (!name.isEmpty() && senders.size() < MOST_SENDERS) {
+            senders.add(name);
+        }
         return new Sink() {
             @Override
             public void record(SourceRecord record) {
                 add(name, record);
+                afterEach.run();
             }
 
             @Override
@@ -91,6 +105,7 @@ final class MessageRecords {
             @Override
             public void reject(String reason, String field, long index, String fragment) {
                 addReject(reason, field, index, fragment);
+                afterEach.run();
             }
 
             @Override

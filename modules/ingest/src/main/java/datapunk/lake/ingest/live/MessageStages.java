@@ -79,8 +79,9 @@ public final class MessageStages {
     /** A message that is ready to be committed. @param elements number of those that were judged one by one */
     record Staged(Understood understood, int elements, List<Delivery> deliveries, List<RejectedRecord> rejects) {}
 
-    Read read(Incoming incoming) {
-        var records = new MessageRecords(incoming.message().received(), incoming.wanted());
+    /** Reads a message. @param afterEach runs for each record and reject */
+    Read read(Incoming incoming, Runnable afterEach) {
+        var records = new MessageRecords(incoming.message().received(), incoming.wanted(), afterEach);
         return new Read(
                 incoming,
                 reader.read(incoming.message(), incoming.device().profile().settings(), records::of),
@@ -124,7 +125,8 @@ public final class MessageStages {
                                 incoming.message(),
                                 elements,
                                 rejects,
-                                read.records().tells())),
+                                read.records().tells(),
+                                device.profile().forwards() ? read.records().senders() : Set.of())),
                 incoming.earlier().map(kept -> OptionalLong.of(kept.number())).orElse(OptionalLong.empty())));
         if (incoming.earlier().isEmpty()) {
             count(deliveries, read.records().rejects().size(), rejects.size());

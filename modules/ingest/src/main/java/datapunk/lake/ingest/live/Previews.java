@@ -33,7 +33,7 @@ final class Previews {
                     .exception();
         }
         Map<String, String> mapping = asked.mapping().orElseGet(example::suggestion);
-        var found = new MessageRecords(clock.millis(), index -> index < MOST_ELEMENTS);
+        var found = new MessageRecords(clock.millis(), index -> index < MOST_ELEMENTS, () -> {});
         new MessageReader()
                 .read(
                         new Message(

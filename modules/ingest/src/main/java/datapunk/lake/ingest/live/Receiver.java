@@ -87,10 +87,18 @@ final class Receiver {
 
     private Future<MessageStages.Staged> stage(MessageStages.Incoming incoming) {
         if (incoming.message().body().length <= SMALL) {
-            MessageStages.Read read = onLoop.read(incoming);
-            return behind(read).map(devices -> onLoop.stage(read, devices));
+            try {
+                MessageStages.Read read = onLoop.read(incoming, new Patience()::spend);
+                return behind(read).map(devices -> onLoop.stage(read, devices));
+            } catch (Patience.ExhaustedException _) {
+                return stageOnWorker(incoming);
+            }
         }
-        return large.take(() -> vertx.executeBlocking(() -> onWorker.read(incoming))
+        return stageOnWorker(incoming);
+    }
+
+    private Future<MessageStages.Staged> stageOnWorker(MessageStages.Incoming incoming) {
+        return large.take(() -> vertx.executeBlocking(() -> onWorker.read(incoming, () -> {}))
                 .compose(read ->
                         behind(read).compose(devices -> vertx.executeBlocking(() -> onWorker.stage(read, devices)))));
     }

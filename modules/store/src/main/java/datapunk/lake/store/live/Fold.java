@@ -231,7 +231,8 @@ final class Fold {
                 rejected.tells().start().orElseThrow(),
                 rejected.tells().end().orElseThrow(),
                 rejects.toString(),
-                TailFormat.bytes(rejected));
+                TailFormat.bytes(rejected),
+                rejected.senders().stream().map(Queries::storable).toArray(String[]::new));
         return rejected.rejects().size();
     }
 

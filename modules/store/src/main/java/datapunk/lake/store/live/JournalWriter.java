@@ -128,6 +128,7 @@ public final class JournalWriter {
 
     private static Set<UUID> takeJournals(Connection c, int shard, String device, Optional<LocalDate> day)
             throws SQLException {
+        statements(c).update("messages_of_sender", shard, device, day);
         Set<UUID> journals = new HashSet<>();
         try (var s = statements(c).prepare("journals_take", shard, device, day);
                 var found = s.executeQuery()) {

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -274,6 +275,7 @@ final class TailFormat {
         writeAll(out, rejected.rejects(), RejectFormat::write);
         Binary.optional(out, rejected.tells().start());
         Binary.optional(out, rejected.tells().end());
+        writeAll(out, rejected.senders(), Binary::text);
     }
 
     private static RejectedMessage readRejected(DataInputStream in) throws IOException {
@@ -288,6 +290,7 @@ final class TailFormat {
                 message,
                 in.readInt(),
                 readAll(in, RejectFormat::read),
-                new Span(Binary.optional(in), Binary.optional(in)));
+                new Span(Binary.optional(in), Binary.optional(in)),
+                Set.copyOf(readAll(in, Binary::text)));
     }
 }

@@ -32,7 +32,8 @@ public final class Schema {
             "V015_imports",
             "V016_fillings",
             "V017_live",
-            "V018_events");
+            "V018_events",
+            "V019_senders");
 
     private Schema() {}
 

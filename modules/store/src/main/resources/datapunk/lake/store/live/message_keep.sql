@@ -1,2 +1,2 @@
-insert into rejected_message (shard_key, journal, received, first, last, rejects, message)
-values (?, ?, ?, ?, ?, ?::jsonb, ?)
+insert into rejected_message (shard_key, journal, received, first, last, rejects, message, senders)
+values (?, ?, ?, ?, ?, ?::jsonb, ?, ?)

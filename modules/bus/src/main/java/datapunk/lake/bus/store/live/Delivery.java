@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * What one message adds to one journal.
@@ -67,10 +68,13 @@ public record Delivery(
      * @param elements number of its records as the sender counts them
      * @param rejects their position is the index of the element
      * @param tells the time of which it may tell, as far as that is known
+     * @param senders what it calls the devices behind a gateway
      */
-    public record RejectedMessage(Message message, int elements, List<RejectedRecord> rejects, Span tells) {
+    public record RejectedMessage(
+            Message message, int elements, List<RejectedRecord> rejects, Span tells, Set<String> senders) {
         public RejectedMessage {
             rejects = List.copyOf(rejects);
+            senders = Set.copyOf(senders);
         }
 
         private long weight() {
