@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.ingest.LiveApi;
 import datapunk.lake.bus.ingest.LiveApi.Receive;
 import datapunk.lake.bus.ingest.LiveApi.RereadMessages;
+import datapunk.lake.bus.monitor.MonitorApi;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.Ledger.Counts;
 import datapunk.lake.bus.store.Period;
@@ -34,6 +36,7 @@ import datapunk.lake.bus.store.live.JournalApi.ReadQuarantine;
 import datapunk.lake.bus.store.live.TailApi;
 import datapunk.lake.bus.store.live.TailApi.FoldTail;
 import datapunk.lake.formats.FormatReaders;
+import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.live.App;
@@ -59,6 +62,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -354,6 +358,85 @@ class LiveIT {
                 select(
                         phone,
                         "count(*) filter (where message is not null or rejects::text like '%55.67%') from rejected_message"));
+    }
+
+    @Test
+    void theRegionsThatAPhoneReportsGoWithADeletedTimeAndWithAllPlaces() throws Exception {
+        Device phone = phone();
+        String zone = "{\"type\":\"update_location\",\"data\":{\"location_name\":\"Clinic\",\"time\":%d}}";
+        List<String> reports = List.of(
+                point(15).replace("location", "transition"),
+                point(25).replace("location", "transition"),
+                zone.formatted(MONDAY + 900),
+                zone.formatted(MONDAY + 1500));
+        send(lake, phone, TUESDAY, reports);
+        var deletion = new Correction.Delete((MONDAY + 600) * 1000, (MONDAY + 1200) * 1000);
+        lake.ask(StoreApi.CORRECT, new StoreApi.Correct(phone.owner(), List.of(deletion)));
+        assertEquals("2", select(phone, "count(*) from item"));
+        send(lake, phone, WEDNESDAY, reports);
+        assertEquals(Map.of("deleted-by-you", 2L), journals(phone).getFirst().rejects());
+        lake.ask(
+                StoreWriteApi.REMOVE_KINDS,
+                new StoreWriteApi.RemoveKinds(phone.owner(), Optional.empty(), Set.of(ObservationKind.FIX)));
+        assertEquals("1", select(phone, "count(*) from item"));
+    }
+
+    @Test
+    void aForgottenTrackerLeavesNothingInTheQuarantineOfItsGateway() throws Exception {
+        Device gateway = add(phone().owner(), true);
+        String bad = "lat=55.67&lon=12.57&time=never&device=";
+        send(lake, gateway, TUESDAY, List.of("lat=1&lon=1&device=ann", bad + "ann", bad + "bo"));
+        send(lake, gateway, WEDNESDAY, List.of(bad + "ann"));
+        String kept =
+                "count(*) filter (where message is not null or rejects::text like '%55.67%') from rejected_message";
+        lake.ask(JournalApi.FORGET, new ForgetJournal(gateway.owner(), "ann", TUESDAY));
+        assertEquals("2", select(gateway, kept));
+        lake.ask(DeviceApi.REMOVE, new RemoveDevice(gateway.owner(), "ann", true));
+        assertEquals("1", select(gateway, kept));
+    }
+
+    @Test
+    void aClockThatWasYearsAheadHidesNoSilenceAndMakesNoLatePointNews() throws Exception {
+        Device phone = phone();
+        send(lake, phone, TUESDAY.plusYears(100), points(1, 2));
+        for (int minute : List.of(9, 5)) {
+            send(lake, phone, TUESDAY, List.of(point(minute)));
+            assertTrue(devices(phone).getFirst().isSilent(System.currentTimeMillis()));
+        }
+        assertEquals("2", select(phone, "count(time) from event"));
+    }
+
+    @Test
+    void aBatchAboutManyKnownDaysIsWrittenWithOneStatement() throws Exception {
+        Device phone = phone();
+        for (int minute : List.of(0, 1)) {
+            send(
+                    lake,
+                    phone,
+                    TUESDAY,
+                    List.of(IntStream.range(0, 20)
+                            .mapToObj(day -> point(day * 1440 + minute))
+                            .toList()
+                            .toString()));
+            journals(phone);
+        }
+        assertEquals("40 1", select(phone, "sum(n) || ' ' || count(distinct cmin::text) from block"));
+    }
+
+    @Test
+    void healthSaysThatMessagesAreRefusedForWantOfRoom() throws Exception {
+        Device phone = phone();
+        execute("create function no_room() returns trigger language plpgsql as 'begin raise disk_full; end';"
+                + "create trigger no_room before insert on tail for each row when (new.shard_key = "
+                + phone.owner().shard() + ") execute function no_room()");
+        assertThrows(FaultException.class, () -> send(lake, phone, TUESDAY, points(0, 1)));
+        assertTimeoutPreemptively(Duration.ofSeconds(RealLake.GUARD_SECONDS), () -> {
+            var report = lake.reports.take();
+            while (!report.detail().contains("no room")) {
+                report = lake.reports.take();
+            }
+            assertEquals(MonitorApi.Status.DEGRADED, report.status());
+        });
     }
 
     @Test

@@ -55,6 +55,7 @@ final class RealLake implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx();
     final Bus bus = Bus.of(vertx);
     final BlockingQueue<ImportFinished> finished = new LinkedBlockingQueue<>();
+    final BlockingQueue<MonitorApi.Report> reports = new LinkedBlockingQueue<>();
     private final StoreModule store;
     private final IngestModule ingest;
 
@@ -70,7 +71,10 @@ final class RealLake implements AutoCloseable {
     /** The same with its own way to read files. */
     RealLake(TestDatabase database, FormatReaders readers, Clock clock, WalkFunction walkFunction) throws Exception {
         bus.subscribe(IngestApi.FINISHED, finished::add);
-        bus.answer(MonitorApi.REPORT, _ -> Future.succeededFuture(Done.DONE));
+        bus.answer(MonitorApi.REPORT, report -> {
+            reports.add(report);
+            return Future.succeededFuture(Done.DONE);
+        });
         store = new StoreModule(vertx, bus, new StoreConfig(database.url(), 4, false, StoreConfig.LocalFiles.NONE));
         store.start().await(GUARD_SECONDS, TimeUnit.SECONDS);
         var config = new IngestConfig(

@@ -363,4 +363,17 @@ class TimelineIT {
             assertEquals(Set.of(ObservationKind.STAY, ObservationKind.MOVE), last.kinds());
         }
     }
+
+    @Test
+    void aChangeAmongMoreFixesThanFitIntoMemoryIsWorkedOutWithTheWholeLifeInParts() throws SQLException {
+        try (var lake = new TestLake()) {
+            lake.load(days(0, 2), 1000);
+            String own = " where shard_key = " + lake.owner.shard();
+            lake.text("update device_day set fixes = 2000000" + own + " returning 1");
+            lake.text("update timeline set seconds = -1" + own + " returning 1");
+            commit(lake, new TestFile("still at home", List.of(fix(MONDAY + 2 * Fix.DAY - 600_000, HOME))));
+            follow(lake);
+            assertEquals("t", lake.text("select seconds > 0 from timeline" + own));
+        }
+    }
 }
