@@ -41,7 +41,9 @@ import org.jspecify.annotations.Nullable;
  * a later version of the lake.
  */
 final class TailFormat {
-    private static final int VERSION = 1;
+    /** Since version 2 a rejected message has its senders. */
+    private static final int VERSION = 2;
+
     private static final int FIX_COLUMNS = FixTable.Column.values().length;
 
     private TailFormat() {}
@@ -84,7 +86,7 @@ final class TailFormat {
     }
 
     static RejectedMessage message(byte[] bytes) {
-        return decode(bytes, TailFormat::readRejected);
+        return decode(bytes, in -> readRejected(in, bytes[0]));
     }
 
     private static <T> byte[] encode(T value, Writer<T> writer) {
@@ -100,7 +102,7 @@ final class TailFormat {
 
     private static <T> T decode(byte[] bytes, Reader<T> reader) {
         try (var in = new DataInputStream(new ByteArrayInputStream(bytes))) {
-            if (in.readByte() != VERSION) {
+            if (in.readUnsignedByte() > VERSION) {
                 throw Fault.user("tail-newer", "A newer version of the lake has received it; update this process.")
                         .exception();
             }
@@ -185,7 +187,7 @@ final class TailFormat {
                         DataInputStream::readLong,
                         _ -> localities.computeIfAbsent(Binary.text(in), TailFormat::locality)),
                 readMap(in, DataInputStream::readLong, Binary::text),
-                in.readBoolean() ? Optional.of(readRejected(in)) : Optional.empty(),
+                in.readBoolean() ? Optional.of(readRejected(in, packed.content()[0])) : Optional.empty(),
                 Binary.optional(in));
     }
 
@@ -278,7 +280,7 @@ final class TailFormat {
         writeAll(out, rejected.senders(), Binary::text);
     }
 
-    private static RejectedMessage readRejected(DataInputStream in) throws IOException {
+    private static RejectedMessage readRejected(DataInputStream in, int version) throws IOException {
         var message = new Message(
                 Binary.bytes(in),
                 Binary.text(in),
@@ -291,6 +293,6 @@ final class TailFormat {
                 in.readInt(),
                 readAll(in, RejectFormat::read),
                 new Span(Binary.optional(in), Binary.optional(in)),
-                Set.copyOf(readAll(in, Binary::text)));
+                version < 2 ? Set.of() : Set.copyOf(readAll(in, Binary::text)));
     }
 }
