@@ -563,6 +563,32 @@ class LiveIT {
     }
 
     @Test
+    void deletingATimeAndRemovingAKindReachWhatIsHeld() throws Exception {
+        Device phone = phone();
+        execute("alter table stream add constraint holding check (shard_key <> %d)"
+                .formatted(phone.owner().shard()));
+        send(lake, phone, TUESDAY, points(0, 30));
+        send(lake, phone, TUESDAY, List.of("{at the clinic " + (MONDAY + 700)));
+        String quoted = "count(*) filter (where position('clinic' in data) > 0) from tail";
+        assertEquals("1", select(phone, quoted));
+
+        var deletion = new Correction.Delete((MONDAY + 600) * 1000, (MONDAY + 1200) * 1000);
+        lake.ask(StoreApi.CORRECT, new StoreApi.Correct(phone.owner(), List.of(deletion)));
+        assertEquals("0", select(phone, quoted));
+        assertEquals(Map.of("deleted-by-you", 11L), journals(phone).getFirst().rejects());
+        send(lake, phone, TUESDAY, List.of(point(15)));
+        assertEquals(Map.of("deleted-by-you", 12L), journals(phone).getFirst().rejects());
+        lake.ask(
+                StoreWriteApi.REMOVE_KINDS,
+                new StoreWriteApi.RemoveKinds(phone.owner(), Optional.empty(), Set.of(ObservationKind.FIX)));
+
+        execute("alter table stream drop constraint holding");
+        execute("update tail set held = null where shard_key = " + phone.owner().shard());
+        assertEquals(new Counts(63, 30, 1, 0, 32), journals(phone).getFirst().counts());
+        assertEquals("0", select(phone, "count(*) from fix"));
+    }
+
+    @Test
     void aDeviceThatNamesEverNewSendersIsHeldAndItsKnownOnesGoOn() throws Exception {
         Device phone = phone();
         for (int first : List.of(0, 450, 900, 1350, 1800, 0)) {

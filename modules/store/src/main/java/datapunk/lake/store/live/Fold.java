@@ -32,8 +32,6 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.logging.Logger;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Moves rows of the tail into day blocks, journals and quarantine, within a transaction that holds the lock of the
@@ -53,6 +51,7 @@ final class Fold {
     private final Map<Long, Sender> senders = new TreeMap<>();
     private final SenderRoom senderRoom;
     private boolean rejectedAny;
+    private long firstHeld = Long.MAX_VALUE;
 
     Fold(Connection connection, int shard, TransactionChange change) {
         this.connection = connection;
@@ -82,6 +81,9 @@ final class Fold {
             if (news != null) { // else the person has forgotten the device, with all that it sent
                 foldOrHold(journal.getKey(), journal.getValue(), news, deleted);
             }
+        }
+        if (firstHeld != Long.MAX_VALUE) {
+            clearHeld(firstHeld, new Unwanted(deleted, Set.of()));
         }
         if (rejectedAny) {
             deleted.clearMessages(connection, shard);
@@ -150,7 +152,25 @@ final class Fold {
 
     private void hold(Fault why, Optional<UUID> journal, byte[] data) throws SQLException {
         LOG.warning(() -> "event=tail-held reason=" + why.code());
-        statements.update("tail_hold", shard, why.detail(), journal, data);
+        firstHeld = Math.min(firstHeld, statements.queryLong("tail_hold", shard, why.detail(), journal, data));
+    }
+
+    /** Takes what is unwanted out of the held rows from this number on. */
+    void clearHeld(long from, Unwanted unwanted) throws SQLException {
+        for (long row = from; ; row++) {
+            try (var s = statements.prepare("tail_next_held", shard, row);
+                    var found = s.executeQuery()) {
+                if (!found.next()) {
+                    return;
+                }
+                row = found.getLong(1);
+                Unwanted.Remainder left = unwanted.takenFrom(found.getBytes(2));
+                statements.update("tail_rewrite", left.data(), shard, row, left.gone());
+            } catch (RuntimeException e) {
+                LOG.warning(() -> "event=tail-unreadable reason="
+                        + SqlFaults.of(e).fault().code());
+            }
+        }
     }
 
     private Booked fold(JournalKey journal, List<Packed> deliveries, LatestNews news, DeletedTimes deleted)
@@ -185,7 +205,7 @@ final class Fold {
         Observations kept = deleted.without(stated);
         long gone = stated.size() - kept.size();
         if (gone > 0) {
-            cells.keySet().retainAll(cellsOf(kept));
+            cells.keySet().retainAll(Unwanted.cellsOf(kept));
         }
         var fixes = new PendingFixes(cells);
         Counts counts = writer.add(kept, fixes, journal.id(), Set.of());
@@ -198,14 +218,6 @@ final class Fold {
             names.forEach((id, name) -> senders.put(id, new Sender(journal.device(), name)));
         }
         return new Booked(messages, counts.plus(new Counts(rejected + gone, 0, 0, 0, rejected + gone)), gone);
-    }
-
-    private static Set<Long> cellsOf(Observations observations) {
-        return observations.fixes().stream()
-                .flatMap(f -> IntStream.range(0, f.fixes().size())
-                        .mapToObj(row ->
-                                LatestNews.cell(f.fixes().lon(row), f.fixes().lat(row))))
-                .collect(Collectors.toSet());
     }
 
     /** Puts a message into quarantine. @return number of its rejected records */

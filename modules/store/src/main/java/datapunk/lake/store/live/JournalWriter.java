@@ -8,6 +8,7 @@ import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.bus.store.live.DeviceApi.ChangeDevice;
 import datapunk.lake.bus.store.live.DeviceApi.RemoveDevice;
 import datapunk.lake.bus.store.live.JournalApi.ForgetJournal;
+import datapunk.lake.bus.store.live.TailApi.ClearHeld;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.SqlFaults;
@@ -15,6 +16,7 @@ import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.day.Stream;
+import datapunk.lake.store.write.DeletedTimes;
 import datapunk.lake.store.write.ReadingRemoval;
 import datapunk.lake.store.write.Statements;
 import datapunk.lake.store.write.TransactionChange;
@@ -75,6 +77,14 @@ public final class JournalWriter {
     Future<Done> foldHeld(Owner owner, long row) {
         return write(owner, (c, change) -> {
             new Fold(c, owner.shard(), change).run("tail_take_held", row);
+            return Done.DONE;
+        });
+    }
+
+    Future<Done> clearHeld(ClearHeld asked) {
+        int shard = asked.owner().shard();
+        return write(asked.owner(), (c, change) -> {
+            new Fold(c, shard, change).clearHeld(0, new Unwanted(DeletedTimes.read(c, shard), asked.kinds()));
             return Done.DONE;
         });
     }

@@ -61,6 +61,7 @@ public final class TailVerticle extends VerticleBase {
                         ? queue(asked.owner()).now().compose(_ -> append(asked))
                         : append(asked));
         bus.answer(TailApi.FOLD, asked -> queue(asked.owner()).now());
+        bus.answer(TailApi.CLEAR_HELD, asked -> queue(asked.owner()).now().compose(_ -> writer.clearHeld(asked)));
         vertx.setPeriodic(
                 FOLD_MILLIS, RETRY_MILLIS, _ -> tail.forgetOldKeys().compose(_ -> forEachBacklog(this::foldHeld)));
         tick();

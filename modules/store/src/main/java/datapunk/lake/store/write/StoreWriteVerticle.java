@@ -10,7 +10,9 @@ import datapunk.lake.bus.store.RereadApi;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.live.TailApi;
+import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
+import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.work.BackgroundWork;
 import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.store.throttle.BackgroundThrottle;
@@ -19,6 +21,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
@@ -73,11 +76,7 @@ public final class StoreWriteVerticle extends VerticleBase {
                 StoreWriteApi.REST,
                 rest -> throttle.restNanos() == 0 ? Future.succeededFuture(Done.DONE) : blocking(this::rest));
         answer(StoreApi.REBUILD, writer::rebuild);
-        bus.answer(
-                StoreApi.CORRECT,
-                correct -> afterFolding(correct.owner(), () -> writer.correct(correct))
-                        .compose(done ->
-                                afterPublishing(done.change(), new StoreApi.Corrected(done.ids(), done.deleted()))));
+        bus.answer(StoreApi.CORRECT, this::correct);
         bus.answer(
                 StoreApi.TAKE_BACK,
                 takeBack -> blocking(() -> writer.takeBack(takeBack))
@@ -98,7 +97,8 @@ public final class StoreWriteVerticle extends VerticleBase {
                         .compose(done -> afterPublishing(done.change(), new StoreWriteApi.Undone(done.removed()))));
         bus.answer(
                 StoreWriteApi.REMOVE_KINDS,
-                remove -> afterFolding(remove.owner(), () -> writer.removeKinds(remove))
+                remove -> clearHeld(remove.owner(), remove.id().isEmpty() ? remove.kinds() : Set.of())
+                        .compose(_ -> blocking(() -> writer.removeKinds(remove)))
                         .compose(done -> afterPublishing(done.change(), done.removed())));
         return Future.succeededFuture();
     }
@@ -110,9 +110,17 @@ public final class StoreWriteVerticle extends VerticleBase {
         return Future.succeededFuture();
     }
 
-    /** Does work that has to find all that devices have sent so far. */
-    private <A> Future<A> afterFolding(Owner owner, Task<A> task) {
-        return bus.ask(TailApi.FOLD, new TailApi.FoldTail(owner)).compose(_ -> blocking(task));
+    /** A correction has to find all that devices have sent so far. */
+    private Future<StoreApi.Corrected> correct(StoreApi.Correct asked) {
+        boolean deletes = asked.corrections().stream().anyMatch(Correction.Delete.class::isInstance);
+        return bus.ask(TailApi.FOLD, new TailApi.FoldTail(asked.owner()))
+                .compose(_ -> blocking(() -> writer.correct(asked)))
+                .compose(done -> afterPublishing(done.change(), new StoreApi.Corrected(done.ids(), done.deleted())))
+                .compose(done -> deletes ? clearHeld(asked.owner(), Set.of()).map(done) : Future.succeededFuture(done));
+    }
+
+    private Future<Done> clearHeld(Owner owner, Set<ObservationKind> kinds) {
+        return bus.ask(TailApi.CLEAR_HELD, new TailApi.ClearHeld(owner, kinds));
     }
 
     /** The answer, after the change was published. */

@@ -1,1 +1,1 @@
-insert into tail (shard_key, held, journal, data) values (?, ?, ?, ?)
+insert into tail (shard_key, held, journal, data) values (?, ?, ?, ?) returning id

@@ -5,6 +5,7 @@ import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Topic;
 import datapunk.lake.bus.store.Change;
+import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +22,9 @@ public final class TailApi {
 
     /** Answered when all that any process had committed to the tail is in day blocks, and published as changed. */
     public static final Call<FoldTail, Done> FOLD = new Call<>("store.tail.fold", Duration.ofMinutes(2));
+
+    /** Folds, and takes all deleted times and some kinds out of what cannot be folded. */
+    public static final Call<ClearHeld, Done> CLEAR_HELD = new Call<>("store.tail.clear", Duration.ofMinutes(2));
 
     /** The next few messages in quarantine. For {@code ingest} alone. */
     public static final Call<ReadRejected, KeptMessages> READ_REJECTED =
@@ -53,6 +57,13 @@ public final class TailApi {
 
     /** Asks to fold now. */
     public record FoldTail(Owner owner) implements BusMessage {}
+
+    /** Asks to clear what is held in the tail. @param kinds those that go, whatever their time */
+    public record ClearHeld(Owner owner, Set<ObservationKind> kinds) implements BusMessage {
+        public ClearHeld {
+            kinds = Set.copyOf(kinds);
+        }
+    }
 
     /** A commit to the tail. @param number grows within a process @param coming what its fold may change */
     public record TailGrew(long number, Instant at, Change coming) implements BusMessage {}

@@ -1,0 +1,82 @@
+package datapunk.lake.store.live;
+
+import datapunk.lake.bus.store.Observations;
+import datapunk.lake.bus.store.live.Delivery;
+import datapunk.lake.bus.store.live.Delivery.RejectedMessage;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.store.live.TailFormat.Packed;
+import datapunk.lake.store.write.DeletedTimes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** What must not stay in the held rows of the tail, because the person has deleted its time or removed its kind. */
+record Unwanted(DeletedTimes deleted, Set<ObservationKind> kinds) {
+    /** What is left of a row. @param gone number of the records that have left it */
+    record Remainder(byte[] data, long gone) {}
+
+    /** A message that was read again goes too, uncounted: it is still in quarantine. */
+    Remainder takenFrom(byte[] row) {
+        List<Packed> left = new ArrayList<>();
+        long gone = 0;
+        for (Packed packed : TailFormat.deliveries(row)) {
+            Delivery whole = packed.unpack();
+            if (whole.replaces().isEmpty()) {
+                Delivery rest = takenFrom(whole);
+                gone += records(whole) - records(rest);
+                left.add(Packed.of(rest));
+            }
+        }
+        return new Remainder(TailFormat.bytes(left), gone);
+    }
+
+    private Delivery takenFrom(Delivery whole) {
+        Observations stated = deleted.without(whole.observations());
+        var kept = new Observations(
+                takes(ObservationKind.FIX) ? List.of() : stated.fixes(),
+                stated.measurements().stream().filter(m -> !takes(m.kind())).toList(),
+                stated.items().stream().filter(item -> !takes(item.kind())).toList());
+        var localities = new HashMap<>(whole.localities());
+        localities.keySet().retainAll(cellsOf(kept));
+        return new Delivery(
+                whole.device(),
+                whole.day(),
+                whole.received(),
+                kept,
+                localities,
+                whole.senders(),
+                whole.rejected().filter(message -> !takes(message)),
+                whole.replaces());
+    }
+
+    /** The regions that a device has entered and left go with its fixes. */
+    private boolean takes(ObservationKind kind) {
+        return kinds.contains(kind) || (kind == ObservationKind.APP_USE && kinds.contains(ObservationKind.FIX));
+    }
+
+    private boolean takes(RejectedMessage rejected) {
+        long first = rejected.tells().start().orElseThrow();
+        long last = rejected.tells().end().orElseThrow();
+        return takes(ObservationKind.FIX)
+                || deleted.times().stream()
+                        .anyMatch(time -> time.contains(rejected.message().received())
+                                || (first < time.end() && last >= time.start()));
+    }
+
+    private static long records(Delivery delivery) {
+        return delivery.observations().size()
+                + delivery.rejected().map(message -> message.rejects().size()).orElse(0);
+    }
+
+    /** The cells of the fixes, as {@link Delivery#localities} names them. */
+    static Set<Long> cellsOf(Observations observations) {
+        return observations.fixes().stream()
+                .flatMap(f -> IntStream.range(0, f.fixes().size())
+                        .mapToObj(row ->
+                                LatestNews.cell(f.fixes().lon(row), f.fixes().lat(row))))
+                .collect(Collectors.toSet());
+    }
+}
