@@ -63,6 +63,7 @@
     <!-- The two that this client of Pub/Sub names; Vert.x would choose an older Guava. -->
     <guava.version>33.8.0-jre</guava.version>
     <grpc.version>1.85.1</grpc.version>
+    <hikaricp.version>7.1.0</hikaricp.version>
     <xz.version>1.12</xz.version>
     <caffeine-simulator.version>3.2.4</caffeine-simulator.version>
     <lake.test.args/>
@@ -114,6 +115,11 @@
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
         <version>${pgjdbc.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.zaxxer</groupId>
+        <artifactId>HikariCP</artifactId>
+        <version>${hikaricp.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>
