@@ -64,6 +64,7 @@
     <guava.version>33.8.0-jre</guava.version>
     <grpc.version>1.85.1</grpc.version>
     <hikaricp.version>7.1.0</hikaricp.version>
+    <fastexcel.version>0.20.2</fastexcel.version>
     <xz.version>1.12</xz.version>
     <caffeine-simulator.version>3.2.4</caffeine-simulator.version>
     <lake.test.args/>
@@ -150,6 +151,11 @@
         <groupId>com.github.luben</groupId>
         <artifactId>zstd-jni</artifactId>
         <version>${zstd.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.dhatim</groupId>
+        <artifactId>fastexcel-reader</artifactId>
+        <version>${fastexcel.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jsoup</groupId>
