@@ -13,8 +13,15 @@ import java.util.function.Predicate;
  *     something that the bytes do not say, but never what the bytes mean
  * @param siblings whether a file of this name lies in the same folder; always false where that is not known
  * @param isAlone whether it was handed in by itself, without a folder or an archive around it
+ * @param options how the user wants it read; see {@link FormatReader#options}
  */
-public record Content(InputStream bytes, long size, String path, Predicate<String> siblings, boolean isAlone) {
+public record Content(
+        InputStream bytes, long size, String path, Predicate<String> siblings, boolean isAlone, ReadOptions options) {
+
+    /** A content without read options. */
+    public Content(InputStream bytes, long size, String path, Predicate<String> siblings, boolean isAlone) {
+        this(bytes, size, path, siblings, isAlone, ReadOptions.NONE);
+    }
 
     /** A content of unknown size among others. */
     public Content(InputStream bytes, String path, Predicate<String> siblings) {
@@ -24,6 +31,11 @@ public record Content(InputStream bytes, long size, String path, Predicate<Strin
     /** A content of which nothing but its bytes is known. */
     public static Content of(InputStream bytes) {
         return new Content(bytes, "", name -> false);
+    }
+
+    /** The same content with other read options. */
+    public Content with(ReadOptions other) {
+        return new Content(bytes, size, path, siblings, isAlone, other);
     }
 
     /** The name of its file, without folders. */

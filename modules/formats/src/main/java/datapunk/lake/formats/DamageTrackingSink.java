@@ -47,4 +47,9 @@ final class DamageTrackingSink implements Sink {
         }
         sink.partial(message);
     }
+
+    @Override
+    public void assumed(String sentence) {
+        sink.assumed(sentence);
+    }
 }

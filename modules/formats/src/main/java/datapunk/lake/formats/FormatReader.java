@@ -1,6 +1,7 @@
 package datapunk.lake.formats;
 
 import java.io.IOException;
+import java.util.Set;
 
 /**
  * Reads one format. A reader keeps no state between files and does not use Vert.x, SQL or the name of the file. It is
@@ -56,6 +57,14 @@ public interface FormatReader {
      */
     default int version() {
         return 1;
+    }
+
+    /**
+     * The read options that this reader applies. Only these reach it in {@link Content#options}, and only a change of one
+     * of these makes the lake read a file again.
+     */
+    default Set<ReadOptions.Option> options() {
+        return Set.of();
     }
 
     /**

@@ -35,4 +35,12 @@ public interface Sink {
      * @param why a sentence for the user
      */
     void partial(String why);
+
+    /**
+     * Reports a guess, such as a time zone, a date order or an encoding. It appears in the file's message in the ledger,
+     * and the file still counts as done. Equal sentences appear once; report each once per file, not per record.
+     *
+     * @param sentence what was assumed, and which option changes it
+     */
+    default void assumed(String sentence) {}
 }

@@ -85,5 +85,10 @@ final class WholeFolder {
         public void partial(String why) {
             // The outcome of the file says it too.
         }
+
+        @Override
+        public void assumed(String sentence) {
+            all.assumed(sentence);
+        }
     }
 }

@@ -20,6 +20,7 @@ public final class CollectingSink implements Sink {
     public final Map<String, Long> elements = new TreeMap<>();
     public final List<Reject> rejects = new ArrayList<>();
     public final List<String> partial = new ArrayList<>();
+    public final List<String> assumptions = new ArrayList<>();
 
     /** A rejected record. */
     public record Reject(String reason, String field, long position, String fragment) {}
@@ -31,9 +32,14 @@ public final class CollectingSink implements Sink {
 
     /** The output of this reader for these bytes. */
     public static CollectingSink of(FormatReader reader, byte[] bytes) {
+        return of(reader, bytes, ReadOptions.NONE);
+    }
+
+    /** The output of this reader for these bytes, read with these options. */
+    public static CollectingSink of(FormatReader reader, byte[] bytes, ReadOptions options) {
         var collectingSink = new CollectingSink();
         try {
-            reader.read(Content.of(new ByteArrayInputStream(bytes)), collectingSink);
+            reader.read(Content.of(new ByteArrayInputStream(bytes)).with(options), collectingSink);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -111,5 +117,12 @@ public final class CollectingSink implements Sink {
     @Override
     public void partial(String why) {
         partial.add(why);
+    }
+
+    @Override
+    public void assumed(String sentence) {
+        if (!assumptions.contains(sentence)) {
+            assumptions.add(sentence);
+        }
     }
 }
