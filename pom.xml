@@ -68,6 +68,8 @@
     <xz.version>1.12</xz.version>
     <caffeine-simulator.version>3.2.4</caffeine-simulator.version>
     <lake.test.args/>
+    <!-- ./lake test with the option "all" also runs the tests with this tag. -->
+    <lake.test.excluded>slow</lake.test.excluded>
     <!-- -Dweb.skip leaves the page out: for work on Java only. -->
     <web.skip>false</web.skip>
     <skipTests>false</skipTests>
@@ -421,6 +423,7 @@
             <include>**/*IT.java</include>
             <include>**/*Golden.java</include>
           </includes>
+          <excludedGroups>${lake.test.excluded}</excludedGroups>
           <systemPropertyVariables>
             <vertx.logger-delegate-factory-class-name>io.vertx.core.logging.JULLogDelegateFactory</vertx.logger-delegate-factory-class-name>
           </systemPropertyVariables>
@@ -493,6 +496,17 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Resolves Error Prone for tools/lint/lint.sh. -->
+      <id>lint</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>error_prone_core</artifactId>
+          <version>${errorprone.version}</version>
+        </dependency>
+      </dependencies>
     </profile>
     <profile>
       <id>format</id>

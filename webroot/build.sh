@@ -7,6 +7,7 @@ if [ ! -f node_modules/.package-lock.json ] || [ -n "$(find package-lock.json -n
   touch node_modules/.package-lock.json
 fi
 case "${1:-build}" in
+  packages) ;;
   build)
     if [ ! -f dist/index.html ] || [ -n "$(find src public licences index.html vite.config.ts package-lock.json -newer dist/index.html -type f | head -n 1)" ]; then
       npm run --silent build -- --logLevel warn

@@ -2,7 +2,9 @@
 
 usage() {
   cat <<'EOF'
-./lake test                  everything: all tests of all modules and of the page, Error Prone, NullAway, formatting
+./lake test                  the tests of all modules and of the page, Error Prone, NullAway, formatting, linters
+./lake test --all            the same, and the tests tagged "slow"; some of those need micromamba
+./lake test --lint           only the linters (see tools/lint/README.md)
 ./lake test --fast           only tests that need no server, no browser and no network; compiles without the checks
 ./lake test --changed        only modules with changes that upstream does not have, and the modules that use them
 ./lake test --fast --changed both
@@ -75,13 +77,18 @@ run_maven() { # shows a line for each test class; the rest is in the log
       -e 's/^\[ERROR\] \(COMPILATION ERROR\).*/! \1/p'
 }
 
+classpaths="dependency:build-classpath -Dmdep.outputFile=target/test.classpath" # for the linters
+
 fast=
+lint_only=
 changed=
 for word in "$@"; do
   shift
   case "$word" in
     --help | -h) usage && exit ;;
     --fast) fast=yes ;;
+    --lint) lint_only=yes ;;
+    --all) set -- "$@" -Dlake.test.excluded=none ;;
     --changed) changed=yes ;;
     *) set -- "$@" "$word" ;;
   esac
@@ -94,7 +101,8 @@ if [ -n "$changed" ]; then
   say "testing what changed and what uses it: $changed"
 fi
 want_build_tools
-if [ -z "$fast" ]; then
+[ -n "$fast" ] || have shellcheck || want shellcheck
+if [ -z "$fast$lint_only" ]; then
   want_servers
   want_headless_browser
   want_mosquitto
@@ -102,6 +110,13 @@ fi
 install
 use_java
 mkdir -p target
+if [ -n "$lint_only" ]; then
+  use_node
+  sh webroot/build.sh packages
+  # shellcheck disable=SC2086
+  maven -q -Dfast -Dweb.skip=true test-compile $classpaths
+  exec sh tools/lint/lint.sh
+fi
 rm -rf modules/*/target/surefire-reports
 
 folders=datapunk/lake
@@ -113,6 +128,7 @@ elif [ -n "$changed" ]; then
   set -- "-Dtest=$(patterns "$folders" 'Test Properties IT Golden')" "$@"
 fi
 unformatted=
+unlinted=
 MAVEN_OPTS="$MAVEN_OPTS -XX:TieredStopAtLevel=1" # most of it is over before a better compiler would pay
 if [ -n "$fast" ]; then
   LAKE_TEST_DATABASE=none LAKE_TEST_REDIS=none run_maven -Dfast -Dweb.skip=true "$@" test
@@ -124,11 +140,15 @@ else
   # One PostgreSQL for all test classes. If this run is killed, the next one finds by the name that nobody needs it.
   LAKE_TEST_HOME=$(mktemp -d "/tmp/lake-test-$$-XXXXXX")
   export LAKE_TEST_HOME
-  run_maven -Ptogether "$@" verify
+  # shellcheck disable=SC2086
+  run_maven -Ptogether "$@" verify $classpaths
   touch target/checked
   rm -rf "$LAKE_TEST_HOME"
+  say "running the linters"
+  sh tools/lint/lint.sh || unlinted="linters: run them alone with: ./lake test --lint"
 fi
 result=0
-"$JAVA_HOME/bin/java" modules/testkit/src/main/java/datapunk/lake/testkit/report/TestSummary.java . ${unformatted:+"$unformatted"} || result=$?
+"$JAVA_HOME/bin/java" modules/testkit/src/main/java/datapunk/lake/testkit/report/TestSummary.java . ${unformatted:+"$unformatted"} \
+  ${unlinted:+"$unlinted"} || result=$?
 cat target/test-summary.txt
 exit "$result"
