@@ -16,6 +16,10 @@
       <artifactId>lake-model</artifactId>
     </dependency>
     <dependency>
+      <groupId>datapunk.lake</groupId>
+      <artifactId>lake-geo</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>

@@ -60,6 +60,15 @@ public interface FormatReader {
     }
 
     /**
+     * The oldest version whose records were all meant to exist. A reading by an older one is replaced even if the new
+     * reading has fewer records of some kind; otherwise that needs the user's consent. Raise it to {@link #version} when a
+     * fix merges records, drops wrong ones or changes their kind.
+     */
+    default int oldestCorrectVersion() {
+        return 1;
+    }
+
+    /**
      * The read options that this reader applies. Only these reach it in {@link Content#options}, and only a change of one
      * of these makes the lake read a file again.
      */
