@@ -10,7 +10,9 @@ import java.util.concurrent.ThreadLocalRandom;
  * outgoing connections and for port 0, so that no other program takes one while the lake is stopped.
  */
 public final class FreePorts {
-    private static final int LOWEST = 10_000;
+    /** Above 10080, the highest port that browsers block. */
+    public static final int LOWEST = 10_081;
+
     private static final int ABOVE = 15_000;
 
     private FreePorts() {}

@@ -2,11 +2,11 @@ package datapunk.lake.web;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.edge.BrowserPorts;
 import datapunk.lake.edge.Certificate;
 import datapunk.lake.web.live.LiveRoute;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
-import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.Router;
@@ -88,7 +88,9 @@ final class WebVerticle extends VerticleBase {
                 .connectionHandler(guard::opened)
                 .requestHandler(router)
                 .listen(address)
-                .map(HttpServer::actualPort);
+                .compose(server -> address.port() == 0 && BrowserPorts.isBlocked(server.actualPort())
+                        ? server.close().compose(_ -> listen(router, address, options))
+                        : Future.succeededFuture(server.actualPort()));
     }
 
     private HttpServerOptions options() {

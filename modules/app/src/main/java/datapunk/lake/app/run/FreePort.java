@@ -2,12 +2,14 @@ package datapunk.lake.app.run;
 
 import datapunk.lake.app.config.ConfigException;
 import datapunk.lake.app.config.LakeConfig;
+import datapunk.lake.edge.BrowserPorts;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
+import java.util.Optional;
 
 /** Checks whether the port is free, before anything else is started. */
 final class FreePort {
@@ -15,6 +17,14 @@ final class FreePort {
     private static final int MAX_PORT = 65_535;
 
     private FreePort() {}
+
+    /** A warning if the configured port is one that browsers block. */
+    static Optional<String> warning(LakeConfig config) {
+        return BrowserPorts.isBlocked(config.port())
+                ? Optional.of("Browsers block port " + config.port() + ", so the page will not open there."
+                        + " Choose another port with LAKE_PORT.")
+                : Optional.empty();
+    }
 
     /** @throws ConfigException when the port cannot be used */
     static void check(LakeConfig config) {
@@ -34,14 +44,15 @@ final class FreePort {
     }
 
     /**
-     * The configuration with its own port if that is free, else with the next free one.
+     * The configuration with its own port if that is free, else with the next free one that browsers accept.
      *
      * @throws ConfigException if there is none
      */
     static LakeConfig next(LakeConfig config) {
         for (int port = config.port(); port < config.port() + MAX_TRIED && port <= MAX_PORT; port++) {
             LakeConfig candidate = config.onPort(port);
-            if (port == 0 || isFree(candidate)) {
+            boolean usable = port == config.port() || !BrowserPorts.isBlocked(port);
+            if (port == 0 || (usable && isFree(candidate))) {
                 return candidate;
             }
         }

@@ -83,6 +83,7 @@ public final class RunningLake implements AutoCloseable {
             first.ifPresent(closeables::push);
             closeToOthers(config.data(), steps);
             FreePort.check(config);
+            FreePort.warning(config).ifPresent(warning -> steps.print("  Notice: " + warning));
             sample.createIfAbsent(steps);
             Backends backends = Backends.start(config, steps);
             closeables.push(backends);

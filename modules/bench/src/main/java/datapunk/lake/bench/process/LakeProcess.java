@@ -1,10 +1,10 @@
 package datapunk.lake.bench.process;
 
+import datapunk.lake.testkit.FreePorts;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -89,10 +89,8 @@ public final class LakeProcess implements AutoCloseable {
     }
 
     /** A port on which nothing listens now. */
-    public static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
+    public static int freePort() {
+        return FreePorts.one();
     }
 
     /** The port of its API. */
