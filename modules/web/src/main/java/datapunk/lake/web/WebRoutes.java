@@ -90,9 +90,11 @@ final class WebRoutes {
         var health = new HealthRoutes(bus, WebConfig.OWNER);
         var devices = new DeviceRoutes(bus, () -> phoneAddress.get(), InstantSource.system());
         devices.addPublic(router);
-        health.addPublic(router);
+        var signInHandler =
+                new SignInHandler(authenticator, config.open() ? Optional.of(WebConfig.OWNER) : Optional.empty());
+        health.addPublic(router, signInHandler::caller);
         session.addPublic(router);
-        guard(router, authenticator);
+        guard(router, signInHandler);
         session.add(router);
         health.add(router);
         devices.add(router);
@@ -105,9 +107,7 @@ final class WebRoutes {
         return router;
     }
 
-    private void guard(Router router, Authenticator authenticator) {
-        var signInHandler =
-                new SignInHandler(authenticator, config.open() ? Optional.of(WebConfig.OWNER) : Optional.empty());
+    private void guard(Router router, SignInHandler signInHandler) {
         for (String path : List.of("/api/*", "/metrics", "/ws")) {
             router.route(path).handler(signInHandler).handler(connections::signedIn);
         }

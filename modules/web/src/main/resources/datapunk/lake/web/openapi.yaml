@@ -2245,6 +2245,10 @@ components:
       required: [status]
       properties:
         status: {type: string, enum: [ready, not-ready]}
+        parts:
+          description: As in `/api/health`; only for authenticated callers.
+          type: array
+          items: {$ref: '#/components/schemas/PartHealth'}
     SignInCode:
       type: object
       examples:
@@ -2279,13 +2283,14 @@ components:
         status: {$ref: '#/components/schemas/PartStatus'}
         parts:
           type: array
-          items:
-            type: object
-            required: [name, status, detail]
-            properties:
-              name: {type: string}
-              status: {$ref: '#/components/schemas/PartStatus'}
-              detail: {type: string}
+          items: {$ref: '#/components/schemas/PartHealth'}
+    PartHealth:
+      type: object
+      required: [name, status, detail]
+      properties:
+        name: {type: string}
+        status: {$ref: '#/components/schemas/PartStatus'}
+        detail: {type: string}
     PartStatus:
       type: string
       enum: [up, degraded, down]

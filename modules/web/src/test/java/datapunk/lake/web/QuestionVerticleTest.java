@@ -286,6 +286,13 @@ class QuestionVerticleTest {
                     "{\"status\":\"" + (down ? "not-ready" : "ready") + "\"}",
                     ready.body().toString());
             JsonObject health = rig.get("/api/health").json();
+            Reply wrongKey =
+                    rig.send(HttpMethod.GET, "/health/ready", Map.of("Authorization", "Bearer wrong"), Buffer.buffer());
+            assertEquals(ready.status(), wrongKey.status());
+            assertEquals(ready.body(), wrongKey.body());
+            JsonObject signedIn = rig.get("/health/ready").json();
+            assertEquals(ready.json().put("parts", health.getJsonArray("parts")), signedIn);
+            assertEquals(List.of(), OpenApiDocument.violations(signedIn, OpenApiDocument.schema("Ready"), "ready"));
             assertEquals(status.name().toLowerCase(Locale.ROOT), health.getString("status"));
             assertEquals(List.of(), OpenApiDocument.violations(health, OpenApiDocument.schema("Health"), "health"));
         }

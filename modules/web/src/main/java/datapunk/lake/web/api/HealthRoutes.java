@@ -18,6 +18,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
+import java.util.function.Function;
 
 /** Health and metrics of the lake. Without a sign-in, only whether it is ready. */
 public final class HealthRoutes {
@@ -30,13 +31,13 @@ public final class HealthRoutes {
         this.ownerOnly = new OwnerOnly(owner);
     }
 
-    /** Adds the routes that need no sign-in. */
-    public void addPublic(Router router) {
+    /** Adds the routes that need no sign-in; callers for whom {@code signedIn} succeeds get more detail. */
+    public void addPublic(Router router, Function<RoutingContext, Future<Caller>> signedIn) {
         router.get("/health/live").handler(ctx -> {
             ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
             ctx.json(new JsonObject().put("status", "up"));
         });
-        router.get("/health/ready").handler(this::ready);
+        router.get("/health/ready").handler(ctx -> ready(ctx, signedIn.apply(ctx)));
     }
 
     /** Adds the routes that need a sign-in. */
@@ -47,11 +48,14 @@ public final class HealthRoutes {
     }
 
     /** For load balancers: the status is what counts. */
-    private void ready(RoutingContext ctx) {
-        health().onSuccess(health -> {
+    private void ready(RoutingContext ctx, Future<Caller> caller) {
+        Future<Health> checked = health();
+        Future.join(checked, caller).onComplete(_ -> {
+            Health health = checked.result();
             boolean ready = health.status() != Status.DOWN;
             ctx.response().setStatusCode(ready ? 200 : 503).putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-            ctx.json(new JsonObject().put("status", ready ? "ready" : "not-ready"));
+            ctx.json((caller.succeeded() ? json(health) : new JsonObject())
+                    .put("status", ready ? "ready" : "not-ready"));
         });
     }
 

@@ -78,7 +78,8 @@ public final class SignInHandler implements Handler<RoutingContext> {
                 || (length != null && !length.matches("\\d{1,4}"));
     }
 
-    private Future<Caller> caller(RoutingContext ctx) {
+    /** The caller of a request; fails if it is not authenticated. */
+    public Future<Caller> caller(RoutingContext ctx) {
         return shownToken(ctx)
                 .map(secret -> authenticator.authenticate(secret).recover(this::orAnyone))
                 .orElseGet(() -> orAnyone(Fault.user(
