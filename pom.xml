@@ -63,6 +63,7 @@
     <!-- The two that this client of Pub/Sub names; Vert.x would choose an older Guava. -->
     <guava.version>33.8.0-jre</guava.version>
     <grpc.version>1.85.1</grpc.version>
+    <slf4j.version>2.0.17</slf4j.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <fastexcel.version>0.20.2</fastexcel.version>
     <xz.version>1.12</xz.version>

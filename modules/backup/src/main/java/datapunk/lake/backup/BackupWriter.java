@@ -3,8 +3,8 @@ package datapunk.lake.backup;
 import datapunk.lake.backup.Manifest.BackupFile;
 import datapunk.lake.backup.Manifest.Reason;
 import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.pg.Database;
 import datapunk.lake.pg.SqlFaults;
-import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.servers.PostgresClient;
 import datapunk.lake.store.schema.LakeContents;
 import java.io.IOException;
@@ -94,8 +94,7 @@ public final class BackupWriter {
     }
 
     private Manifest fill(Path target, Instant now, Reason reason) throws IOException, SQLException {
-        try (var connections = new WriteConnections(lake.database(), 1);
-                Connection connection = connections.open()) {
+        try (Connection connection = new Database(lake.database()).openChecked()) {
             connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
             connection.setReadOnly(true);
             LakeContents contents = LakeContents.read(connection);

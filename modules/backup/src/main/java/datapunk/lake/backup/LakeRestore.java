@@ -1,8 +1,8 @@
 package datapunk.lake.backup;
 
+import datapunk.lake.pg.Database;
 import datapunk.lake.pg.DatabaseAddress;
 import datapunk.lake.pg.SqlFaults;
-import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.servers.PostgresClient;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.ServerSettings;
@@ -138,8 +138,7 @@ public final class LakeRestore {
 
     /** Restores into an empty database on a server that is not the lake's own. */
     public Restored intoDatabase(Backup backup, DatabaseAddress database) {
-        try (var connections = new WriteConnections(database, 1);
-                Connection connection = connections.open()) {
+        try (Connection connection = new Database(database).openChecked()) {
             if (!LakeContents.read(connection).tables().isEmpty()) {
                 throw new BackupException(
                         "The database " + database + " is not empty, and a backup never replaces what is"
@@ -175,8 +174,7 @@ public final class LakeRestore {
     /** @param work folder for messages of `pg_restore` */
     private void fill(Backup backup, DatabaseAddress database, int jobs, Path work) {
         Manifest manifest = backup.manifest();
-        try (var connections = new WriteConnections(database, 1);
-                Connection connection = connections.open()) {
+        try (Connection connection = new Database(database).openChecked()) {
             int major = Math.max(manifest.postgres(), connection.getMetaData().getDatabaseMajorVersion());
             connection.setAutoCommit(true);
             PostgresClient.of(major, BackedUpLake.login(database))
@@ -191,7 +189,7 @@ public final class LakeRestore {
                         + " Restore another backup; ./lake backup --list names them.");
             }
             progress.at("preparing the database", 0);
-            Schema.prepare(connections);
+            Schema.prepare(new Database(database));
             RestoredSchema.adopt(connection, manifest.folderId(), folderId);
         } catch (SQLException e) {
             throw SqlFaults.of(e);

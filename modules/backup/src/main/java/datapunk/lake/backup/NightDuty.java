@@ -1,7 +1,7 @@
 package datapunk.lake.backup;
 
+import datapunk.lake.pg.Database;
 import datapunk.lake.pg.DatabaseAddress;
-import datapunk.lake.pg.WriteConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
@@ -14,11 +14,11 @@ final class NightDuty implements AutoCloseable {
     /** "lakebkup" in ASCII. */
     private static final long LOCK = 0x6c616b65626b7570L;
 
-    private final WriteConnections connections;
+    private final Database database;
     private @Nullable Connection session;
 
     NightDuty(DatabaseAddress database) {
-        this.connections = new WriteConnections(database, 1);
+        this.database = new Database(database);
     }
 
     /** The session that has the lock; null if another process has it. */
@@ -29,7 +29,7 @@ final class NightDuty implements AutoCloseable {
             return known;
         }
         close();
-        Connection fresh = connections.open();
+        Connection fresh = database.open();
         boolean taken = false;
         try {
             fresh.setAutoCommit(true);

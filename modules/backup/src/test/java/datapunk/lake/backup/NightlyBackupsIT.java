@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import datapunk.lake.bus.monitor.MonitorApi.Report;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
+import datapunk.lake.pg.Database;
 import datapunk.lake.pg.DatabaseAddress;
-import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.store.schema.Schema;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
@@ -37,8 +37,8 @@ class NightlyBackupsIT {
 
     @BeforeEach
     void aLakeWithAFix() throws SQLException {
-        try (var connections = new WriteConnections(DatabaseAddress.parse(database.url()), 1)) {
-            Schema.prepare(connections);
+        try (var connections = Database.at(database.url()).writers(1)) {
+            Schema.prepare(connections.database());
         }
         execute("insert into block (shard_key, stream, day, part, n, hash, t, lon, lat)"
                 + " values (1, 1, 1, 0, 1, '', '{1}', '{1}', '{1}')");

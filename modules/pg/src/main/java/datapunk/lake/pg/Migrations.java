@@ -13,6 +13,9 @@ import java.util.Map;
  * transaction; several processes may start at once.
  */
 public final class Migrations {
+    /** The SQLSTATE, of our own, for a database that this version must not use. */
+    static final String INCOMPATIBLE = "LK001";
+
     private static final long LOCK = 0x6c616b65L;
     private final Class<?> beside;
     private final List<String> names;
@@ -39,7 +42,7 @@ public final class Migrations {
      *
      * @param beforeUpdate runs if some are missing and others were applied by an earlier version
      * @return how many were applied
-     * @throws SQLException when one fails, or when a released one was edited
+     * @throws SQLException when one fails, when a released one was edited, or when the database is newer
      */
     public int apply(Connection connection, BeforeUpdate beforeUpdate) throws SQLException {
         connection.setAutoCommit(true);
@@ -62,6 +65,16 @@ public final class Migrations {
                 applied.put(rows.getString(1), rows.getString(2));
             }
         }
+        List<String> unknown = applied.keySet().stream()
+                .filter(name -> !names.contains(name))
+                .sorted()
+                .toList();
+        if (!unknown.isEmpty()) {
+            throw new SQLException(
+                    "This database was updated by a newer version of the lake (unknown migration " + unknown.getLast()
+                            + "). Nothing has been changed. Update the lake, or restore a backup made by this version.",
+                    INCOMPATIBLE);
+        }
         if (!applied.isEmpty() && !applied.keySet().containsAll(names)) {
             beforeUpdate.run();
         }
@@ -76,7 +89,8 @@ public final class Migrations {
             } else if (!known.equals(hash)) {
                 throw new SQLException(
                         "The migration " + name
-                                + " was changed after it had been applied; use the version of the lake that made this database.");
+                                + " was changed after it had been applied; use the version of the lake that made this database.",
+                        INCOMPATIBLE);
             }
         }
         return count;

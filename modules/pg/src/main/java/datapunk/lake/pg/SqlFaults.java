@@ -25,6 +25,8 @@ public final class SqlFaults {
     public static final String FULL = "database-full";
     /** The database lets nobody in with this address. */
     public static final String REFUSED = "database-refused";
+    /** An encrypted connection cannot be made as the URL asks. */
+    public static final String TLS = "database-tls";
 
     private static final Logger LOG = Logger.getLogger(SqlFaults.class.getName());
 
@@ -116,7 +118,7 @@ public final class SqlFaults {
         return String.valueOf(error.getMessage()).toLowerCase(Locale.ROOT);
     }
 
-    private static Optional<String> state(Throwable error) {
+    static Optional<String> state(Throwable error) {
         return find(error, e -> sqlState(e) != null).map(SqlFaults::sqlState);
     }
 
@@ -127,7 +129,7 @@ public final class SqlFaults {
     }
 
     /** The first of an error and its causes that is like this. */
-    private static Optional<Throwable> find(Throwable error, Predicate<Throwable> wanted) {
+    static Optional<Throwable> find(Throwable error, Predicate<Throwable> wanted) {
         for (@Nullable Throwable e = error; e != null; e = e.getCause()) {
             if (wanted.test(e)) {
                 return Optional.of(e);

@@ -1,33 +1,59 @@
 package datapunk.lake.pg;
 
+import com.zaxxer.hikari.HikariDataSource;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Semaphore;
+import java.sql.SQLTransientConnectionException;
+import java.time.Duration;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /**
- * A small pool of JDBC connections for bulk writing, because the reactive client has no COPY. For virtual threads:
- * taking a connection blocks. A connection that failed is closed and not used again.
+ * A pool of JDBC connections for bulk writing, because the reactive client has no COPY. For virtual threads: taking a
+ * connection blocks. A connection that failed is closed and not used again. {@link Database#writers} creates it.
  */
 public final class WriteConnections implements AutoCloseable {
-    /** A plan made while the tables of a new lake are empty would read them whole for each file later. */
-    private static final String PLAN_EACH_TIME = "set plan_cache_mode = force_custom_plan";
+    /** How soon a waiting caller learns that the server is down. */
+    private static final Duration ATTEMPT = Duration.ofSeconds(1);
 
-    private final DatabaseAddress databaseAddress;
-    private final Semaphore permits;
-    private final Queue<Connection> idle = new ConcurrentLinkedQueue<>();
+    /** How long a caller waits while long transactions hold all connections. */
+    private static final Duration BUSY_LIMIT = Duration.ofMinutes(10);
 
-    /** At most {@code size} connections to this database. */
-    public WriteConnections(DatabaseAddress databaseAddress, int size) {
-        this.databaseAddress = databaseAddress;
-        this.permits = new Semaphore(size, true);
+    /** Held here because a logger loses its level once it is collected. */
+    private static final Logger POOL_LOG = Logger.getLogger("com.zaxxer.hikari");
+
+    static {
+        POOL_LOG.setLevel(Level.WARNING);
     }
 
-    /** Address of the database. */
-    public DatabaseAddress address() {
-        return databaseAddress;
+    private final Database database;
+    private final HikariDataSource pool = new HikariDataSource();
+
+    WriteConnections(Database database, int size) {
+        this.database = database;
+        pool.setDataSource(new PGSimpleDataSource() {
+            @Override
+            public Connection getConnection() throws SQLException {
+                return database.open();
+            }
+        });
+        pool.setPoolName("lake-writer");
+        pool.setMaximumPoolSize(size);
+        pool.setMinimumIdle(0);
+        pool.setAutoCommit(false);
+        pool.setInitializationFailTimeout(-1);
+        pool.setConnectionTimeout(ATTEMPT.toMillis());
+    }
+
+    /** The database that the connections lead to. */
+    public Database database() {
+        return database;
+    }
+
+    /** A connection outside the pool; see {@link Database#open}. */
+    public Connection open() throws SQLException {
+        return database.open();
     }
 
     /** Work to be done in one transaction. */
@@ -38,70 +64,41 @@ public final class WriteConnections implements AutoCloseable {
 
     /** Runs the work in a transaction of its own. */
     public <T> T transaction(Work<T> work) throws SQLException {
-        permits.acquireUninterruptibly();
-        try {
-            Connection connection = borrow();
-            boolean healthy = false;
+        try (Connection lease = borrow()) {
+            Connection connection = lease.unwrap(Connection.class);
+            boolean committed = false;
             try {
                 T result = work.run(connection);
                 connection.commit();
-                healthy = true;
+                committed = true;
                 return result;
             } finally {
-                giveBack(connection, healthy);
+                if (!committed) { // a rollback would wait forever behind an unfinished COPY
+                    connection.abort(Runnable::run);
+                    pool.evictConnection(lease);
+                }
             }
-        } finally {
-            permits.release();
         }
     }
 
     private Connection borrow() throws SQLException {
-        Connection connection = idle.poll();
-        while (connection != null) {
-            if (connection.isValid(2)) {
-                return connection;
+        long start = System.nanoTime();
+        while (true) {
+            try {
+                return pool.getConnection();
+            } catch (SQLTransientConnectionException e) {
+                if (e.getCause() != null) { // the last attempt to connect failed
+                    throw e;
+                }
+                if (System.nanoTime() - start > BUSY_LIMIT.toNanos()) {
+                    throw new SQLException("All connections are in use", "55P03", e);
+                }
             }
-            closeQuietly(connection);
-            connection = idle.poll();
-        }
-        return open();
-    }
-
-    /** A new connection with autocommit off, which the caller closes. */
-    public Connection open() throws SQLException {
-        var properties = databaseAddress.credentials();
-        properties.setProperty("ApplicationName", "lake-writer");
-        properties.setProperty("tcpKeepAlive", "true");
-        properties.setProperty("connectTimeout", "5");
-        Connection connection = DriverManager.getConnection(databaseAddress.jdbcUrl(), properties);
-        try (var s = connection.createStatement()) {
-            s.execute(PLAN_EACH_TIME);
-        }
-        connection.setAutoCommit(false);
-        return connection;
-    }
-
-    private void giveBack(Connection connection, boolean healthy) {
-        if (healthy) {
-            idle.add(connection);
-            return;
-        }
-        closeQuietly(connection);
-    }
-
-    private static void closeQuietly(Connection connection) {
-        try {
-            connection.close();
-        } catch (SQLException e) {
-            java.util.logging.Logger.getLogger(WriteConnections.class.getName())
-                    .fine("event=close-failed " + e.getMessage());
         }
     }
 
     @Override
     public void close() {
-        for (Connection c = idle.poll(); c != null; c = idle.poll()) {
-            closeQuietly(c);
-        }
+        pool.close();
     }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** PostgreSQL understands what {@link CopyWriter} writes, and {@link RowBytes} reads it back. */
 class CopyIT {
     private static final WriteConnections WRITERS =
-            new WriteConnections(DatabaseAddress.parse(TestServers.database().url()), 2);
+            Database.at(TestServers.database().url()).writers(2);
 
     private static Connection prepared(Connection c, String columns) throws SQLException {
         try (var s = c.createStatement()) {

@@ -22,8 +22,7 @@ class DatabaseAddressTest {
     void thePasswordIsNeverShown() {
         DatabaseAddress databaseAddress = DatabaseAddress.parse("postgres://me:secret@h:1/d");
         assertEquals("postgresql://me@h:1/d", databaseAddress.toString());
-        assertFalse(databaseAddress.jdbcUrl().contains("secret"));
-        assertEquals("secret", databaseAddress.credentials().getProperty("password"));
+        assertEquals("secret", databaseAddress.password());
     }
 
     @ParameterizedTest

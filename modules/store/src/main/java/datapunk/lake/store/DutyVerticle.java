@@ -4,10 +4,11 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.live.DutyApi;
 import datapunk.lake.model.hash.Hash64;
+import datapunk.lake.pg.Database;
+import datapunk.lake.pg.Purpose;
 import datapunk.lake.pg.SqlFaults;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
-import io.vertx.pgclient.PgConnectOptions;
 import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.Tuple;
 import java.util.concurrent.TimeUnit;
@@ -23,12 +24,12 @@ final class DutyVerticle extends VerticleBase {
     private static final int ANSWER_SECONDS = 8;
 
     private final Bus bus;
-    private final PgConnectOptions options;
+    private final Database database;
     private @Nullable Future<PgConnection> session;
 
-    DutyVerticle(Bus bus, PgConnectOptions options) {
+    DutyVerticle(Bus bus, Database database) {
         this.bus = bus;
-        this.options = options;
+        this.database = database;
     }
 
     @Override
@@ -45,7 +46,7 @@ final class DutyVerticle extends VerticleBase {
 
     private Future<DutyApi.Duty> take(DutyApi.TakeDuty duty) {
         if (session == null) {
-            session = PgConnection.connect(vertx, options)
+            session = database.session(vertx, Purpose.LOCKS)
                     .onSuccess(fresh -> fresh.query(KEEP_ALIVE).execute());
         }
         return session.compose(connection ->

@@ -92,6 +92,7 @@ public final class RunningLake implements AutoCloseable {
                     config.data(),
                     DataFolderId.of(config.data()),
                     version);
+            backedUp.database().options().notices().forEach(notice -> notice(notice, steps));
             SchemaUpdate.run(config.backup(), backedUp, steps);
             Vertx vertx = Vertx.vertx(new VertxOptions().setPreferNativeTransport(true));
             closeables.push(() -> Futures.await(vertx.close()));
@@ -132,13 +133,15 @@ public final class RunningLake implements AutoCloseable {
 
     private static void closeToOthers(Path data, StepPrinter steps) {
         try {
-            DataFolder.makePrivate(data).ifPresent(sentence -> {
-                steps.print("  Notice: " + sentence);
-                Logs.notice(sentence);
-            });
+            DataFolder.makePrivate(data).ifPresent(sentence -> notice(sentence, steps));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static void notice(String sentence, StepPrinter steps) {
+        steps.print("  Notice: " + sentence);
+        Logs.notice(sentence);
     }
 
     private static Path uploads(LakeConfig config) {
@@ -195,10 +198,7 @@ public final class RunningLake implements AutoCloseable {
     private static CacheConfig cache(LakeConfig config, Backends backends, StepPrinter steps) {
         CacheConfig cache = CacheConfig.of(
                 config.cache(), backends.redisUrl(), Runtime.getRuntime().maxMemory());
-        for (String notice : cache.notices()) {
-            steps.print("  Notice: " + notice);
-            Logs.notice(notice);
-        }
+        cache.notices().forEach(notice -> notice(notice, steps));
         return cache.withSnapshotFile(config.data().resolve("cache").resolve("warm.snapshot"));
     }
 

@@ -7,7 +7,7 @@ import datapunk.lake.backup.BackupFolder;
 import datapunk.lake.backup.BackupWriter;
 import datapunk.lake.backup.Manifest;
 import datapunk.lake.bus.FaultException;
-import datapunk.lake.pg.WriteConnections;
+import datapunk.lake.pg.Database;
 import datapunk.lake.servers.ServerException;
 import datapunk.lake.store.schema.LakeContents;
 import datapunk.lake.store.schema.Schema;
@@ -22,20 +22,19 @@ final class SchemaUpdate {
 
     /** @throws BackupException when the backup cannot be made; then nothing has changed */
     static void run(LakeConfig.Backup backup, BackedUpLake lake, StepPrinter steps) {
-        try (var connections = new WriteConnections(lake.database(), 1)) {
-            Schema.prepare(connections, () -> {
-                if (backup.beforeUpdate() && needsBackup(connections, backup.folder())) {
-                    steps.print("  backing up before this update …");
-                    steps.run("backup before this update", () -> write(backup, lake));
-                }
-                steps.print("  updating the database …");
-            });
-        }
+        var database = new Database(lake.database());
+        Schema.prepare(database, () -> {
+            if (backup.beforeUpdate() && needsBackup(database, backup.folder())) {
+                steps.print("  backing up before this update …");
+                steps.run("backup before this update", () -> write(backup, lake));
+            }
+            steps.print("  updating the database …");
+        });
     }
 
     /** Whether there is data that the last backup does not have. */
-    private static boolean needsBackup(WriteConnections connections, Path folder) throws SQLException {
-        try (Connection connection = connections.open()) {
+    private static boolean needsBackup(Database database, Path folder) throws SQLException {
+        try (Connection connection = database.open()) {
             LakeContents contents = LakeContents.read(connection);
             return !contents.isEmpty() && !new BackupFolder(folder).lastHolds(contents);
         }

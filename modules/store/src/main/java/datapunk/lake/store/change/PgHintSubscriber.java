@@ -2,8 +2,6 @@ package datapunk.lake.store.change;
 
 import datapunk.lake.model.Owner;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
-import io.vertx.pgclient.PgConnectOptions;
 import io.vertx.pgclient.pubsub.PgChannel;
 import io.vertx.pgclient.pubsub.PgSubscriber;
 import java.util.logging.Level;
@@ -20,9 +18,9 @@ public final class PgHintSubscriber {
 
     private final PgSubscriber subscriber;
 
-    /** Subscribes to the hints of this database. */
-    public PgHintSubscriber(Vertx vertx, PgConnectOptions options) {
-        this.subscriber = PgSubscriber.subscriber(vertx, options);
+    /** Subscribes to the hints with a subscriber that is not connected yet. */
+    public PgHintSubscriber(PgSubscriber subscriber) {
+        this.subscriber = subscriber;
         subscriber.reconnectPolicy(PgHintSubscriber::retryDelay);
     }
 

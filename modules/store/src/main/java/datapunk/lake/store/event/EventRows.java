@@ -11,7 +11,8 @@ import datapunk.lake.bus.store.live.EventApi.ReadEvents;
 import datapunk.lake.model.Locality;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.live.Position;
-import datapunk.lake.store.live.Queries;
+import datapunk.lake.pg.Queries;
+import datapunk.lake.store.live.Columns;
 import datapunk.lake.store.write.EventWriter;
 import io.vertx.core.Future;
 import io.vertx.sqlclient.Row;
@@ -66,7 +67,7 @@ final class EventRows {
                         row.getLong("id"),
                         row.getUUID("import_id"),
                         Ledger.Status.valueOf(row.getString("status").toUpperCase(Locale.ROOT)),
-                        Queries.counts(row));
+                        Columns.counts(row));
             case DAYS -> days(row);
         });
     }

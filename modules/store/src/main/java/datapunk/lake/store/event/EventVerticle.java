@@ -8,7 +8,7 @@ import datapunk.lake.bus.store.live.EventApi.Events;
 import datapunk.lake.bus.store.live.EventApi.ReadEvents;
 import datapunk.lake.bus.store.live.WebhookApi;
 import datapunk.lake.model.Owner;
-import datapunk.lake.store.live.Queries;
+import datapunk.lake.pg.Queries;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.sqlclient.Pool;

@@ -15,7 +15,7 @@ import datapunk.lake.bus.store.live.WebhookApi.WebhookStatus;
 import datapunk.lake.bus.store.live.WebhookApi.WebhookTested;
 import datapunk.lake.bus.store.live.WebhookApi.Webhooks;
 import datapunk.lake.model.Owner;
-import datapunk.lake.store.live.Queries;
+import datapunk.lake.pg.Queries;
 import io.vertx.core.Future;
 import io.vertx.sqlclient.Row;
 import java.net.URI;

@@ -18,8 +18,11 @@ import datapunk.lake.model.live.App;
 import datapunk.lake.model.live.MessageSettings;
 import datapunk.lake.model.live.SpeedUnit;
 import datapunk.lake.model.table.DayTable;
+import datapunk.lake.pg.Queries;
+import datapunk.lake.pg.SqlFaults;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import io.vertx.pgclient.PgException;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.Row;
 import java.text.Normalizer;
@@ -47,8 +50,8 @@ public final class DeviceRows {
 
     /** The devices in this database. @param urgent connections that no question takes, for what a sender waits for */
     public DeviceRows(Pool pool, Pool urgent) {
-        this.queries = new Queries(pool);
-        this.urgent = new Queries(urgent);
+        this.queries = new Queries(pool, DeviceRows.class, DeviceRows::fault);
+        this.urgent = new Queries(urgent, DeviceRows.class, DeviceRows::fault);
     }
 
     static FaultException unknown() {
@@ -79,7 +82,7 @@ public final class DeviceRows {
 
     Future<Device> tagged(TaggedDevice asked) {
         String gateway = asked.gateway().orElse("");
-        String tag = Queries.storable(asked.tag());
+        String tag = Columns.storable(asked.tag());
         return persistently(
                 ATTEMPTS,
                 () -> urgent.list(
@@ -127,7 +130,7 @@ public final class DeviceRows {
                             DeviceRows::device,
                             owner.shard(),
                             id,
-                            Queries.storable(profile.name()),
+                            Columns.storable(profile.name()),
                             profile.own(),
                             profile.forwards(),
                             profile.friends(),
@@ -146,7 +149,7 @@ public final class DeviceRows {
                         "device_key",
                         _ -> Done.DONE,
                         asked.owner().shard(),
-                        Queries.storable(asked.id()),
+                        Columns.storable(asked.id()),
                         asked.key().map(DeviceApi.Key::hash).orElse(null),
                         asked.key().map(DeviceRows::expires).orElse(null))
                 .map(changed -> changed.stream().findAny().orElseThrow(DeviceRows::unknown));
@@ -163,7 +166,7 @@ public final class DeviceRows {
     }
 
     private static Device unexpired(Row row) {
-        if (Queries.optional(row, "key_expires").orElse(Long.MAX_VALUE) <= System.currentTimeMillis()) {
+        if (Columns.optional(row, "key_expires").orElse(Long.MAX_VALUE) <= System.currentTimeMillis()) {
             throw Fault.user(DeviceApi.KEY_EXPIRED, "This key has expired; make a new one on the page Devices.")
                     .exception();
         }
@@ -182,9 +185,9 @@ public final class DeviceRows {
                 device(row),
                 row.getOffsetDateTime("created").toInstant().toEpochMilli(),
                 Optional.ofNullable(row.getString("key_hash"))
-                        .map(hash -> new DeviceApi.Key(hash, Queries.optional(row, "key_expires"))),
-                Queries.optional(row, "last"),
-                Queries.optional(row, "silence"),
+                        .map(hash -> new DeviceApi.Key(hash, Columns.optional(row, "key_expires"))),
+                Columns.optional(row, "last"),
+                Columns.optional(row, "silence"),
                 Optional.ofNullable(row.getLong("time"))
                         .map(time -> LatestNews.position(
                                 time,
@@ -193,7 +196,7 @@ public final class DeviceRows {
                                 Gazetteer.load()::localityOfCell)),
                 Optional.ofNullable(row.getLong("battery_time"))
                         .map(time -> new DeviceStatus.Battery(time, row.getDouble("battery"))),
-                Queries.counts(row));
+                Columns.counts(row));
     }
 
     /** The device in the columns of its table. */
@@ -220,15 +223,22 @@ public final class DeviceRows {
 
     static JsonObject json(MessageSettings settings) {
         var mapping = new JsonObject();
-        settings.mapping().forEach((field, pointer) -> mapping.put(Queries.storable(field), Queries.storable(pointer)));
+        settings.mapping().forEach((field, pointer) -> mapping.put(Columns.storable(field), Columns.storable(pointer)));
         return JsonObject.of(
                 "app",
                 settings.app().code(),
                 "speedUnit",
                 settings.speedUnit().map(SpeedUnit::code).orElse(""),
                 "secret",
-                Queries.storable(settings.secret()),
+                Columns.storable(settings.secret()),
                 "mapping",
                 mapping);
+    }
+
+    private static FaultException fault(Throwable error) {
+        return error instanceof PgException pg && "live_device_key_hash_key".equals(pg.getConstraint())
+                ? Fault.user("key-taken", "Another device has this key; choose another one, or let the lake make one.")
+                        .exception()
+                : SqlFaults.of(error);
     }
 }

@@ -231,9 +231,9 @@ final class Fold {
                                 "reason",
                                 r.reason(),
                                 "field",
-                                Queries.storable(r.field()),
+                                Columns.storable(r.field()),
                                 "fragment",
-                                Queries.storable(r.fragment()))
+                                Columns.storable(r.fragment()))
                         .encode()));
         statements.update(
                 "message_keep",
@@ -244,7 +244,7 @@ final class Fold {
                 rejected.tells().end().orElseThrow(),
                 rejects.toString(),
                 TailFormat.bytes(rejected),
-                rejected.senders().stream().map(Queries::storable).toArray(String[]::new));
+                rejected.senders().stream().map(Columns::storable).toArray(String[]::new));
         return rejected.rejects().size();
     }
 
@@ -276,7 +276,7 @@ final class Fold {
                         senders.values().stream().map(Sender::device).toArray(String[]::new),
                         senders.values().stream()
                                 .map(Sender::name)
-                                .map(Queries::storable)
+                                .map(Columns::storable)
                                 .toArray(String[]::new));
                 var added = s.executeQuery()) {
             while (added.next()) {

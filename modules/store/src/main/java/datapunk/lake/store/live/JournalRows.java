@@ -11,6 +11,7 @@ import datapunk.lake.bus.store.live.TailApi.KeptMessage;
 import datapunk.lake.bus.store.live.TailApi.KeptMessages;
 import datapunk.lake.bus.store.live.TailApi.ReadRejected;
 import datapunk.lake.model.Owner;
+import datapunk.lake.pg.Queries;
 import io.vertx.core.Future;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.Row;
@@ -24,7 +25,7 @@ public final class JournalRows {
 
     /** The journals in this database. */
     public JournalRows(Pool pool) {
-        this.queries = new Queries(pool);
+        this.queries = new Queries(pool, JournalRows.class);
     }
 
     Future<Journals> list(ListJournals asked) {
@@ -40,7 +41,7 @@ public final class JournalRows {
     }
 
     private Future<?> require(Owner owner, String device) {
-        return queries.list("device_known", row -> row, owner.shard(), Queries.storable(device))
+        return queries.list("device_known", row -> row, owner.shard(), Columns.storable(device))
                 .map(found -> found.stream().findAny().orElseThrow(DeviceRows::unknown));
     }
 
@@ -53,7 +54,7 @@ public final class JournalRows {
                 row.getLong("first"),
                 row.getLong("last"),
                 row.getLong("messages"),
-                Queries.counts(row),
+                Columns.counts(row),
                 reasons);
     }
 

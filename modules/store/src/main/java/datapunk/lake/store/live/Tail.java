@@ -12,6 +12,7 @@ import datapunk.lake.model.Item;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.table.DayTable;
+import datapunk.lake.pg.Queries;
 import datapunk.lake.store.day.ChangeBuilder;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -26,7 +27,7 @@ public final class Tail {
 
     /** The tail in this database. */
     public Tail(Pool pool) {
-        this.queries = new Queries(pool);
+        this.queries = new Queries(pool, Tail.class);
     }
 
     /**

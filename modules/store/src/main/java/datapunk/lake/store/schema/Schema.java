@@ -1,11 +1,8 @@
 package datapunk.lake.store.schema;
 
 import datapunk.lake.bus.Fault;
-import datapunk.lake.bus.FaultException;
-import datapunk.lake.pg.DatabaseAddress;
+import datapunk.lake.pg.Database;
 import datapunk.lake.pg.Migrations;
-import datapunk.lake.pg.SqlFaults;
-import datapunk.lake.pg.WriteConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -43,34 +40,19 @@ public final class Schema {
      * @return how many migrations were applied
      * @throws datapunk.lake.bus.FaultException with a sentence that says what to do
      */
-    public static int prepare(WriteConnections writeConnections) {
-        return prepare(writeConnections, () -> {});
+    public static int prepare(Database database) {
+        return prepare(database, () -> {});
     }
 
     /** The same. @param beforeUpdate runs before migrations change a lake of an earlier version */
-    public static int prepare(WriteConnections writeConnections, Migrations.BeforeUpdate beforeUpdate) {
-        try (Connection connection = writeConnections.open()) {
+    public static int prepare(Database database, Migrations.BeforeUpdate beforeUpdate) {
+        try (Connection connection = database.openChecked()) {
             connection.setAutoCommit(true);
             requirePostgis(connection);
             return new Migrations(Schema.class, MIGRATIONS).apply(connection, beforeUpdate);
         } catch (SQLException e) {
-            throw toFault(SqlFaults.of(e), writeConnections.address());
+            throw database.explain(e);
         }
-    }
-
-    private static FaultException toFault(FaultException e, DatabaseAddress databaseAddress) {
-        if (e.fault().code().equals(SqlFaults.REFUSED)) {
-            return Fault.outside(SqlFaults.REFUSED, e.fault().detail() + " It names " + databaseAddress + ".")
-                    .exception();
-        }
-        if (!e.fault().code().equals(SqlFaults.AWAY)) {
-            return e;
-        }
-        return Fault.outside(
-                        SqlFaults.AWAY,
-                        "No PostgreSQL answers at " + databaseAddress.host() + ":" + databaseAddress.port()
-                                + "; start it, or correct lake.database.url.")
-                .exception();
     }
 
     private static void requirePostgis(Connection connection) throws SQLException {

@@ -12,7 +12,7 @@ import datapunk.lake.model.table.DayTable;
 import datapunk.lake.model.table.MeasurementTable;
 import datapunk.lake.pg.CopyReader;
 import datapunk.lake.pg.CopyWriter;
-import datapunk.lake.pg.DatabaseAddress;
+import datapunk.lake.pg.Database;
 import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.store.schema.Schema;
 import datapunk.lake.testkit.TestServers;
@@ -25,9 +25,8 @@ class BlockRowsIT {
     private static final WriteConnections WRITERS = writers();
 
     private static WriteConnections writers() {
-        var writeConnections = new WriteConnections(
-                DatabaseAddress.parse(TestServers.database().url()), 1);
-        Schema.prepare(writeConnections);
+        var writeConnections = Database.at(TestServers.database().url()).writers(1);
+        Schema.prepare(writeConnections.database());
         return writeConnections;
     }
 

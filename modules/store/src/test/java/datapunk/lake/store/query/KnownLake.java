@@ -17,7 +17,7 @@ import datapunk.lake.model.Locality;
 import datapunk.lake.model.Observation;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.hash.Hash64;
-import datapunk.lake.pg.DatabaseAddress;
+import datapunk.lake.pg.Database;
 import datapunk.lake.pg.Migrations;
 import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.store.index.LongList;
@@ -59,7 +59,7 @@ public final class KnownLake implements AutoCloseable {
     public KnownLake() throws SQLException {
         var database = TestServers.database();
         url = database.url();
-        writeConnections = new WriteConnections(DatabaseAddress.parse(url), 2);
+        writeConnections = Database.at(url).writers(2);
         writer = new StoreWriter(writeConnections, false);
         try (var connection = writeConnections.open()) {
             new Migrations(Schema.class, Schema.MIGRATIONS).apply(connection);

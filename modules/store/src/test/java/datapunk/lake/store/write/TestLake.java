@@ -17,6 +17,7 @@ import datapunk.lake.model.Fix;
 import datapunk.lake.model.Locality;
 import datapunk.lake.model.Observation;
 import datapunk.lake.model.Owner;
+import datapunk.lake.pg.Database;
 import datapunk.lake.pg.DatabaseAddress;
 import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.store.schema.Schema;
@@ -38,11 +39,11 @@ final class TestLake implements AutoCloseable {
     private static final DatabaseAddress DATABASE = DatabaseAddress.parse(URL);
 
     final Owner owner = new Owner(OWNERS.incrementAndGet());
-    final WriteConnections writeConnections = new WriteConnections(DATABASE, 4);
+    final WriteConnections writeConnections = new Database(DATABASE).writers(4);
     final StoreWriter writer = new StoreWriter(writeConnections, false);
 
     TestLake() {
-        Schema.prepare(writeConnections);
+        Schema.prepare(writeConnections.database());
     }
 
     /** A file of a test. Files of the same name have the same bytes. */

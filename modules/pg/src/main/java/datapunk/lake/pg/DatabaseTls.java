@@ -1,0 +1,144 @@
+package datapunk.lake.pg;
+
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.FaultException;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.ClientSSLOptions;
+import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.PemTrustOptions;
+import io.vertx.pgclient.SslMode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.util.Base64;
+import java.util.Optional;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.ssl.NonValidatingFactory;
+
+/**
+ * How connections to PostgreSQL are encrypted and verified. The files are read for each new connection, so renewed
+ * certificates need no restart.
+ *
+ * @param mode as {@code sslmode} of libpq
+ * @param authorities PEM file of the trusted certificates; empty for those that Java trusts
+ * @param certificate PEM file of the client certificate
+ * @param key its unencrypted key, in PEM or DER
+ */
+public record DatabaseTls(SslMode mode, Optional<Path> authorities, Optional<Path> certificate, Optional<Path> key) {
+    private static final byte DER_SEQUENCE = 0x30;
+
+    /** Whether the certificate of the server is checked. */
+    public boolean verifies() {
+        return mode == SslMode.VERIFY_CA || mode == SslMode.VERIFY_FULL;
+    }
+
+    /** The trusted certificates in PEM. */
+    public String trustedPem() {
+        if (authorities.isPresent()) {
+            return new String(read("sslrootcert", authorities.get()), StandardCharsets.ISO_8859_1);
+        }
+        try {
+            var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            factory.init((KeyStore) null);
+            var text = new StringBuilder();
+            for (X509Certificate issuer : ((X509TrustManager) factory.getTrustManagers()[0]).getAcceptedIssuers()) {
+                text.append(pem("CERTIFICATE", issuer.getEncoded()));
+            }
+            return text.toString();
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("Cannot read the certificate authorities of Java", e);
+        }
+    }
+
+    /** The options of the reactive client. */
+    ClientSSLOptions reactive() {
+        var options = new ClientSSLOptions()
+                .setHostnameVerificationAlgorithm(mode == SslMode.VERIFY_FULL ? "HTTPS" : "")
+                .setTrustAll(!verifies());
+        if (verifies()) {
+            options.setTrustOptions(trust());
+        }
+        identity().ifPresent(options::setKeyCertOptions);
+        return options;
+    }
+
+    /** The same for the JDBC driver, which checks the host name itself. */
+    SSLContext context() throws GeneralSecurityException {
+        var context = SSLContext.getInstance("TLS");
+        context.init(keyManagers(), trustManagers(), null);
+        return context;
+    }
+
+    /** Reads all files, and throws a fault that names the one that cannot be used. */
+    void check() {
+        keyManagers();
+        trustManagers();
+    }
+
+    private TrustManager[] trustManagers() {
+        if (!verifies()) {
+            return new TrustManager[] {new NonValidatingFactory.NonValidatingTM()};
+        }
+        PemTrustOptions trust = trust();
+        try {
+            return trust.getTrustManagerFactory(null).getTrustManagers();
+        } catch (Exception e) {
+            throw unusable("sslrootcert in lake.database.url is not a PEM file of certificates", e);
+        }
+    }
+
+    private KeyManager @Nullable [] keyManagers() {
+        Optional<PemKeyCertOptions> identity = identity();
+        try {
+            return identity.isEmpty()
+                    ? null
+                    : identity.get().getKeyManagerFactory(null).getKeyManagers();
+        } catch (Exception e) {
+            throw unusable("sslcert and sslkey in lake.database.url are not a certificate and its unencrypted key", e);
+        }
+    }
+
+    private PemTrustOptions trust() {
+        return new PemTrustOptions().addCertValue(Buffer.buffer(trustedPem()));
+    }
+
+    private Optional<PemKeyCertOptions> identity() {
+        if (certificate.isEmpty() || key.isEmpty()) {
+            return Optional.empty();
+        }
+        byte[] secret = read("sslkey", key.get());
+        boolean der = secret.length > 0 && secret[0] == DER_SEQUENCE;
+        return Optional.of(new PemKeyCertOptions()
+                .setCertValue(Buffer.buffer(read("sslcert", certificate.get())))
+                .setKeyValue(der ? Buffer.buffer(pem("PRIVATE KEY", secret)) : Buffer.buffer(secret)));
+    }
+
+    private static String pem(String type, byte[] der) {
+        String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der);
+        return "-----BEGIN " + type + "-----\n" + lines + "\n-----END " + type + "-----\n";
+    }
+
+    private static byte[] read(String option, Path file) {
+        try {
+            return Files.readAllBytes(file);
+        } catch (IOException _) {
+            throw Fault.outside(
+                            SqlFaults.TLS, "Cannot read " + file + ", which " + option + " in lake.database.url names.")
+                    .exception();
+        }
+    }
+
+    private static FaultException unusable(String problem, Exception cause) {
+        return Fault.outside(SqlFaults.TLS, problem + " (" + cause.getMessage() + ").")
+                .exception();
+    }
+}
