@@ -21,6 +21,13 @@ record ConnectionFaults(DatabaseAddress address) {
         if (state.equals(Migrations.INCOMPATIBLE)) {
             return fault("database-incompatible", said);
         }
+        if (said.contains(JdbcTlsFactory.class.getName())) {
+            return fault(
+                    SqlFaults.TLS,
+                    "Cannot use the TLS files that lake.database.url names ("
+                            + root(error).getMessage() + ")."
+                            + " sslrootcert and sslcert must be PEM certificates, and sslkey an unencrypted key.");
+        }
         if (said.contains("PgjdbcHostnameVerifier")) {
             return fault(
                     SqlFaults.TLS,
@@ -39,13 +46,17 @@ record ConnectionFaults(DatabaseAddress address) {
     }
 
     private String handshake(Throwable error) {
-        Throwable root = SqlFaults.find(error, e -> e.getCause() == null).orElse(error);
+        Throwable root = root(error);
         if (SqlFaults.find(error, CertificateException.class::isInstance).isPresent()) {
             return "The certificate of " + server() + " is not trusted (" + root.getMessage() + "). Set sslrootcert"
                     + " in lake.database.url to the file of the certificate authority that issued it.";
         }
         return "TLS with " + server() + " failed (" + root.getMessage()
                 + "). Check sslmode, sslcert and sslkey in lake.database.url.";
+    }
+
+    private static Throwable root(Throwable error) {
+        return SqlFaults.find(error, e -> e.getCause() == null).orElse(error);
     }
 
     private String refusal(String said) {

@@ -143,13 +143,11 @@ public final class Database {
     }
 
     /**
-     * Like {@link #open}, for the first connection of a start or a command: it also checks the certificate files and
-     * that the connection keeps its session.
+     * Like {@link #open}, for the first connection of a start or a command: it also checks that the connection keeps its session.
      *
      * @throws FaultException that says what is wrong and what to do
      */
     public Connection openChecked() {
-        address.options().tls().check();
         try {
             Connection connection = open();
             try {

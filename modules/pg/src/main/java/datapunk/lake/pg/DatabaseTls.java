@@ -1,7 +1,6 @@
 package datapunk.lake.pg;
 
 import datapunk.lake.bus.Fault;
-import datapunk.lake.bus.FaultException;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.ClientSSLOptions;
 import io.vertx.core.net.PemKeyCertOptions;
@@ -16,12 +15,10 @@ import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.Optional;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
-import org.jspecify.annotations.Nullable;
 import org.postgresql.ssl.NonValidatingFactory;
 
 /**
@@ -72,39 +69,18 @@ public record DatabaseTls(SslMode mode, Optional<Path> authorities, Optional<Pat
     }
 
     /** The same for the JDBC driver, which checks the host name itself. */
-    SSLContext context() throws GeneralSecurityException {
-        var context = SSLContext.getInstance("TLS");
-        context.init(keyManagers(), trustManagers(), null);
-        return context;
-    }
-
-    /** Reads all files, and throws a fault that names the one that cannot be used. */
-    void check() {
-        keyManagers();
-        trustManagers();
-    }
-
-    private TrustManager[] trustManagers() {
-        if (!verifies()) {
-            return new TrustManager[] {new NonValidatingFactory.NonValidatingTM()};
-        }
-        PemTrustOptions trust = trust();
-        try {
-            return trust.getTrustManagerFactory(null).getTrustManagers();
-        } catch (Exception e) {
-            throw unusable("sslrootcert in lake.database.url is not a PEM file of certificates", e);
-        }
-    }
-
-    private KeyManager @Nullable [] keyManagers() {
+    SSLContext context() throws Exception {
         Optional<PemKeyCertOptions> identity = identity();
-        try {
-            return identity.isEmpty()
-                    ? null
-                    : identity.get().getKeyManagerFactory(null).getKeyManagers();
-        } catch (Exception e) {
-            throw unusable("sslcert and sslkey in lake.database.url are not a certificate and its unencrypted key", e);
-        }
+        var context = SSLContext.getInstance("TLS");
+        context.init(
+                identity.isEmpty()
+                        ? null
+                        : identity.get().getKeyManagerFactory(null).getKeyManagers(),
+                verifies()
+                        ? trust().getTrustManagerFactory(null).getTrustManagers()
+                        : new TrustManager[] {new NonValidatingFactory.NonValidatingTM()},
+                null);
+        return context;
     }
 
     private PemTrustOptions trust() {
@@ -135,10 +111,5 @@ public record DatabaseTls(SslMode mode, Optional<Path> authorities, Optional<Pat
                             SqlFaults.TLS, "Cannot read " + file + ", which " + option + " in lake.database.url names.")
                     .exception();
         }
-    }
-
-    private static FaultException unusable(String problem, Exception cause) {
-        return Fault.outside(SqlFaults.TLS, problem + " (" + cause.getMessage() + ").")
-                .exception();
     }
 }

@@ -2,7 +2,6 @@ package datapunk.lake.pg;
 
 import io.vertx.pgclient.SslMode;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.Optional;
 import java.util.Properties;
 import org.postgresql.ssl.WrappedFactory;
@@ -13,7 +12,7 @@ import org.postgresql.ssl.WrappedFactory;
  */
 public final class JdbcTlsFactory extends WrappedFactory {
     /** Called by the driver with the properties of the connection. */
-    public JdbcTlsFactory(Properties properties) throws GeneralSecurityException {
+    public JdbcTlsFactory(Properties properties) throws Exception {
         var tls = new DatabaseTls(
                 SslMode.of(properties.getProperty("sslmode")),
                 path(properties, "sslrootcert"),
