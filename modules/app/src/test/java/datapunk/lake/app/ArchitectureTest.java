@@ -41,7 +41,7 @@ class ArchitectureTest {
             Map.entry("sample", Set.of()),
             Map.entry("servers", Set.of()),
             Map.entry("geo", Set.of("model")),
-            Map.entry("formats", Set.of("model")),
+            Map.entry("formats", Set.of("geo", "model")),
             Map.entry("timeline", Set.of("geo", "model")),
             Map.entry("bus", Set.of("geo", "model")),
             Map.entry("pg", Set.of("bus", "model")),
