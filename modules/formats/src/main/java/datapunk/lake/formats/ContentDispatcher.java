@@ -89,9 +89,10 @@ final class ContentDispatcher {
         var content = new Content(in, size, inside, level.siblings(inside), !level.isAmongOthers());
         Optional<WholeFolder> folder = level.folder(reader, readers.version(reader), path, visitor);
         if (folder.isPresent()) {
+            ReadOptions options = visitor.options(folder.get().info());
             folder.get()
                     .begin(inside)
-                    .flatMap(sink -> folder.get().end(read(reader, content, in, sink)))
+                    .flatMap(sink -> folder.get().end(read(reader, content.with(options), in, sink)))
                     .ifPresent(why -> level.addProblem(path, why));
             return;
         }
@@ -104,7 +105,10 @@ final class ContentDispatcher {
                 Optional.empty(),
                 Optional.empty());
         Optional<Sink> sink = visitor.enter(info);
-        leave(info, sink.isEmpty() ? SKIPPED : read(reader, content, in, sink.get()), level);
+        leave(
+                info,
+                sink.isEmpty() ? SKIPPED : read(reader, content.with(visitor.options(info)), in, sink.get()),
+                level);
     }
 
     /** The path within the innermost archive. */

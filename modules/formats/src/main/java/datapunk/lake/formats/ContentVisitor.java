@@ -15,6 +15,11 @@ public interface ContentVisitor {
      */
     Optional<Sink> enter(ContentInfo info);
 
+    /** The read options for a content that has been entered. */
+    default ReadOptions options(ContentInfo info) {
+        return ReadOptions.NONE;
+    }
+
     /**
      * The content has been read, skipped or given up. A whole folder is left at the end of its archive, after contents that
      * were entered later. A folder outside of archives is entered and left anew with each of its files.

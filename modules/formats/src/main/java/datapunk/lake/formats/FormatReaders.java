@@ -34,6 +34,11 @@ public final class FormatReaders {
         return all;
     }
 
+    /** The reader of this format, if there is one. */
+    public Optional<FormatReader> named(String format) {
+        return all.stream().filter(reader -> reader.format().equals(format)).findFirst();
+    }
+
     /** Version of all readers together: it grows when a reader is added or understands more. */
     public int version() {
         return all.stream().mapToInt(FormatReader::version).sum();

@@ -22,6 +22,11 @@ final class WholeFolder {
         this.sink = sink.map(FileSink::new);
     }
 
+    /** The content that its files form. */
+    ContentInfo info() {
+        return info;
+    }
+
     /** Whether this reader reads its files. */
     boolean isReadBy(FormatReader reader) {
         return info.format().equals(reader.format());

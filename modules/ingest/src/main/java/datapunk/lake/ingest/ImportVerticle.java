@@ -3,6 +3,7 @@ package datapunk.lake.ingest;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.ingest.IngestApi.CancelImport;
 import datapunk.lake.bus.ingest.IngestApi.ImportProgress;
@@ -14,9 +15,12 @@ import datapunk.lake.bus.ingest.IngestApi.RemoveKinds;
 import datapunk.lake.bus.ingest.IngestApi.RereadImport;
 import datapunk.lake.bus.ingest.IngestApi.StartImport;
 import datapunk.lake.bus.ingest.IngestApi.UndoImport;
+import datapunk.lake.bus.store.RereadApi.FileOptions;
+import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.StoreWriteApi.OpenImport;
 import datapunk.lake.bus.store.StoreWriteApi.Reread;
+import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.ingest.job.ImportJobs;
 import datapunk.lake.ingest.job.ImportResumer;
 import datapunk.lake.ingest.job.OriginalsCleaner;
@@ -84,6 +88,7 @@ final class ImportVerticle extends VerticleBase {
     }
 
     private Future<ImportStarted> startImport(StartImport start) {
+        FileOptions options = checked(start.options());
         return vertx.executeBlocking(() -> FolderExpander.expand(start.files()), false)
                 .map(files -> new OpenImport(
                         start.owner(),
@@ -92,8 +97,22 @@ final class ImportVerticle extends VerticleBase {
                         Objects.requireNonNull(files),
                         start.keep(),
                         start.without(),
-                        Optional.empty()))
+                        Optional.empty(),
+                        options))
                 .compose(this::open);
+    }
+
+    /** The options in their standard spelling; fault {@code option-invalid}. */
+    private static FileOptions checked(FileOptions options) {
+        try {
+            return new FileOptions(ReadOptions.normalized(options.values()), options.path());
+        } catch (IllegalArgumentException e) {
+            throw invalidOption(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static FaultException invalidOption(String message) {
+        return Fault.user("option-invalid", message).exception();
     }
 
     private Future<ImportStarted> open(OpenImport request) {
@@ -104,14 +123,25 @@ final class ImportVerticle extends VerticleBase {
     }
 
     private Future<ImportStarted> reread(RereadImport reread) {
-        return open(new OpenImport(
+        var request = new OpenImport(
                 reread.owner(),
                 UUID.randomUUID(),
                 false,
                 List.of(),
                 true,
                 Set.of(),
-                Optional.of(new Reread(reread.id(), reread.acceptFewer(), reread.with()))));
+                Optional.of(new Reread(reread.id(), reread.acceptFewer(), reread.with())),
+                checked(reread.options()));
+        if (reread.options().path().isEmpty()) {
+            return open(request);
+        }
+        String path = reread.options().path().get();
+        return bus.ask(StoreApi.READ_IMPORT, new StoreApi.ReadImport(reread.owner(), reread.id()))
+                .compose(ledger ->
+                        ledger.files().stream().anyMatch(line -> line.path().equals(path))
+                                ? open(request)
+                                : Future.failedFuture(invalidOption(
+                                        "That import has no file with this path. Use a path from its ledger.")));
     }
 
     private Future<KindsRemoved> removeKinds(RemoveKinds remove) {

@@ -19,6 +19,7 @@ import java.util.function.LongSupplier;
  * @param pollInterval interval between two searches for imports whose process has died and for requests to cancel
  * @param readers the readers of all formats
  * @param clock tells which records lie in the future
+ * @param maskSecrets whether passwords, tokens and card numbers are masked
  */
 record IngestConfig(
         ImportLimits limits,
@@ -27,8 +28,9 @@ record IngestConfig(
         LongSupplier freeBytes,
         Duration pollInterval,
         FormatReaders readers,
-        Clock clock) {
-    static IngestConfig standard(Path temporaryFiles, LongSupplier freeBytes) {
+        Clock clock,
+        boolean maskSecrets) {
+    static IngestConfig standard(Path temporaryFiles, LongSupplier freeBytes, boolean maskSecrets) {
         return new IngestConfig(
                 ImportLimits.DEFAULT,
                 RetryPolicy.DEFAULT,
@@ -36,6 +38,7 @@ record IngestConfig(
                 freeBytes,
                 Duration.ofSeconds(2),
                 FormatReaders.standard(),
-                Clock.systemUTC());
+                Clock.systemUTC(),
+                maskSecrets);
     }
 }

@@ -20,6 +20,7 @@ import datapunk.lake.ingest.pipeline.Pipeline;
 import datapunk.lake.ingest.pipeline.StageMetrics;
 import datapunk.lake.ingest.reread.RereadableFinder;
 import datapunk.lake.ingest.source.WalkFunction;
+import datapunk.lake.ingest.transform.SecretFilter;
 import datapunk.lake.ingest.transform.TransformVerticle;
 import datapunk.lake.ingest.transform.Transformer;
 import datapunk.lake.ingest.validate.ValidateVerticle;
@@ -66,7 +67,12 @@ public final class IngestModule implements LakeModule {
      * @param freeBytes what is free on the disk of the database, {@link Long#MAX_VALUE} when unknown; must not block
      */
     public IngestModule(Vertx vertx, Bus bus, Path temporaryFiles, LongSupplier freeBytes) {
-        this(vertx, bus, IngestConfig.standard(temporaryFiles, freeBytes));
+        this(vertx, bus, temporaryFiles, freeBytes, true);
+    }
+
+    /** The same. @param maskSecrets false to store passwords, tokens and card numbers as they are */
+    public IngestModule(Vertx vertx, Bus bus, Path temporaryFiles, LongSupplier freeBytes, boolean maskSecrets) {
+        this(vertx, bus, IngestConfig.standard(temporaryFiles, freeBytes, maskSecrets));
     }
 
     /** A module with other limits and intervals, for tests. */
@@ -106,7 +112,8 @@ public final class IngestModule implements LakeModule {
                 bus,
                 new Pipeline(bus, metrics),
                 walkFunction,
-                config.readers().version(),
+                config.readers(),
+                config.maskSecrets(),
                 validator,
                 config.limits(),
                 config.retryPolicy(),
@@ -114,12 +121,12 @@ public final class IngestModule implements LakeModule {
                 config.freeBytes());
         var jobs = new ImportJobs(context, PARALLEL_IMPORTS);
         var resumer = new ImportResumer(context, jobs, config.pollInterval());
+        var rereadable = new RereadableFinder(bus, config.readers(), SecretFilter.version(config.maskSecrets()));
         return deploy(new GatherVerticle(bus, new BatchGatherer()))
                 .compose(_ -> deploy(new EnrichVerticle(bus, new Enricher(localityOfCell, CELL_CACHE_BITS))))
-                .compose(_ -> deploy(new TransformVerticle(bus, new Transformer())))
+                .compose(_ -> deploy(new TransformVerticle(bus, new Transformer(config.maskSecrets()))))
                 .compose(_ -> deploy(new ValidateVerticle(bus, validator)))
-                .compose(_ ->
-                        deploy(new ImportVerticle(bus, jobs, resumer, new RereadableFinder(bus, config.readers()))))
+                .compose(_ -> deploy(new ImportVerticle(bus, jobs, resumer, rereadable)))
                 .compose(_ ->
                         deploy(new FolderVerticle(bus, config.readers(), config.temporaryFiles(), FOLDERS_INTERVAL)))
                 .compose(_ ->

@@ -75,7 +75,8 @@ abstract class ImportTestCase {
                 () -> Long.MAX_VALUE,
                 Duration.ofSeconds(2),
                 FormatReaders.standard(),
-                Clock.systemUTC());
+                Clock.systemUTC(),
+                true);
         return new IngestModule(
                 itsVertx, itsBus, config, walker, () -> cell -> new Locality("", "", "", "", "", "town" + cell % 7));
     }

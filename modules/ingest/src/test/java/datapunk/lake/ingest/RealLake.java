@@ -70,6 +70,12 @@ final class RealLake implements AutoCloseable {
 
     /** The same with its own way to read files. */
     RealLake(TestDatabase database, FormatReaders readers, Clock clock, WalkFunction walkFunction) throws Exception {
+        this(database, readers, clock, walkFunction, true);
+    }
+
+    /** The same with secret masking on or off. */
+    RealLake(TestDatabase database, FormatReaders readers, Clock clock, WalkFunction walkFunction, boolean mask)
+            throws Exception {
         bus.subscribe(IngestApi.FINISHED, finished::add);
         bus.answer(MonitorApi.REPORT, report -> {
             reports.add(report);
@@ -84,7 +90,8 @@ final class RealLake implements AutoCloseable {
                 () -> Long.MAX_VALUE,
                 Duration.ofMillis(400),
                 readers,
-                clock);
+                clock,
+                mask);
         ingest = new IngestModule(vertx, bus, config, walkFunction, () -> Gazetteer.load()::localityOfCell);
         ingest.start().await(GUARD_SECONDS, TimeUnit.SECONDS);
     }

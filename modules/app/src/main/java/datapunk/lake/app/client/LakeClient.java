@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -37,20 +38,22 @@ public final class LakeClient implements AutoCloseable {
 
     /** Starts an import of files and folders on this machine. @return its id */
     public String startImport(List<Path> paths) {
-        return startImport(paths, List.of());
+        return startImport(paths, List.of(), Map.of());
     }
 
     /**
      * Starts an import that leaves something out.
      *
      * @param without kinds of data that it leaves out, such as {@code mail}
+     * @param options read options by their names in the API
      * @return its id
      */
-    public String startImport(List<Path> paths, List<String> without) {
+    public String startImport(List<Path> paths, List<String> without, Map<String, String> options) {
         var files = new JsonArray();
         paths.forEach(path -> files.add(path.toAbsolutePath().normalize().toString()));
-        return send("POST", "/api/imports", new JsonObject().put("paths", files).put("without", new JsonArray(without)))
-                .getString("id");
+        JsonObject body = new JsonObject().put("paths", files).put("without", new JsonArray(without));
+        options.forEach(body::put);
+        return send("POST", "/api/imports", body).getString("id");
     }
 
     /** Starts an import of the sample. @return its id */
@@ -83,17 +86,26 @@ public final class LakeClient implements AutoCloseable {
         return send("GET", "/api/imports/rereadable", null);
     }
 
+    /** Starts a reread that keeps the read options of each file. @return id of the new import */
+    public String reread(String id, boolean acceptFewer, List<String> with) {
+        return reread(id, acceptFewer, with, Map.of());
+    }
+
     /**
      * Starts to read the files of an import again.
      *
      * @param acceptFewer whether a reading may take the place of an earlier one that states more
      * @param with kinds of data that were left out or removed, and are to be read now
+     * @param options read options by their names in the API
      * @return id of the new import
      */
-    public String reread(String id, boolean acceptFewer, List<String> with) {
+    public String reread(String id, boolean acceptFewer, List<String> with, Map<String, String> options) {
         String wishes =
                 "?acceptFewer=" + acceptFewer + (with.isEmpty() ? "" : "&with=" + encoded(String.join(",", with)));
-        return send("POST", "/api/imports/" + id + "/reread" + wishes, new JsonObject())
+        var query = new StringBuilder(wishes);
+        options.forEach(
+                (name, value) -> query.append('&').append(name).append('=').append(encoded(value)));
+        return send("POST", "/api/imports/" + id + "/reread" + query, new JsonObject())
                 .getString("id");
     }
 

@@ -18,7 +18,9 @@ public final class LedgerPrinter {
             "elements",
             "observations",
             "partial",
-            "message");
+            "message",
+            "masked",
+            "options");
 
     private LedgerPrinter() {}
 

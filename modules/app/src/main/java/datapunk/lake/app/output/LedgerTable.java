@@ -1,11 +1,14 @@
 package datapunk.lake.app.output;
 
+import datapunk.lake.formats.ReadOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -163,6 +166,12 @@ public final class LedgerTable {
         if (message(counts) != null) {
             lines.addAll(TextFormat.wrap(String.valueOf(message(counts)), "      ", width));
         }
+        if (!options(counts).isEmpty()) {
+            lines.add("      read with: " + options(counts));
+        }
+        if (count(counts, "masked") > 0) {
+            lines.add("      masked: " + TextFormat.number(count(counts, "masked"), "secret"));
+        }
         for (Object o : rejects(counts)) {
             if (o instanceof JsonObject reject) {
                 lines.add("      rejected: " + TextFormat.number(reject.getLong("count", 0L)) + " × "
@@ -178,7 +187,16 @@ public final class LedgerTable {
     }
 
     private static boolean isRemarkable(JsonObject file) {
-        return message(file) != null || !rejects(file).isEmpty();
+        return message(file) != null || !rejects(file).isEmpty() || count(file, "masked") > 0;
+    }
+
+    /** The read options that the user chose for a file, as flags. */
+    private static String options(JsonObject file) {
+        JsonObject values = file.getJsonObject("options", new JsonObject());
+        return Stream.of(ReadOptions.Option.values())
+                .filter(option -> !values.getString(option.key(), "auto").equals("auto"))
+                .map(option -> option.flag() + " " + values.getString(option.key()))
+                .collect(Collectors.joining(" "));
     }
 
     private static JsonArray rejects(JsonObject file) {
@@ -190,7 +208,7 @@ public final class LedgerTable {
     }
 
     private static long count(JsonObject of, String name) {
-        return of.getLong(name, 0L);
+        return of.getValue(name) instanceof Number number ? number.longValue() : 0;
     }
 
     private static String right(String text, int width) {

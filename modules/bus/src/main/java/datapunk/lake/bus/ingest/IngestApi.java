@@ -5,6 +5,7 @@ import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Topic;
 import datapunk.lake.bus.store.Ledger;
+import datapunk.lake.bus.store.RereadApi.FileOptions;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import java.nio.file.Path;
@@ -71,13 +72,25 @@ public final class IngestApi {
      * @param sample whether they are the bundled sample
      * @param keep whether uploaded originals stay after the import, so that they can be read again
      * @param without kinds that the import leaves out
+     * @param options how the files are to be read; fault {@code option-invalid}
      */
     public record StartImport(
-            Owner owner, List<InputPath> files, boolean sample, boolean keep, Set<ObservationKind> without)
+            Owner owner,
+            List<InputPath> files,
+            boolean sample,
+            boolean keep,
+            Set<ObservationKind> without,
+            FileOptions options)
             implements BusMessage {
         public StartImport {
             files = List.copyOf(files);
             without = Set.copyOf(without);
+        }
+
+        /** An import without read options. */
+        public StartImport(
+                Owner owner, List<InputPath> files, boolean sample, boolean keep, Set<ObservationKind> without) {
+            this(owner, files, sample, keep, without, FileOptions.NONE);
         }
 
         /** An import that leaves nothing out. */
@@ -114,11 +127,18 @@ public final class IngestApi {
      *
      * @param acceptFewer whether a reading may take the place of an earlier one that states more
      * @param with kinds that were left out, or removed later, and are to be read now
+     * @param options read options that change; fault {@code option-invalid}
      */
-    public record RereadImport(Owner owner, UUID id, boolean acceptFewer, Set<ObservationKind> with)
+    public record RereadImport(
+            Owner owner, UUID id, boolean acceptFewer, Set<ObservationKind> with, FileOptions options)
             implements BusMessage {
         public RereadImport {
             with = Set.copyOf(with);
+        }
+
+        /** A reread that keeps the read options of each file. */
+        public RereadImport(Owner owner, UUID id, boolean acceptFewer, Set<ObservationKind> with) {
+            this(owner, id, acceptFewer, with, FileOptions.NONE);
         }
     }
 

@@ -5,6 +5,7 @@ import datapunk.lake.model.kind.KindGroup;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 
@@ -78,6 +79,8 @@ public record Ledger(
      * @param bytes uncompressed size read
      * @param readAgain the import that has read the content again since; the numbers are those of the earlier reading
      * @param fewer kinds of observations of which a newer reader found fewer, so that its reading was not taken
+     * @param masked number of secrets that were masked; empty if the version that read it did not count them
+     * @param options the read options that its reader supports, each with its value or {@code auto}
      */
     public record FileLine(
             String path,
@@ -91,12 +94,46 @@ public record Ledger(
             Optional<String> message,
             long bytes,
             Optional<UUID> readAgain,
-            Map<String, Fewer> fewer) {
+            Map<String, Fewer> fewer,
+            OptionalLong masked,
+            Map<String, String> options) {
         public FileLine {
             rejects = Map.copyOf(rejects);
             elements = Map.copyOf(elements);
             observations = Map.copyOf(observations);
             fewer = Map.copyOf(fewer);
+            options = Map.copyOf(options);
+        }
+
+        /** A line without masked secrets and read options. */
+        public FileLine(
+                String path,
+                String format,
+                Status status,
+                Counts counts,
+                Map<String, Long> rejects,
+                Map<String, Long> elements,
+                Map<String, Long> observations,
+                boolean partial,
+                Optional<String> message,
+                long bytes,
+                Optional<UUID> readAgain,
+                Map<String, Fewer> fewer) {
+            this(
+                    path,
+                    format,
+                    status,
+                    counts,
+                    rejects,
+                    elements,
+                    observations,
+                    partial,
+                    message,
+                    bytes,
+                    readAgain,
+                    fewer,
+                    OptionalLong.of(0),
+                    Map.of());
         }
     }
 

@@ -9,6 +9,7 @@ import datapunk.lake.model.Owner;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -35,13 +36,53 @@ public final class RereadApi {
     private RereadApi() {}
 
     /**
+     * The read options that the user gave with an import. A file keeps them for later imports and rereads.
+     *
+     * @param values by name ({@code zone}, {@code dateOrder}, {@code encoding}); {@link #AUTO} resets an option
+     * @param path the only line of the ledger to which they apply; empty for all
+     */
+    public record FileOptions(Map<String, String> values, Optional<String> path) {
+        /** The value that lets the reader decide. */
+        public static final String AUTO = "auto";
+
+        /** No options. */
+        public static final FileOptions NONE = new FileOptions(Map.of(), Optional.empty());
+
+        public FileOptions {
+            values = Map.copyOf(values);
+        }
+    }
+
+    /**
+     * What determines a reading besides the bytes and the reader's version.
+     *
+     * @param options one entry for each read option that the reader supports; an empty value keeps that of the content's
+     *     earlier reading
+     * @param masking version of the rules for masking secrets, or {@link #UNMASKED}
+     * @param oldestCorrect readings by older versions of the reader are replaced even if they have more records
+     */
+    public record ReadSettings(Map<String, String> options, int masking, int oldestCorrect) {
+        /** Secrets are not masked. */
+        public static final int UNMASKED = 0;
+
+        /** No options and no masking. */
+        public static final ReadSettings NONE = new ReadSettings(Map.of(), UNMASKED, 1);
+
+        public ReadSettings {
+            options = Map.copyOf(options);
+        }
+    }
+
+    /**
      * Asks what can be read better now.
      *
      * @param readers the current readers
      * @param all version of all readers together, which grows with each of them
      * @param rules version of the rules by which records are rejected
+     * @param masking see {@link ReadSettings#masking}
      */
-    public record ListOutdated(Owner owner, List<ReaderVersion> readers, int all, int rules) implements BusMessage {
+    public record ListOutdated(Owner owner, List<ReaderVersion> readers, int all, int rules, int masking)
+            implements BusMessage {
         public ListOutdated {
             readers = List.copyOf(readers);
         }

@@ -3,6 +3,8 @@ package datapunk.lake.bus.store;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.store.RereadApi.FileOptions;
+import datapunk.lake.bus.store.RereadApi.ReadSettings;
 import datapunk.lake.model.Locality;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
@@ -94,6 +96,7 @@ public final class StoreWriteApi {
      * @param keep whether uploaded originals stay when the import has ended
      * @param without kinds that it leaves out; one that reads again leaves out what the earlier import did
      * @param reread set when the files of an earlier import are read again
+     * @param options how the user wants the files read
      */
     public record OpenImport(
             Owner owner,
@@ -102,7 +105,8 @@ public final class StoreWriteApi {
             List<InputPath> inputs,
             boolean keep,
             Set<ObservationKind> without,
-            Optional<Reread> reread)
+            Optional<Reread> reread,
+            FileOptions options)
             implements BusMessage {
         public OpenImport {
             inputs = List.copyOf(inputs);
@@ -111,7 +115,7 @@ public final class StoreWriteApi {
 
         /** An import of new files that leaves nothing out. */
         public OpenImport(Owner owner, UUID id, boolean sample, List<InputPath> inputs, boolean keep) {
-            this(owner, id, sample, inputs, keep, Set.of(), Optional.empty());
+            this(owner, id, sample, inputs, keep, Set.of(), Optional.empty(), FileOptions.NONE);
         }
     }
 
@@ -186,16 +190,38 @@ public final class StoreWriteApi {
      * @param reader what is going to read it
      * @param bytes size if known, else -1
      * @param head the first bytes of a content that no reader can read, as ISO 8859-1 text; else empty
+     * @param settings how it is going to be read
      */
     public record OpenFile(
-            Owner owner, UUID id, int ordinal, UUID file, String path, ReaderVersion reader, long bytes, String head)
+            Owner owner,
+            UUID id,
+            int ordinal,
+            UUID file,
+            String path,
+            ReaderVersion reader,
+            long bytes,
+            String head,
+            ReadSettings settings)
             implements BusMessage {
         /** The position at which this content already is, or else the next free one. */
         public static final int ANY_ORDINAL = -1;
 
+        /** A content that is read without options. */
+        public OpenFile(
+                Owner owner,
+                UUID id,
+                int ordinal,
+                UUID file,
+                String path,
+                ReaderVersion reader,
+                long bytes,
+                String head) {
+            this(owner, id, ordinal, file, path, reader, bytes, head, ReadSettings.NONE);
+        }
+
         /** The same question at another position. */
         public OpenFile at(int position) {
-            return new OpenFile(owner, id, position, file, path, reader, bytes, head);
+            return new OpenFile(owner, id, position, file, path, reader, bytes, head, settings);
         }
     }
 
@@ -223,15 +249,21 @@ public final class StoreWriteApi {
      *     file must have been replaced since
      * @param entries for an archive that needs not be opened again: how many positions in the ledger its entries take,
      *     which are written already; otherwise {@link #NOT_WRITTEN}
+     * @param options the read options to apply
      */
-    public record FileState(long checkpoint, boolean alreadyStored, boolean replaced, int entries)
+    public record FileState(
+            long checkpoint, boolean alreadyStored, boolean replaced, int entries, Map<String, String> options)
             implements BusMessage {
         /** The entries of the archive have to be read. */
         public static final int NOT_WRITTEN = -1;
 
+        public FileState {
+            options = Map.copyOf(options);
+        }
+
         /** The state of a content that is no archive, or of one whose entries have to be read. */
         public FileState(long checkpoint, boolean alreadyStored, boolean replaced) {
-            this(checkpoint, alreadyStored, replaced, NOT_WRITTEN);
+            this(checkpoint, alreadyStored, replaced, NOT_WRITTEN, Map.of());
         }
     }
 
@@ -278,7 +310,8 @@ public final class StoreWriteApi {
      *
      * @param elements the source's own elements by its own names
      * @param observations what its records stated, by kind
-     * @param message a sentence when it is damaged or unreadable
+     * @param message a sentence when it is damaged or unreadable, or when its reader made assumptions
+     * @param masked number of secrets that were masked
      */
     public record FileEnd(
             Ledger.Status status,
@@ -286,7 +319,19 @@ public final class StoreWriteApi {
             Optional<String> message,
             long bytes,
             Map<String, Long> elements,
-            Map<String, Long> observations) {
+            Map<String, Long> observations,
+            long masked) {
+        /** The end of a content in which nothing was masked. */
+        public FileEnd(
+                Ledger.Status status,
+                boolean partial,
+                Optional<String> message,
+                long bytes,
+                Map<String, Long> elements,
+                Map<String, Long> observations) {
+            this(status, partial, message, bytes, elements, observations, 0);
+        }
+
         public FileEnd {
             elements = Map.copyOf(elements);
             observations = Map.copyOf(observations);

@@ -13,6 +13,7 @@ import java.util.Map;
  * @param to ordinal after the last
  * @param observations what the accepted records state
  * @param devices tag of each device id among the fixes
+ * @param masked number of secrets that were masked
  */
 public record ObservationBatch(
         BatchOrigin origin,
@@ -20,7 +21,8 @@ public record ObservationBatch(
         long to,
         Observations observations,
         Map<Long, String> devices,
-        List<RejectedRecord> rejects)
+        List<RejectedRecord> rejects,
+        long masked)
         implements BusMessage {
     public ObservationBatch {
         devices = Map.copyOf(devices);

@@ -13,6 +13,7 @@ final class ReorderBuffer {
     private final ObservationCounter counter = new ObservationCounter();
     private ChunkBuilder chunk;
     private long nextOrdinal;
+    private long masked;
 
     /** A buffer that expects the record with this ordinal first. */
     ReorderBuffer(long firstOrdinal) {
@@ -27,6 +28,7 @@ final class ReorderBuffer {
                 due = earlyBatches.remove(nextOrdinal)) {
             chunk.add(due);
             counter.add(due.batch().observations());
+            masked += due.batch().masked();
             nextOrdinal = due.batch().to();
         }
     }
@@ -43,6 +45,12 @@ final class ReorderBuffer {
 
     private FileEnd withCounts(FileEnd e) {
         return new FileEnd(
-                e.status(), e.partial(), e.message(), e.bytes(), e.elements(), counter.addTo(e.observations()));
+                e.status(),
+                e.partial(),
+                e.message(),
+                e.bytes(),
+                e.elements(),
+                counter.addTo(e.observations()),
+                masked + e.masked());
     }
 }

@@ -8,6 +8,7 @@ import datapunk.lake.formats.Sink;
 import datapunk.lake.ingest.batch.BatchOrigin;
 import datapunk.lake.ingest.batch.RawBatch;
 import datapunk.lake.ingest.gather.ObservationCounter;
+import datapunk.lake.ingest.transform.SecretFilter;
 import datapunk.lake.ingest.validate.ValidationResult;
 import datapunk.lake.ingest.validate.Validator;
 import datapunk.lake.model.ItemRecord;
@@ -17,10 +18,13 @@ import datapunk.lake.model.PositionRecord;
 import datapunk.lake.model.SourceRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /**
  * Receives the records of one content and divides them into batches and chunks. Where a chunk ends depends only on the
@@ -31,6 +35,7 @@ import java.util.Set;
 final class ContentSink implements Sink {
     private static final int CHARACTERS_PER_RECORD = 100;
     private static final int RECORDS_PER_ITEM = 8;
+    private static final int MAX_ASSUMPTIONS = 20;
     private static final long SKIP_REPORT_INTERVAL = 1000;
 
     private final PipelineInput pipelineInput;
@@ -42,6 +47,8 @@ final class ContentSink implements Sink {
     private final List<RejectedRecord> rejects = new ArrayList<>();
     private final Map<String, Long> elements = new HashMap<>();
     private final ObservationCounter skippedObservations = new ObservationCounter();
+    private final SecretFilter skippedSecrets;
+    private final Set<String> assumptions = new LinkedHashSet<>();
     private long ordinal;
     private long batchFrom;
     private long weight;
@@ -50,13 +57,16 @@ final class ContentSink implements Sink {
     /**
      * @param without kinds that the import leaves out
      * @param latest latest accepted instant, see {@link Validator#latestAccepted}
+     * @param maskSecrets whether the pipeline masks secrets
      */
     ContentSink(
             PipelineInput pipelineInput,
             ImportLimits limits,
             BatchOrigin origin,
             Set<ObservationKind> without,
-            long latest) {
+            long latest,
+            boolean maskSecrets) {
+        this.skippedSecrets = new SecretFilter(maskSecrets);
         this.pipelineInput = pipelineInput;
         this.limits = limits;
         this.origin = origin;
@@ -73,6 +83,9 @@ final class ContentSink implements Sink {
         boolean committed = at < origin.firstOrdinal();
         if ((leftOut || committed) && Validator.validate(record, latest) == ValidationResult.ACCEPTED) {
             skippedObservations.add(record);
+            if (!leftOut) {
+                skippedSecrets.count(record);
+            }
         }
         if (committed) {
             skip();
@@ -118,6 +131,15 @@ final class ContentSink implements Sink {
         partial = Optional.of(why);
     }
 
+    @Override
+    public void assumed(String sentence) {
+        if (assumptions.size() < MAX_ASSUMPTIONS) {
+            assumptions.add(sentence);
+        } else if (!assumptions.contains(sentence)) {
+            assumptions.add("Further assumptions are not listed.");
+        }
+    }
+
     /** Why the content is incomplete, if its reader reported damage. */
     Optional<String> partial() {
         return partial;
@@ -126,15 +148,15 @@ final class ContentSink implements Sink {
     /** Sends the rest and the end of the content, and waits until all of it is committed. */
     void end(Ledger.Status status, boolean damaged, Optional<String> message, long bytes) {
         flush();
+        Optional<String> all =
+                Stream.concat(message.stream(), assumptions.stream()).reduce((a, b) -> a + " " + b);
         pipelineInput.closeChunk(
-                origin,
-                Math.max(ordinal, origin.firstOrdinal()),
-                Optional.of(fileEnd(status, damaged, message, bytes)));
+                origin, Math.max(ordinal, origin.firstOrdinal()), Optional.of(fileEnd(status, damaged, all, bytes)));
     }
 
-    /** Gives the content up: what is not committed yet is dropped. */
-    void abandon(Ledger.Status status, String message) {
-        pipelineInput.abandon(origin, fileEnd(status, true, Optional.of(message), 0));
+    /** Gives the content up: what is not committed yet is dropped. @param message by the number of committed records */
+    void abandon(Ledger.Status status, LongFunction<String> message) {
+        pipelineInput.abandon(origin, kept -> fileEnd(status, true, Optional.of(message.apply(kept)), 0));
     }
 
     /** Forgets what is not committed yet, without an end of the content. */
@@ -143,7 +165,14 @@ final class ContentSink implements Sink {
     }
 
     private FileEnd fileEnd(Ledger.Status status, boolean damaged, Optional<String> message, long bytes) {
-        return new FileEnd(status, damaged, message, bytes, elements, skippedObservations.addTo(Map.of()));
+        return new FileEnd(
+                status,
+                damaged,
+                message,
+                bytes,
+                elements,
+                skippedObservations.addTo(Map.of()),
+                skippedSecrets.takeCount());
     }
 
     private static long weight(SourceRecord record) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.UUID;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,7 +87,7 @@ final class FolderContents {
     }
 
     /** Gives up all contents. What was committed is kept; files that still come are passed over. */
-    void abandon(Ledger.Status status, String why) {
+    void abandon(Ledger.Status status, LongFunction<String> why) {
         parts.replaceAll((_, part) -> {
             if (part.sink != null) {
                 part.sink.abandon(status, why);

@@ -1,6 +1,7 @@
 package datapunk.lake.ingest.job;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.formats.FormatReaders;
 import datapunk.lake.ingest.pipeline.Pipeline;
 import datapunk.lake.ingest.source.WalkFunction;
 import datapunk.lake.ingest.validate.Validator;
@@ -11,7 +12,8 @@ import java.util.function.LongSupplier;
  * What all imports share.
  *
  * @param walkFunction reads files and the archives in them
- * @param readersVersion version of all readers together
+ * @param readers the readers of all formats
+ * @param maskSecrets whether the pipeline masks secrets
  * @param validator validates the skipped records that are counted again when an import is resumed
  * @param temporaryFiles folder for temporary files, which is private and may be missing
  * @param freeBytes what is free on the disk of the database, {@link Long#MAX_VALUE} when unknown
@@ -20,7 +22,8 @@ public record ImportContext(
         Bus bus,
         Pipeline pipeline,
         WalkFunction walkFunction,
-        int readersVersion,
+        FormatReaders readers,
+        boolean maskSecrets,
         Validator validator,
         ImportLimits limits,
         RetryPolicy retryPolicy,

@@ -8,32 +8,30 @@ import datapunk.lake.bus.ingest.IngestApi.ImportProgress;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.Ledger.Status;
 import datapunk.lake.bus.store.StoreWriteApi;
-import datapunk.lake.bus.store.StoreWriteApi.FileState;
 import datapunk.lake.bus.store.StoreWriteApi.InputPath;
 import datapunk.lake.bus.store.StoreWriteApi.OpenImport;
 import datapunk.lake.formats.ContentVisitor.ContentInfo;
-import datapunk.lake.ingest.batch.BatchOrigin;
-import datapunk.lake.ingest.pipeline.InFlightWindow;
 import datapunk.lake.ingest.pipeline.Stage;
 import datapunk.lake.ingest.pipeline.StageProgress;
-import datapunk.lake.ingest.sort.ItemSorter;
 import datapunk.lake.ingest.source.InputFile;
 import java.io.IOError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
+import java.util.function.LongFunction;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 
 /**
  * One import from beginning to end, on its own virtual thread. Files and contents are always read in the same order, so
  * that a resumed job finds its lines in the ledger by their number.
  */
-final class ImportJob implements ImportVisitor.LedgerLines {
+final class ImportJob {
     private static final Logger LOG = Logger.getLogger(ImportJob.class.getName());
     /**
      * Faults that leave the import unfinished for a later start or another process: this lake is shutting down, or
@@ -64,11 +62,9 @@ final class ImportJob implements ImportVisitor.LedgerLines {
     ImportJob(ImportContext context, OpenImport request, Ledger.Counts before) {
         this.context = context;
         this.request = request;
-        this.folders = new FolderContents(this, request.inputs());
         this.estimator = new ProgressEstimator(
                 request.inputs().stream().mapToLong(g -> inputFile(g).size()).sum());
         this.retrier = new Retrier(context.retryPolicy(), cancellation, this::onWait);
-        this.lines = new LineOpener(context, request, retrier);
         this.committer = new ChunkCommitter(
                         context.pipeline(),
                         request.owner(),
@@ -76,6 +72,8 @@ final class ImportJob implements ImportVisitor.LedgerLines {
                         retrier,
                         context.limits().recordsPerIndexUpdate())
                 .startingFrom(before);
+        this.lines = new LineOpener(context, request, retrier, committer, cancellation);
+        this.folders = new FolderContents(lines, request.inputs());
     }
 
     /** The request that started the import. */
@@ -156,7 +154,9 @@ final class ImportJob implements ImportVisitor.LedgerLines {
             folders.end(documents);
             committer.finish();
             int files = request.inputs().size();
-            close(failedFiles.status(files), failedFiles.message(files), startNanos);
+            Optional<String> message = Stream.concat(failedFiles.message(files).stream(), lines.unusedOptions())
+                    .reduce((a, b) -> a + " " + b);
+            close(failedFiles.status(files), message, startNanos);
         } catch (Cancellation.CancelledException e) {
             stopped(startNanos);
         } catch (FaultException e) {
@@ -172,7 +172,7 @@ final class ImportJob implements ImportVisitor.LedgerLines {
     }
 
     private void importFile(InputFile file, List<ContentInfo> documents) {
-        var visitor = new ImportVisitor(file, this, estimator, folders);
+        var visitor = new ImportVisitor(file, lines, estimator, folders);
         try {
             file.accept(visitor);
             documents.forEach(visitor::endIfEmptied);
@@ -219,53 +219,36 @@ final class ImportJob implements ImportVisitor.LedgerLines {
 
     /** A failing drive is no damaged file: the next import of it goes on where this one stood. */
     private void driveFailed(InputFile file, ImportVisitor visitor, IOError e) {
-        String why = "The drive or the network share failed: "
-                + Objects.requireNonNull(e.getCause()).getMessage()
-                + ". What had been read before is kept. Import the file again when it can be read: that goes on from there.";
+        String cause = "The drive or the network share failed: "
+                + Objects.requireNonNull(e.getCause()).getMessage() + ". ";
+        String why = cause + "Import the file again when it can be read.";
+        LongFunction<String> message = kept -> cause
+                + (kept == 0
+                        ? "None of its records were stored. Import the file again when it can be read."
+                        : String.format(
+                                Locale.ROOT,
+                                "The first %,d records were kept. Import the file again when it can be read to resume from there.",
+                                kept));
         LOG.warning(() -> "event=drive-failed import=" + request.id());
         failedFiles.driveFailed();
-        folders.abandon(Status.FAILED, why);
+        folders.abandon(Status.FAILED, message);
         if (visitor.nothingEntered()) {
             visitor.refuse(new ContentInfo(file.name(), "unknown", -1, Optional.of(why)), why);
         } else {
-            abandon(visitor, Status.FAILED, why);
+            abandon(visitor, Status.FAILED, why, message);
         }
     }
 
     private void abandon(ImportVisitor visitor, Status end, String why) {
+        abandon(visitor, end, why, _ -> why);
+    }
+
+    private void abandon(ImportVisitor visitor, Status end, String why, LongFunction<String> message) {
         try {
-            visitor.abandon(end, why);
+            visitor.abandon(end, why, message);
         } catch (FaultException | Cancellation.CancelledException e) {
             LOG.warning(() -> "event=line-left-open import=" + request.id() + " reason=" + e.getMessage());
         }
-    }
-
-    @Override
-    public FileState open(UUID content, ContentInfo info) {
-        cancellation.throwIfRequested();
-        return lines.open(content, info);
-    }
-
-    @Override
-    public ContentSink sink(UUID content, ContentInfo info, long checkpoint) {
-        Optional<ItemSorter> sorter = info.sorted()
-                ? Optional.empty()
-                : Optional.of(new ItemSorter(
-                        context.temporaryFiles(), checkpoint, context.limits().charactersPerSortedChunk()));
-        var pipelineInput = new PipelineInput(
-                committer, sorter, new InFlightWindow(context.limits().batchesInFlight()), cancellation);
-        var origin = new BatchOrigin(request.owner(), request.id(), content, info.sorted() ? checkpoint : 0);
-        return new ContentSink(
-                pipelineInput,
-                context.limits(),
-                origin,
-                request.without(),
-                context.validator().latestAccepted());
-    }
-
-    @Override
-    public void throwIfCancelled() {
-        cancellation.throwIfRequested();
     }
 
     private void stopped(long startNanos) {
@@ -296,7 +279,7 @@ final class ImportJob implements ImportVisitor.LedgerLines {
 
     private void commitRest(Status end, String why) {
         try {
-            folders.abandon(end, why);
+            folders.abandon(end, _ -> why);
             committer.finish();
         } catch (FaultException | Cancellation.CancelledException e) {
             LOG.fine(() -> "event=last-commit-missing import=" + request.id() + " reason=" + e.getMessage());

@@ -3,17 +3,21 @@ package datapunk.lake.ingest.job;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.StoreWriteApi.FileState;
 import datapunk.lake.formats.ContentVisitor;
+import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.ingest.source.InputFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +32,9 @@ final class ImportVisitor implements ContentVisitor {
     private final FolderContents folders;
     private final Deque<OpenContent> openContents = new ArrayDeque<>();
     private final Set<String> entered = new HashSet<>();
-    private final Set<String> wholeArchives = new HashSet<>();
+    /** Whether each archive that was left was read to its end. */
+    private final Map<String, Boolean> archives = new HashMap<>();
+
     private boolean anyEntered;
     private Optional<String> failure = Optional.empty();
 
@@ -47,6 +53,9 @@ final class ImportVisitor implements ContentVisitor {
 
         /** The sink for the records of a line. @param checkpoint how many of them are committed already */
         ContentSink sink(UUID content, ContentInfo info, long checkpoint);
+
+        /** The read options of a line that is open. */
+        ReadOptions options(ContentInfo info);
 
         /** Returns unless the import was cancelled. @throws Cancellation.CancelledException if it was */
         void throwIfCancelled();
@@ -86,6 +95,11 @@ final class ImportVisitor implements ContentVisitor {
         return Optional.of(sink);
     }
 
+    @Override
+    public ReadOptions options(ContentInfo info) {
+        return lines.options(info);
+    }
+
     static boolean isArchive(ContentInfo info) {
         return ARCHIVES.contains(info.format());
     }
@@ -122,8 +136,8 @@ final class ImportVisitor implements ContentVisitor {
             return;
         }
         ContentSink sink = close(info);
-        if (isArchive(info) && outcome instanceof Outcome.Complete) {
-            wholeArchives.add(info.path());
+        if (isArchive(info)) {
+            archives.put(info.path(), outcome instanceof Outcome.Complete);
         }
         boolean failed = outcome instanceof Outcome.Failed;
         if (failed && openContents.isEmpty()) {
@@ -138,11 +152,24 @@ final class ImportVisitor implements ContentVisitor {
 
     /** Ends a content of several files as empty, if its archive was read to its end and had no file for it. */
     void endIfEmptied(ContentInfo info) {
-        int end = info.path().lastIndexOf("!/");
-        if (end > 0 && wholeArchives.contains(info.path().substring(0, end)) && !entered.contains(info.path())) {
+        if (wasReadThrough(info.path()) && !entered.contains(info.path())) {
             enter(info);
             leave(info, new Outcome.Complete(0));
         }
+    }
+
+    /**
+     * Whether the innermost archive around a path was read to its end. What an earlier version opened as an archive, such as
+     * a workbook, may have been read as one file this time.
+     */
+    private boolean wasReadThrough(String path) {
+        for (int end = path.lastIndexOf("!/"); end > 0; end = path.lastIndexOf("!/", end - 1)) {
+            Boolean complete = archives.get(path.substring(0, end));
+            if (complete != null) {
+                return complete;
+            }
+        }
+        return path.startsWith(file.name() + "!/") && failure.isEmpty();
     }
 
     private @Nullable ContentSink close(ContentInfo info) {
@@ -175,11 +202,17 @@ final class ImportVisitor implements ContentVisitor {
 
     /** Gives up all contents that are still open. */
     void abandon(Ledger.Status status, String why) {
+        abandon(status, why, _ -> why);
+    }
+
+    /** The same. @param message for a content that is no archive, by the number of its committed records */
+    void abandon(Ledger.Status status, String why, LongFunction<String> message) {
         failure = Optional.of(why);
         while (!openContents.isEmpty()) {
-            ContentSink sink = openContents.pop().sink();
+            OpenContent open = openContents.pop();
+            ContentSink sink = open.sink();
             if (sink != null) {
-                sink.abandon(status, why);
+                sink.abandon(status, isArchive(open.info()) ? _ -> why : message);
             }
         }
     }

@@ -1,5 +1,6 @@
 package datapunk.lake.ingest.job;
 
+import datapunk.lake.bus.store.RereadApi.ReadSettings;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.StoreWriteApi.FileState;
@@ -7,33 +8,64 @@ import datapunk.lake.bus.store.StoreWriteApi.OpenFile;
 import datapunk.lake.bus.store.StoreWriteApi.OpenImport;
 import datapunk.lake.bus.store.StoreWriteApi.ReaderVersion;
 import datapunk.lake.formats.ContentVisitor.ContentInfo;
+import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.ReadOptions;
+import datapunk.lake.ingest.batch.BatchOrigin;
+import datapunk.lake.ingest.pipeline.InFlightWindow;
 import datapunk.lake.ingest.reread.EarlierDocuments;
+import datapunk.lake.ingest.sort.ItemSorter;
+import datapunk.lake.ingest.transform.SecretFilter;
 import datapunk.lake.ingest.validate.Validator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * Opens the lines of an import's ledger. A resumed import finds them by their position, as long as its files are the
  * same; once another file has taken the place of one, by their content.
  */
-final class LineOpener {
+final class LineOpener implements ImportVisitor.LedgerLines {
     /** How much of a content without a reader is remembered: enough to recognise its format later. */
     private static final int HEAD_BYTES = 4096;
 
     private final ImportContext context;
     private final OpenImport request;
     private final Retrier retrier;
+    private final ChunkCommitter committer;
+    private final Cancellation cancellation;
+    private final int readersVersion;
+    /** By path, for the contents that have any. */
+    private final Map<String, ReadOptions> options = new HashMap<>();
+    /** The user's options that no reader has supported so far. */
+    private final Set<String> unused;
+
     private int ordinal;
     private boolean renumbered;
 
-    LineOpener(ImportContext context, OpenImport request, Retrier retrier) {
+    LineOpener(
+            ImportContext context,
+            OpenImport request,
+            Retrier retrier,
+            ChunkCommitter committer,
+            Cancellation cancellation) {
+        this.committer = committer;
+        this.cancellation = cancellation;
+        this.readersVersion = context.readers().version();
+        this.unused = new HashSet<>(request.options().values().keySet());
         this.context = context;
         this.request = request;
         this.retrier = retrier;
     }
 
     /** Opens the next line. @throws ReplacedFileException when another file was there before */
-    FileState open(UUID content, ContentInfo info) {
+    @Override
+    public FileState open(UUID content, ContentInfo info) {
+        cancellation.throwIfRequested();
         var question = new OpenFile(
                 request.owner(),
                 request.id(),
@@ -42,8 +74,11 @@ final class LineOpener {
                 info.path(),
                 readerVersion(info),
                 info.bytes(),
-                info.head().map(head -> head.latin1(HEAD_BYTES)).orElse(""));
+                info.head().map(head -> head.latin1(HEAD_BYTES)).orElse(""),
+                settings(info));
         FileState state = retrier.ask(() -> context.bus().ask(StoreWriteApi.OPEN_FILE, question));
+        ReadOptions applied = ReadOptions.parse(state.options());
+        options.compute(info.path(), (_, _) -> applied.equals(ReadOptions.NONE) ? null : applied);
         if (state.entries() > 0) {
             ordinal += state.entries();
         }
@@ -56,11 +91,62 @@ final class LineOpener {
         return state;
     }
 
+    private ReadSettings settings(ContentInfo info) {
+        Optional<FormatReader> reader = context.readers().named(info.format());
+        boolean meant = request.options().path().map(info.path()::equals).orElse(true);
+        Map<String, String> given = meant ? request.options().values() : Map.of();
+        var supported = new HashMap<String, String>();
+        for (ReadOptions.Option option : reader.map(FormatReader::options).orElse(Set.of())) {
+            supported.put(option.key(), given.getOrDefault(option.key(), ""));
+        }
+        if (meant) {
+            unused.removeAll(supported.keySet());
+        }
+        return new ReadSettings(
+                supported,
+                SecretFilter.version(context.maskSecrets()),
+                reader.map(FormatReader::oldestCorrectVersion).orElse(1));
+    }
+
+    @Override
+    public ReadOptions options(ContentInfo info) {
+        return options.getOrDefault(info.path(), ReadOptions.NONE);
+    }
+
+    /** A sentence for each option of the user that applied to no file. */
+    Stream<String> unusedOptions() {
+        return Stream.of(ReadOptions.Option.values())
+                .filter(option -> unused.contains(option.key()))
+                .map(option -> option.flag() + " had no effect: it does not apply to the format of these files.");
+    }
+
+    @Override
+    public ContentSink sink(UUID content, ContentInfo info, long checkpoint) {
+        Optional<ItemSorter> sorter = info.sorted()
+                ? Optional.empty()
+                : Optional.of(new ItemSorter(
+                        context.temporaryFiles(), checkpoint, context.limits().charactersPerSortedChunk()));
+        var pipelineInput = new PipelineInput(
+                committer, sorter, new InFlightWindow(context.limits().batchesInFlight()), cancellation);
+        var origin = new BatchOrigin(request.owner(), request.id(), content, info.sorted() ? checkpoint : 0);
+        return new ContentSink(
+                pipelineInput,
+                context.limits(),
+                origin,
+                request.without(),
+                context.validator().latestAccepted(),
+                context.maskSecrets());
+    }
+
+    @Override
+    public void throwIfCancelled() {
+        cancellation.throwIfRequested();
+    }
+
     /** A content that no reader can read is marked with the version of all readers. */
     private ReaderVersion readerVersion(ContentInfo info) {
-        int version = ImportVisitor.isArchive(info)
-                ? -context.readersVersion()
-                : info.version() == 0 ? context.readersVersion() : info.version();
+        int version =
+                ImportVisitor.isArchive(info) ? -readersVersion : info.version() == 0 ? readersVersion : info.version();
         return new ReaderVersion(info.format(), version, Validator.VERSION);
     }
 
@@ -86,7 +172,7 @@ final class LineOpener {
         return request.reread()
                 .map(reread -> new StoreApi.ReadImport(request.owner(), reread.replaced()))
                 .map(earlier -> retrier.ask(() -> context.bus().ask(StoreApi.READ_IMPORT, earlier)))
-                .map(ledger -> EarlierDocuments.of(ledger, context.readersVersion()))
+                .map(ledger -> EarlierDocuments.of(ledger, readersVersion))
                 .orElse(List.of());
     }
 }

@@ -14,6 +14,7 @@ import datapunk.lake.ingest.sort.ItemSorter;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,12 +97,12 @@ final class PipelineInput {
     }
 
     /** Drops what is not committed and ends the content at its last checkpoint. */
-    void abandon(BatchOrigin origin, FileEnd end) {
+    void abandon(BatchOrigin origin, LongFunction<FileEnd> end) {
         drop(origin);
         long begin = sorter.map(ItemSorter::committed).orElse(origin.firstOrdinal());
         long to = committer.checkpoint(origin.contentId(), begin);
         var rest = new BatchOrigin(origin.owner(), origin.importId(), origin.contentId(), to);
-        committer.commitAsync(Retrier.await(pipeline.closeChunk(new CloseChunk(rest, to, Optional.of(end)))));
+        committer.commitAsync(Retrier.await(pipeline.closeChunk(new CloseChunk(rest, to, Optional.of(end.apply(to))))));
         committer.awaitCommitted();
     }
 

@@ -28,8 +28,11 @@ public final class RereadableFinder {
     private final FormatReaders readers;
     private final List<ReaderVersion> versions;
 
-    /** @param readers the readers of today */
-    public RereadableFinder(Bus bus, FormatReaders readers) {
+    private final int masking;
+
+    /** @param readers the readers of today @param masking see {@link RereadApi.ReadSettings#masking} */
+    public RereadableFinder(Bus bus, FormatReaders readers, int masking) {
+        this.masking = masking;
         this.bus = bus;
         this.readers = readers;
         this.versions = readers.all().stream()
@@ -39,7 +42,7 @@ public final class RereadableFinder {
 
     /** These imports of an owner. */
     public Future<RereadableImports> find(Owner owner) {
-        var question = new RereadApi.ListOutdated(owner, versions, readers.version(), Validator.VERSION);
+        var question = new RereadApi.ListOutdated(owner, versions, readers.version(), Validator.VERSION, masking);
         return bus.ask(RereadApi.LIST_OUTDATED, question).compose(outdated -> {
             List<UUID> unread = outdated.readings().stream()
                     .filter(reading -> !isReadable(reading))

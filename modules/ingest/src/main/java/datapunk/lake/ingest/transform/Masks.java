@@ -12,6 +12,15 @@ final class Masks {
 
     private final List<Part> parts = new ArrayList<>(0);
 
+    /** The number of masks in a text. */
+    static int countIn(String text) {
+        int count = 0;
+        for (int at = text.indexOf(MASK); at >= 0; at = text.indexOf(MASK, at + MASK.length())) {
+            count++;
+        }
+        return count;
+    }
+
     /** Replaces a part. @return its end */
     int add(int from, int to) {
         parts.add(new Part(from, to, MASK));

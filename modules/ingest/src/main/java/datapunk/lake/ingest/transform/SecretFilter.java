@@ -1,8 +1,11 @@
 package datapunk.lake.ingest.transform;
 
+import datapunk.lake.bus.store.RereadApi.ReadSettings;
 import datapunk.lake.bus.store.StoreWriteApi.RejectedRecord;
 import datapunk.lake.model.ItemRecord;
+import datapunk.lake.model.MeasurementRecord;
 import datapunk.lake.model.PositionRecord;
+import datapunk.lake.model.SourceRecord;
 import datapunk.lake.model.Texts;
 import java.util.List;
 
@@ -11,18 +14,62 @@ import java.util.List;
  * stay as they are, because only their hashes are stored. So an item is the same with and without its secret, and two exports
  * that differ in nothing but a token say the same.
  */
-final class SecretFilter {
-    private SecretFilter() {}
+public final class SecretFilter {
+    /** Raised when the rules change, so that the lake offers to read files again. */
+    private static final int VERSION = 2;
+
+    private final boolean enabled;
+    private long masked;
+
+    /** A filter for one thread. @param enabled false to leave everything as it is */
+    public SecretFilter(boolean enabled) {
+        this.enabled = enabled;
+    }
+
+    /** The value of {@link ReadSettings#masking} for a filter that is on or off. */
+    public static int version(boolean enabled) {
+        return enabled ? VERSION : ReadSettings.UNMASKED;
+    }
+
+    /** The number of values masked since the last call. */
+    public long takeCount() {
+        long count = masked;
+        masked = 0;
+        return count;
+    }
+
+    /** Counts the secrets of a record that is committed already. */
+    public void count(SourceRecord record) {
+        switch (record) {
+            case ItemRecord item -> without(item);
+            case PositionRecord position -> without(position);
+            case MeasurementRecord _ -> {}
+        }
+    }
+
+    private String counted(String stated, String result) {
+        if (!result.equals(stated)) {
+            masked += Math.max(1, Masks.countIn(result) - Masks.countIn(stated));
+        }
+        return result;
+    }
+
+    private String text(String stated) {
+        return counted(stated, SecretMask.text(stated));
+    }
 
     /** The record without secrets; the same object when there are none. */
-    static ItemRecord without(ItemRecord r) {
+    ItemRecord without(ItemRecord r) {
+        if (!enabled) {
+            return r;
+        }
         Texts texts = r.texts();
-        String title = SecretMask.text(texts.title());
-        String body = SecretMask.body(texts.title(), texts.body());
+        String title = text(texts.title());
+        String body = counted(texts.body(), SecretMask.body(texts.title(), texts.body()));
         List<String> links = texts.links().isEmpty()
                 ? texts.links()
-                : texts.links().stream().map(SecretMask::text).toList();
-        String attributes = SecretMask.json(r.attributes());
+                : texts.links().stream().map(this::text).toList();
+        String attributes = counted(r.attributes(), SecretMask.json(r.attributes()));
         boolean same = title.equals(texts.title()) && body.equals(texts.body()) && links.equals(texts.links());
         return same && attributes.equals(r.attributes())
                 ? r
@@ -39,9 +86,9 @@ final class SecretFilter {
     }
 
     /** The same for a position. */
-    static PositionRecord without(PositionRecord r) {
+    PositionRecord without(PositionRecord r) {
         String stated = r.attributes();
-        String attributes = stated == null ? null : SecretMask.json(stated);
+        String attributes = stated == null || !enabled ? null : counted(stated, SecretMask.json(stated));
         return attributes == null || attributes.equals(stated)
                 ? r
                 : new PositionRecord(
@@ -59,8 +106,8 @@ final class SecretFilter {
     }
 
     /** The same for rejected records, of which the lake keeps the beginning. */
-    static List<RejectedRecord> without(List<RejectedRecord> rejects) {
-        return rejects.isEmpty()
+    List<RejectedRecord> without(List<RejectedRecord> rejects) {
+        return rejects.isEmpty() || !enabled
                 ? rejects
                 : rejects.stream()
                         .map(r -> new RejectedRecord(

@@ -18,6 +18,18 @@ public final class Transformer {
     private final FixMapper fixMapper = new FixMapper(deviceIds);
     private final ItemMapper itemMapper = new ItemMapper();
 
+    private final SecretFilter secrets;
+
+    /** A transformer that masks secrets. */
+    public Transformer() {
+        this(true);
+    }
+
+    /** @param maskSecrets false to store all text as it is */
+    public Transformer(boolean maskSecrets) {
+        this.secrets = new SecretFilter(maskSecrets);
+    }
+
     /** The observations that a batch states. */
     public ObservationBatch transform(ValidBatch batch) {
         var observations = new Observations.Builder(batch.records().size());
@@ -27,14 +39,14 @@ public final class Transformer {
             @Nullable String tag = null;
             switch (record) {
                 case PositionRecord position -> {
-                    observations.add(fixMapper.toFix(SecretFilter.without(position)));
+                    observations.add(fixMapper.toFix(secrets.without(position)));
                     tag = position.device();
                 }
                 case MeasurementRecord measurement -> {
                     observations.add(MeasurementMapper.toMeasurement(measurement, deviceIds));
                     tag = measurement.device();
                 }
-                case ItemRecord item -> observations.add(itemMapper.toItem(SecretFilter.without(item)));
+                case ItemRecord item -> observations.add(itemMapper.toItem(secrets.without(item)));
             }
             if (tag != null && deviceIds.of(tag) != lastDevice && deviceIds.of(tag) != Fix.NO_DEVICE) {
                 lastDevice = deviceIds.of(tag);
@@ -47,6 +59,7 @@ public final class Transformer {
                 batch.to(),
                 observations.build(),
                 devices,
-                SecretFilter.without(batch.rejects()));
+                secrets.without(batch.rejects()),
+                secrets.takeCount());
     }
 }

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -159,7 +160,15 @@ public final class Ledgers {
                 Optional.ofNullable(row.getString(15)),
                 row.getLong(16),
                 Optional.ofNullable(row.getUUID(22)),
-                fewer(observations, row.getJsonObject(23)));
+                fewer(observations, row.getJsonObject(23)),
+                row.getLong(26) == null ? OptionalLong.empty() : OptionalLong.of(row.getLong(26)),
+                options(row.getJsonObject(27)));
+    }
+
+    private static Map<String, String> options(JsonObject object) {
+        var options = new TreeMap<String, String>();
+        object.fieldNames().forEach(name -> options.put(name, object.getString(name)));
+        return options;
     }
 
     /** @param declined what a newer reader found and what was not taken, by kind */

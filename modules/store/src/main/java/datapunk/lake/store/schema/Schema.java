@@ -30,7 +30,8 @@ public final class Schema {
             "V016_fillings",
             "V017_live",
             "V018_events",
-            "V019_senders");
+            "V019_senders",
+            "V020_read_options");
 
     private Schema() {}
 

@@ -193,7 +193,7 @@ final class ChunkCommit {
                 shard,
                 append.id(),
                 ordinal);
-        statements.update("reading_end", shard, append.id(), ordinal);
+        statements.update("reading_end", end.masked(), shard, append.id(), ordinal);
     }
 
     /** A status as it is written in the tables. */

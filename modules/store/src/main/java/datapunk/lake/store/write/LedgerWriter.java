@@ -1,6 +1,7 @@
 package datapunk.lake.store.write;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.store.RereadApi.FileOptions;
 import datapunk.lake.bus.store.RereadApi.ReleasedOriginal;
 import datapunk.lake.bus.store.RereadApi.ReleasedOriginals;
 import datapunk.lake.bus.store.StoreWriteApi;
@@ -18,6 +19,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.store.day.KindCodes;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +63,9 @@ final class LedgerWriter {
                 open.reread().map(Reread::replaced),
                 open.reread().map(Reread::acceptFewer).orElse(false),
                 dataFolderId,
-                ImportClaims.FIRST_TERM);
+                ImportClaims.FIRST_TERM,
+                StoredJson.options(open.options().values()),
+                open.options().path());
         return open;
     }
 
@@ -83,9 +87,24 @@ final class LedgerWriter {
             }
             Set<ObservationKind> without = KindCodes.of(found.getArray(6));
             without.removeAll(reread.with());
+            // Files that a failed or cancelled import did not reach have no reading that remembers their options.
+            boolean inherits = open.options().values().isEmpty() && !status.equals("done");
             return new OpenImport(
-                    open.owner(), open.id(), found.getBoolean(1), inputs, found.getBoolean(3), without, open.reread());
+                    open.owner(),
+                    open.id(),
+                    found.getBoolean(1),
+                    inputs,
+                    found.getBoolean(3),
+                    without,
+                    open.reread(),
+                    inherits ? options(found, 7) : open.options());
         }
+    }
+
+    /** The read options in a column and their path in the next one. */
+    private static FileOptions options(ResultSet row, int column) throws SQLException {
+        return new FileOptions(
+                StoredJson.options(row.getString(column)), Optional.ofNullable(row.getString(column + 1)));
     }
 
     /** @param dataFolderId data folder of this process @param claims claims of this process */
@@ -105,7 +124,8 @@ final class LedgerWriter {
                         found.getBoolean(5),
                         KindCodes.of(found.getArray(12)),
                         Optional.ofNullable(found.getObject(6, UUID.class))
-                                .map(replaced -> new Reread(replaced, acceptFewer, Set.of())));
+                                .map(replaced -> new Reread(replaced, acceptFewer, Set.of())),
+                        options(found, 13));
                 String at = found.getString(8);
                 boolean here = at.isEmpty() || at.equals(dataFolderId);
                 imports.add(new UnfinishedImport(
@@ -150,9 +170,21 @@ final class LedgerWriter {
                     return new FileState(0, true, true);
                 }
                 boolean ended = !found.getString(2).equals("running");
+                if (!ended) {
+                    statements.update(
+                            "reading_remasked",
+                            shard,
+                            found.getObject(4, UUID.class),
+                            open.settings().masking());
+                }
                 return ended && open.reader().isArchive()
-                        ? new FileState(0, true, false, new Readings(connection, shard).entries(open))
-                        : new FileState(found.getLong(3), ended, false);
+                        ? new FileState(0, true, false, new Readings(connection, shard).entries(open), Map.of())
+                        : new FileState(
+                                found.getLong(3),
+                                ended,
+                                false,
+                                FileState.NOT_WRITTEN,
+                                StoredJson.options(found.getString(5)));
             }
         }
         return new Readings(connection, shard).open(open, running);
@@ -164,8 +196,9 @@ final class LedgerWriter {
      * @param acceptFewer whether a reading may take the place of one that states more
      * @param without kinds that it leaves out
      * @param replaces the earlier import whose files it reads again
+     * @param hasOptions whether the user gave read options
      */
-    record Running(boolean acceptFewer, Set<ObservationKind> without, Optional<UUID> replaces) {}
+    record Running(boolean acceptFewer, Set<ObservationKind> without, Optional<UUID> replaces, boolean hasOptions) {}
 
     /**
      * Makes sure that no other process has claimed the import, now and until this transaction ends.
@@ -188,7 +221,8 @@ final class LedgerWriter {
             return Optional.of(new Running(
                     found.getBoolean(3),
                     KindCodes.of(found.getArray(4)),
-                    Optional.ofNullable(found.getObject(5, UUID.class))));
+                    Optional.ofNullable(found.getObject(5, UUID.class)),
+                    found.getBoolean(6)));
         }
     }
 

@@ -1,9 +1,12 @@
 package datapunk.lake.store.write;
 
+import datapunk.lake.bus.store.RereadApi.FileOptions;
+import datapunk.lake.bus.store.RereadApi.ReadSettings;
 import datapunk.lake.bus.store.StoreWriteApi.ReaderVersion;
 import datapunk.lake.model.ObservationKind;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -21,6 +24,8 @@ import java.util.stream.Collectors;
  * @param without kinds that it leaves out: of a complete reading those that its content holds, else all that its import
  *     does not want
  * @param leftOut number of records of these kinds
+ * @param settings the read options and masking rules that were applied
+ * @param masked number of masked values, if they were counted
  */
 record Reading(
         UUID id,
@@ -34,7 +39,9 @@ record Reading(
         Optional<ReaderVersion> declined,
         boolean running,
         Set<ObservationKind> without,
-        long leftOut) {
+        long leftOut,
+        ReadSettings settings,
+        OptionalLong masked) {
 
     /** Whether it is the reading of an import that leaves out these kinds: it has everything else, and none of them. */
     boolean leavesOut(Set<ObservationKind> unwanted) {
@@ -58,12 +65,36 @@ record Reading(
                 && (reader.rules() >= version.rules() || rejected == 0);
     }
 
+    /** The value of a read option. */
+    String option(String name) {
+        return settings.options().getOrDefault(name, FileOptions.AUTO);
+    }
+
+    /** Whether it was read with these values of the read options. */
+    boolean hasOptions(Map<String, String> options) {
+        return options.entrySet().stream().allMatch(e -> e.getValue().equals(option(e.getKey())));
+    }
+
+    /** Whether its records are the same as they would be under this version of the masking rules. */
+    boolean isMaskedAs(int masking) {
+        boolean nothingHidden = settings.masking() > ReadSettings.UNMASKED && masked.equals(OptionalLong.of(0));
+        return records == 0 || settings.masking() == masking || masking == ReadSettings.UNMASKED && nothingHidden;
+    }
+
     /** Whether this reading, which has just ended, takes the place of another one; if not, it is dropped itself. */
     boolean replaces(Reading earlier, boolean acceptFewer) {
         if (!complete) {
             return !earlier.complete() && records >= earlier.records();
         }
-        return !earlier.complete() || !isOlderThan(earlier) && (acceptFewer || !statesLessThan(earlier));
+        return !earlier.complete()
+                || !isOlderThan(earlier) && (acceptFewer || corrects(earlier) || !statesLessThan(earlier));
+    }
+
+    /** Whether the other one is known to be wrong: the user chose other read options, or its reader was faulty. */
+    boolean corrects(Reading other) {
+        return !other.hasOptions(settings.options())
+                || reader.format().equals(other.reader().format())
+                        && other.reader().reader() < settings.oldestCorrect();
     }
 
     /** Whether an older version has made this reading, for instance in a process that was not updated yet. */

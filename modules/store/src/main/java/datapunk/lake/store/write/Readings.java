@@ -1,8 +1,10 @@
 package datapunk.lake.store.write;
 
+import datapunk.lake.bus.store.RereadApi.FileOptions;
 import datapunk.lake.bus.store.RereadApi.ListOutdated;
 import datapunk.lake.bus.store.RereadApi.OutdatedReading;
 import datapunk.lake.bus.store.RereadApi.OutdatedReadings;
+import datapunk.lake.bus.store.RereadApi.ReadSettings;
 import datapunk.lake.bus.store.StoreWriteApi.FileState;
 import datapunk.lake.bus.store.StoreWriteApi.InputPath;
 import datapunk.lake.bus.store.StoreWriteApi.OpenFile;
@@ -17,17 +19,30 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The readings of contents, within the caller's transaction. */
 final class Readings {
+    /** Kinds in which an earlier version may have masked ordinary text. */
+    private static final Set<ObservationKind> TEXT_KINDS = Stream.concat(
+                    ObservationKind.ENTRIES.stream(),
+                    Stream.of(
+                            ObservationKind.CONTACT,
+                            ObservationKind.DOCUMENT,
+                            ObservationKind.MEMORY,
+                            ObservationKind.PLACE))
+            .collect(Collectors.toUnmodifiableSet());
+
     private final Connection connection;
     private final Statements statements;
     private final int shard;
@@ -59,7 +74,9 @@ final class Readings {
                                 : Optional.of(new ReaderVersion(format, found.getInt(11), found.getInt(12))),
                         found.getBoolean(13),
                         KindCodes.of(found.getArray(14)),
-                        found.getLong(15)));
+                        found.getLong(15),
+                        new ReadSettings(StoredJson.options(found.getString(16)), found.getInt(17), found.getInt(18)),
+                        found.getObject(19) == null ? OptionalLong.empty() : OptionalLong.of(found.getLong(19))));
             }
         }
         return readings;
@@ -74,24 +91,32 @@ final class Readings {
         Set<ObservationKind> without = wishes.without();
         List<Reading> all = of(open.file());
         if (open.reader().isArchive()) {
-            int known = knownArchive(open, without);
+            int known = wishes.hasOptions() ? 0 : knownArchive(open, without);
             return known == 0
-                    ? begin(open, new Start(open.file(), without, 0, 0, 0))
-                    : new FileState(0, true, false, entries(open));
+                    ? begin(open, Map.of(), new Start(open.file(), without, 0, 0, 0))
+                    : new FileState(0, true, false, entries(open), Map.of());
         }
-        List<Reading> readings =
-                all.stream().filter(reading -> reading.leavesOut(without)).toList();
+        Map<String, String> options = options(open.settings().options(), all);
+        int masking = open.settings().masking();
+        List<Reading> readings = all.stream()
+                .filter(reading -> reading.leavesOut(without) && reading.hasOptions(options))
+                .toList();
         for (Reading reading : readings) {
-            if (reading.complete() && reading.suffices(open.reader(), wishes.acceptFewer())) {
-                begin(open, new Start(reading.id(), without, 0, 0, 0));
+            if (reading.complete()
+                    && reading.isMaskedAs(masking)
+                    && reading.suffices(open.reader(), wishes.acceptFewer())) {
+                begin(open, options, new Start(reading.id(), without, 0, 0, 0));
                 statements.update("line_known", shard, open.id(), open.ordinal(), reading.id());
                 return new FileState(reading.records(), true, false);
             }
         }
         for (Reading reading : readings) {
-            if (!reading.complete() && reading.reader().equals(open.reader())) {
+            if (!reading.complete()
+                    && reading.reader().equals(open.reader())
+                    && reading.settings().masking() == masking) {
                 return begin(
                         open,
+                        options,
                         reading.running()
                                 ? new Start(reading.id(), without, 0, 0, 0)
                                 : new Start(
@@ -107,7 +132,16 @@ final class Readings {
                 : new Sha256()
                         .add(open.file() + " " + open.id() + " " + open.ordinal())
                         .id();
-        return begin(open, new Start(id, without, 0, 0, 0));
+        return begin(open, options, new Start(id, without, 0, 0, 0));
+    }
+
+    /** The options that were asked for; those left open keep their value from the content's earlier reading. */
+    private static Map<String, String> options(Map<String, String> asked, List<Reading> readings) {
+        Optional<Reading> earlier = readings.stream().max(Comparator.comparing(Reading::complete));
+        var options = new HashMap<>(asked);
+        options.replaceAll((name, value) ->
+                value.isEmpty() ? earlier.map(reading -> reading.option(name)).orElse(FileOptions.AUTO) : value);
+        return options;
     }
 
     /**
@@ -131,7 +165,8 @@ final class Readings {
                 open.file(),
                 open.reader().reader(),
                 open.reader().rules(),
-                KindCodes.of(without));
+                KindCodes.of(without),
+                open.settings().masking());
     }
 
     /** How many positions the entries of an archive take, all of which are written. */
@@ -140,7 +175,7 @@ final class Readings {
                 statements.queryLong("archive_entries", open.ordinal(), shard, open.id(), open.ordinal(), open.path());
     }
 
-    private FileState begin(OpenFile open, Start start) throws SQLException {
+    private FileState begin(OpenFile open, Map<String, String> options, Start start) throws SQLException {
         ReaderVersion reader = open.reader();
         byte[] head = open.head().getBytes(StandardCharsets.ISO_8859_1);
         statements.update(
@@ -152,7 +187,10 @@ final class Readings {
                 reader.reader(),
                 reader.rules(),
                 head.length == 0 ? Optional.empty() : head,
-                KindCodes.of(start.without()));
+                KindCodes.of(start.without()),
+                StoredJson.options(options),
+                open.settings().masking(),
+                open.settings().oldestCorrect());
         statements.update(
                 "line_open",
                 shard,
@@ -167,7 +205,7 @@ final class Readings {
                 start.records() - start.rejected() - start.leftOut(),
                 start.rejected() + start.leftOut(),
                 start.leftOut());
-        return new FileState(start.records(), false, false);
+        return new FileState(start.records(), false, false, FileState.NOT_WRITTEN, options);
     }
 
     /** Contents that the current readers may understand better. */
@@ -179,10 +217,11 @@ final class Readings {
                         "outdated",
                         connection.createArrayOf("text", formats),
                         connection.createArrayOf("int", versions),
-                        shard,
                         asked.all(),
                         asked.rules(),
-                        asked.rules());
+                        asked.masking(),
+                        KindCodes.of(TEXT_KINDS),
+                        shard);
                 var rows = s.executeQuery()) {
             while (rows.next()) {
                 byte[] head = rows.getBytes(4);

@@ -41,7 +41,11 @@ final class Settlement {
                 continue;
             }
             boolean replaces = ended.replaces(earlier, running.acceptFewer());
-            if (!earlier.without().equals(ended.without())) {
+            boolean covers = replaces
+                    && ended.complete()
+                    && !earlier.hasOptions(ended.settings().options())
+                    && earlier.without().containsAll(ended.without());
+            if (!covers && !earlier.without().equals(ended.without())) {
                 if (replaces) {
                     handOver(earlier, ended);
                 }

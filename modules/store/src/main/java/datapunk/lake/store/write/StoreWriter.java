@@ -138,7 +138,7 @@ public final class StoreWriter implements AutoCloseable {
             Locks.addition(c, append.owner().shard());
             LedgerWriter.Running running = new LedgerWriter(c)
                     .requireTerm(append.owner().shard(), append.id(), term)
-                    .orElse(new LedgerWriter.Running(false, Set.of(), Optional.empty()));
+                    .orElse(new LedgerWriter.Running(false, Set.of(), Optional.empty(), false));
             return new ChunkCommit(c, append, running, hint).write();
         });
     }

@@ -45,6 +45,32 @@ final class StoredJson {
         }
     }
 
+    /** An object of strings. */
+    static String options(Map<String, String> options) {
+        return written(json -> {
+            json.writeStartObject();
+            for (var entry : options.entrySet()) {
+                json.writeStringField(entry.getKey(), entry.getValue());
+            }
+            json.writeEndObject();
+        });
+    }
+
+    /** Reads what {@link #options(Map)} wrote. */
+    static Map<String, String> options(String text) {
+        Map<String, String> options = new TreeMap<>();
+        try (JsonParser json = FACTORY.createParser(text)) {
+            for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
+                if (token == JsonToken.VALUE_STRING) {
+                    options.put(json.currentName(), json.getText());
+                }
+            }
+            return options;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** An array of {@code {"path","name","kept"}}. */
     static String inputs(List<InputPath> inputs) {
         return written(json -> {

@@ -10,19 +10,19 @@ select i.id, case when i.paused and i.status in ('queued', 'running', 'waiting')
             else q.reasons end,
        i.replaces,
        case when f.is_first is not false then jsonb_path_query_array(i.given, '$[*] ? (@.kept == true).path') end,
-       f.read_again, r.declined,
+       f.read_again, case when f.read_again is null then r.declined end,
        case when f.is_first is false then null
             when i.status in ('queued', 'running', 'waiting')
             then jsonb_path_query_array(i.given, '$[*].name ? (@ like_regex "takeout-[0-9]{8}T" flag "i")')
             else '[]' end,
-       i.without
+       i.without, r.masked, coalesce(r.options, '{}')
 from import i
 left join (
     select *, row_number() over (partition by import_id order by ordinal) = 1 as is_first
     from import_file
     where shard_key = $1 and ($2::uuid is null or import_id = $2)
 ) f on f.import_id = i.id
-left join reading r on r.shard_key = f.shard_key and r.id = f.reading_id and r.declined is not null and f.read_again is null
+left join reading r on r.shard_key = f.shard_key and r.id = f.reading_id
 left join lateral (
     select jsonb_object_agg(r.reason, r.n) as reasons
     from (select reason, count(*) as n

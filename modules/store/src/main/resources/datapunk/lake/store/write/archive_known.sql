@@ -1,8 +1,8 @@
 -- Writes the lines of an archive and all of its entries, if an import has read the same bytes to their end, and neither
--- the readers nor the rules have changed since, nor what the person wants to be left out.
+-- the readers nor the rules nor the masking have changed since, nor what the person wants to be left out.
 with asked as (
     select ?::int as shard_key, ?::uuid as import_id, ?::int as ordinal, ?::text as path, ?::uuid as content,
-           ?::int as reader, ?::int as rules, ?::text[] as without
+           ?::int as reader, ?::int as rules, ?::text[] as without, ?::int as masking
 ), whole as (
     select l.shard_key, l.import_id, l.ordinal, l.path
     from asked q
@@ -20,6 +20,7 @@ with asked as (
           where e.shard_key = l.shard_key and e.import_id = l.import_id
             and (e.ordinal = l.ordinal or starts_with(e.path, l.path || '!/'))
             and (e.status <> 'done' or e.read_again is not null or er.complete is not true or er.partial or er.due < now()
+                   or er.records > 0 and er.masking <> q.masking
                    or er.without <> array(select k from unnest(q.without) k where er.observations -> k is not null order by k)))
     order by i.finished desc
     limit 1

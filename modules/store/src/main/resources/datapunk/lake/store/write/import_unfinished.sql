@@ -1,7 +1,7 @@
 -- starts: how often it was taken up since it last got further; 0 when it has got further since it was last taken up.
 select i.shard_key, i.id, i.sample, i.given, i.keep, i.replaces, i.accept_fewer, i.place, i.cancelled, i.paused,
        case when l.progress > i.progress then 0 else i.starts end,
-       i.without
+       i.without, i.options, i.options_path
 from import i
 cross join lateral (
     select coalesce(sum(checkpoint), 0) + count(*) as progress

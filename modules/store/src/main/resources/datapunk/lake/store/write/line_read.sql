@@ -1,1 +1,4 @@
-select content, status, checkpoint from import_file where shard_key = ? and import_id = ? and ordinal = ?
+select l.content, l.status, l.checkpoint, l.reading_id, coalesce(r.options, '{}')
+from import_file l
+left join reading r on r.shard_key = l.shard_key and r.id = l.reading_id
+where l.shard_key = ? and l.import_id = ? and l.ordinal = ?

@@ -1,5 +1,6 @@
 update reading r
-set complete = (l.status = 'done'), records = l.checkpoint, rejected = l.rejected - l.deleted - l.left_out, left_out = l.left_out,
+set masked = case when l.status = 'done' then ? end,
+    complete = (l.status = 'done'), records = l.checkpoint, rejected = l.rejected - l.deleted - l.left_out, left_out = l.left_out,
     deleted = r.deleted + l.deleted, partial = l.partial,
     message = l.message, bytes = l.bytes, elements = l.elements, observations = l.observations,
     without = case when l.status <> 'done' then r.without

@@ -161,7 +161,8 @@ class RacesIT {
         Future<datapunk.lake.bus.store.StoreWriteApi.Appended> again;
         Counts counts;
         try (Connection c = lake.writeConnections.open()) {
-            counts = new ChunkCommit(c, chunk, new LedgerWriter.Running(false, Set.of(), Optional.empty()), false)
+            counts = new ChunkCommit(
+                            c, chunk, new LedgerWriter.Running(false, Set.of(), Optional.empty(), false), false)
                     .write()
                     .counts();
             again = begun(() -> lake.writer.append(chunk));

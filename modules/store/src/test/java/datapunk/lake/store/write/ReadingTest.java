@@ -3,10 +3,12 @@ package datapunk.lake.store.write;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.bus.store.RereadApi.ReadSettings;
 import datapunk.lake.bus.store.StoreWriteApi.ReaderVersion;
 import datapunk.lake.model.ObservationKind;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -28,7 +30,9 @@ class ReadingTest {
                 Optional.empty(),
                 false,
                 Set.of(),
-                0);
+                0,
+                ReadSettings.NONE,
+                OptionalLong.empty());
     }
 
     @Test
@@ -69,7 +73,9 @@ class ReadingTest {
                 Optional.of(NEW),
                 false,
                 Set.of(),
-                0);
+                0,
+                ReadSettings.NONE,
+                OptionalLong.empty());
         assertTrue(declined.suffices(NEW, false));
         assertFalse(declined.suffices(NEW, true));
     }
@@ -78,7 +84,20 @@ class ReadingTest {
     void changedRulesMatterOnlyForFilesWithRejectedRecords() {
         var stricter = new ReaderVersion("gpx", 1, 2);
         var rejected = new Reading(
-                UUID.randomUUID(), OLD, true, false, 5, 1, false, Map.of(), Optional.empty(), false, Set.of(), 0);
+                UUID.randomUUID(),
+                OLD,
+                true,
+                false,
+                5,
+                1,
+                false,
+                Map.of(),
+                Optional.empty(),
+                false,
+                Set.of(),
+                0,
+                ReadSettings.NONE,
+                OptionalLong.empty());
         assertTrue(reading(OLD, true, 5).suffices(stricter, false));
         assertFalse(rejected.suffices(stricter, false));
     }

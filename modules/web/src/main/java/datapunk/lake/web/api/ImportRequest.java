@@ -2,6 +2,7 @@ package datapunk.lake.web.api;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.ingest.IngestApi.InputPath;
+import datapunk.lake.bus.store.RereadApi.FileOptions;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.web.upload.UploadName;
 import datapunk.lake.web.upload.Uploads;
@@ -12,9 +13,12 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The body of POST /api/imports. */
@@ -22,11 +26,15 @@ sealed interface ImportRequest {
     /** Kinds that the import leaves out. */
     Set<ObservationKind> without();
 
+    /** How the files are to be read. */
+    FileOptions options();
+
     /** Files or folders of this machine. */
-    record Paths(List<InputPath> inputs, Set<ObservationKind> without) implements ImportRequest {}
+    record Paths(List<InputPath> inputs, Set<ObservationKind> without, FileOptions options) implements ImportRequest {}
 
     /** Files that were uploaded earlier. @param keep whether to keep them after the import, if it says so */
-    record Uploaded(List<Uploads.UploadedFile> files, Optional<Boolean> keep, Set<ObservationKind> without)
+    record Uploaded(
+            List<Uploads.UploadedFile> files, Optional<Boolean> keep, Set<ObservationKind> without, FileOptions options)
             implements ImportRequest {}
 
     int MAX_FILES = 10_000;
@@ -46,12 +54,23 @@ sealed interface ImportRequest {
                 throw malformed("Hand in 1 to " + MAX_FILES + " files at once. " + FORM);
             }
             Set<ObservationKind> without = without(json.getJsonArray("without", new JsonArray()));
+            var options =
+                    new FileOptions(readOptions(name -> Optional.ofNullable(json.getString(name))), Optional.empty());
             return byPath
-                    ? new Paths(paths(items), without)
-                    : new Uploaded(uploads(items), Optional.ofNullable(json.getBoolean("keep")), without);
+                    ? new Paths(paths(items), without, options)
+                    : new Uploaded(uploads(items), Optional.ofNullable(json.getBoolean("keep")), without, options);
         } catch (DecodeException | ClassCastException e) {
             throw malformed(FORM);
         }
+    }
+
+    /** The read options among the values of a request. */
+    static Map<String, String> readOptions(Function<String, Optional<String>> valueOf) {
+        var options = new HashMap<String, String>();
+        for (String name : List.of("zone", "dateOrder", "encoding")) {
+            valueOf.apply(name).ifPresent(value -> options.put(name, value));
+        }
+        return options;
     }
 
     private static Set<ObservationKind> without(JsonArray words) {

@@ -13,6 +13,7 @@ import datapunk.lake.bus.ingest.IngestApi.RereadImport;
 import datapunk.lake.bus.ingest.IngestApi.ResumeImport;
 import datapunk.lake.bus.ingest.IngestApi.StartImport;
 import datapunk.lake.bus.ingest.IngestApi.UndoImport;
+import datapunk.lake.bus.store.RereadApi.FileOptions;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreApi.ListImports;
 import datapunk.lake.bus.store.StoreApi.ReadImport;
@@ -88,7 +89,12 @@ public final class ImportRoutes {
                 sendStarted(
                         ctx,
                         start(new StartImport(
-                                caller.owner(), local(caller, paths.inputs()), false, true, paths.without())));
+                                caller.owner(),
+                                local(caller, paths.inputs()),
+                                false,
+                                true,
+                                paths.without(),
+                                paths.options())));
             case ImportRequest.Uploaded sent -> sendStarted(ctx, start(caller, sent));
         }
     }
@@ -97,7 +103,12 @@ public final class ImportRoutes {
         sent.files().forEach(f -> uploads.requireKnown(f.key(), caller.owner()));
         return uploads.complete(sent.files())
                 .compose(files -> start(new StartImport(
-                        caller.owner(), files, false, sent.keep().orElse(keepOriginals), sent.without())))
+                        caller.owner(),
+                        files,
+                        false,
+                        sent.keep().orElse(keepOriginals),
+                        sent.without(),
+                        sent.options())))
                 .compose(started ->
                         uploads.markImported(sent.files()).transform(marked -> Future.succeededFuture(started)));
     }
@@ -186,8 +197,12 @@ public final class ImportRoutes {
         boolean acceptFewer = params.text("acceptFewer").filter("true"::equals).isPresent();
         Set<ObservationKind> with = KindRoutes.parse(
                 params.text("with").map(text -> List.of(text.split(","))).orElse(List.of()));
+        var options = new FileOptions(ImportRequest.readOptions(params::text), params.text("path"));
         sendStarted(
-                ctx, bus.ask(IngestApi.REREAD, new RereadImport(Caller.of(ctx).owner(), id(ctx), acceptFewer, with)));
+                ctx,
+                bus.ask(
+                        IngestApi.REREAD,
+                        new RereadImport(Caller.of(ctx).owner(), id(ctx), acceptFewer, with, options)));
     }
 
     private void rejects(RoutingContext ctx) {

@@ -103,7 +103,9 @@ public final class LedgerJson {
                 .put("message", line.message().orElse(null))
                 .put("bytes", line.bytes())
                 .put("readAgain", line.readAgain().map(UUID::toString).orElse(null))
-                .put("fewer", fewer(line.fewer()));
+                .put("fewer", fewer(line.fewer()))
+                .put("masked", line.masked().isPresent() ? line.masked().getAsLong() : null)
+                .put("options", new JsonObject(new TreeMap<String, Object>(line.options())));
     }
 
     private static JsonArray fewer(Map<String, Ledger.Fewer> fewer) {

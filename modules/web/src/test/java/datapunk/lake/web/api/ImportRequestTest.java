@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.ingest.IngestApi.InputPath;
+import datapunk.lake.bus.store.RereadApi.FileOptions;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.web.upload.Uploads;
 import io.vertx.core.buffer.Buffer;
@@ -23,7 +24,9 @@ class ImportRequestTest {
     void pathsAreNamedByTheirLastPart() {
         assertEquals(
                 new ImportRequest.Paths(
-                        List.of(new InputPath(Path.of("/a/c/Takeout.zip"), "Takeout.zip", false)), Set.of()),
+                        List.of(new InputPath(Path.of("/a/c/Takeout.zip"), "Takeout.zip", false)),
+                        Set.of(),
+                        FileOptions.NONE),
                 ImportRequest.of(Buffer.buffer("{\"paths\":[\"/a/b/../c/Takeout.zip\"]}")));
     }
 
@@ -34,7 +37,8 @@ class ImportRequestTest {
                 new ImportRequest.Uploaded(
                         List.of(new Uploads.UploadedFile("a".repeat(64), "Takeout/Records.json", 5)),
                         Optional.empty(),
-                        Set.of()),
+                        Set.of(),
+                        FileOptions.NONE),
                 ImportRequest.of(Buffer.buffer("{\"uploads\":[{\"sha256\":\"" + hash
                         + "\",\"name\":\"Takeout/Records.json\",\"bytes\":5}]}")));
     }
@@ -43,7 +47,8 @@ class ImportRequestTest {
     void anUploadWithAnIdHasItsNameAlready() {
         String id = "0197c0de-0000-7000-8000-000000000001";
         assertEquals(
-                new ImportRequest.Uploaded(List.of(new Uploads.UploadedFile(id, "", -1)), Optional.of(false), Set.of()),
+                new ImportRequest.Uploaded(
+                        List.of(new Uploads.UploadedFile(id, "", -1)), Optional.of(false), Set.of(), FileOptions.NONE),
                 ImportRequest.of(Buffer.buffer("{\"uploads\":[{\"id\":\"" + id + "\"}],\"keep\":false}")));
     }
 

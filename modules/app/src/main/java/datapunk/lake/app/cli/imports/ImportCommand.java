@@ -20,6 +20,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
@@ -55,8 +56,14 @@ public final class ImportCommand implements Callable<Integer> {
             })
     private List<String> without = List.of();
 
+    @Mixin
+    private ReadFlags readFlags = new ReadFlags();
+
+    private Map<String, String> readOptions = Map.of();
+
     @Override
     public Integer call() {
+        readOptions = readFlags.values();
         for (Path path : paths) {
             if (!Files.isReadable(path)) {
                 throw new CommandException(
@@ -121,8 +128,8 @@ public final class ImportCommand implements Callable<Integer> {
 
     private int load(LakeClient lake, String interruptedMessage) {
         Terminal out = options.terminal();
-        JsonObject ledger =
-                new ImportRun(lake, out, interruptedMessage).follow(client -> client.startImport(paths, without));
+        JsonObject ledger = new ImportRun(lake, out, interruptedMessage)
+                .follow(client -> client.startImport(paths, without, readOptions));
         LedgerPrinter.print(out, ledger);
         if (options.json) {
             System.out.println(LedgerPrinter.json(ledger).encode());

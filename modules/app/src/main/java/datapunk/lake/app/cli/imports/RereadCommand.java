@@ -10,7 +10,9 @@ import datapunk.lake.app.output.TextFormat;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -50,17 +52,35 @@ public final class RereadCommand implements Callable<Integer> {
             description = "Also read these kinds of data, which were left out or removed, such as mail.")
     private List<String> with = List.of();
 
+    @Mixin
+    private ReadFlags readFlags = new ReadFlags();
+
+    @Option(
+            names = "--file",
+            paramLabel = "PATH",
+            description = "Apply --zone, --date-order and --encoding only to this file, named as in the ledger.")
+    private @Nullable String file;
+
     @Override
     public Integer call() {
         if (all == (id != null)) {
             throw new CommandException(
                     "Name one import, or say --all; see what can be read better with: ./lake imports");
         }
+        var readOptions = new HashMap<>(readFlags.values());
+        if (all && !readOptions.isEmpty()) {
+            throw new CommandException(
+                    "--zone, --date-order and --encoding apply to one import. Give its ID instead of --all.");
+        }
+        if (file != null && readOptions.isEmpty()) {
+            throw new CommandException("--file needs --zone, --date-order or --encoding.");
+        }
+        readOptions.compute("path", (_, _) -> file);
         Terminal out = options.terminal();
         var ledgers = new JsonArray();
         int result = 0;
         try (var lake = options.requireRunning()) {
-            for (String started : start(lake, out)) {
+            for (String started : start(lake, out, readOptions)) {
                 JsonObject ledger = new ImportRun(lake, out, ImportRun.CONTINUES_IN_LAKE).follow(client -> started);
                 LedgerPrinter.print(out, ledger);
                 ledgers.add(LedgerPrinter.json(ledger));
@@ -74,10 +94,10 @@ public final class RereadCommand implements Callable<Integer> {
     }
 
     /** Starts all at once, so that the lake goes on with them when this command ends. @return the new imports */
-    private List<String> start(LakeClient lake, Terminal out) {
+    private List<String> start(LakeClient lake, Terminal out, Map<String, String> readOptions) {
         var started = new ArrayList<String>();
         if (id != null) {
-            started.add(lake.reread(ImportIds.find(lake, id), acceptFewer, with));
+            started.add(lake.reread(ImportIds.find(lake, id), acceptFewer, with, readOptions));
             return started;
         }
         for (Object o : lake.rereadable().getJsonArray("imports")) {

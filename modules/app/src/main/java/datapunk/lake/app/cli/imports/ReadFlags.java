@@ -1,0 +1,42 @@
+package datapunk.lake.app.cli.imports;
+
+import datapunk.lake.app.cli.options.CommandException;
+import datapunk.lake.formats.ReadOptions;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The flags of {@code import} and {@code reread} that replace what a reader would guess. */
+final class ReadFlags {
+    @Option(
+            names = "--zone",
+            paramLabel = "ZONE",
+            description = "Time zone of times that have none, such as Europe/Berlin or +02:00; auto resets it.")
+    private @Nullable String zone;
+
+    @Option(
+            names = "--date-order",
+            paramLabel = "ORDER",
+            description = "Order of day, month and year in dates such as 03/04/21: dmy, mdy or ymd; auto resets it.")
+    private @Nullable String dateOrder;
+
+    @Option(
+            names = "--encoding",
+            paramLabel = "NAME",
+            description = "Encoding of tables, such as utf-8, windows-1251 or shift_jis; auto resets it.")
+    private @Nullable String encoding;
+
+    /** The flags that were given, by their names in the API. @throws CommandException if a value is invalid */
+    Map<String, String> values() {
+        var values = new HashMap<String, String>();
+        values.compute(ReadOptions.Option.ZONE.key(), (_, _) -> zone);
+        values.compute(ReadOptions.Option.DATE_ORDER.key(), (_, _) -> dateOrder);
+        values.compute(ReadOptions.Option.ENCODING.key(), (_, _) -> encoding);
+        try {
+            return ReadOptions.normalized(values);
+        } catch (IllegalArgumentException e) {
+            throw new CommandException(String.valueOf(e.getMessage()));
+        }
+    }
+}
