@@ -1715,6 +1715,13 @@ paths:
           in: query
           description: Kinds that were left out or removed and are to be read now, separated by commas.
           schema: {type: string}
+        - {name: zone, in: query, schema: {$ref: '#/components/schemas/ReadZone'}}
+        - {name: dateOrder, in: query, schema: {$ref: '#/components/schemas/ReadDateOrder'}}
+        - {name: encoding, in: query, schema: {$ref: '#/components/schemas/ReadEncoding'}}
+        - name: path
+          in: query
+          description: Applies `zone`, `dateOrder` and `encoding` only to the file with this path in the ledger.
+          schema: {type: string}
       responses:
         '202':
           description: The import is queued.
@@ -2941,6 +2948,20 @@ components:
             What the import leaves out. The ledger counts it as `left-out-by-you`. Importing the same file again without
             this wish reads it.
           items: {$ref: '#/components/schemas/DataKind'}
+        zone: {$ref: '#/components/schemas/ReadZone'}
+        dateOrder: {$ref: '#/components/schemas/ReadDateOrder'}
+        encoding: {$ref: '#/components/schemas/ReadEncoding'}
+    ReadZone:
+      type: string
+      description: |
+        Time zone of times that have none, such as `Europe/Berlin` or `+02:00`. A file keeps its read options until
+        they are changed or reset with `auto`. An invalid value is `option-invalid` (400).
+    ReadDateOrder:
+      type: string
+      description: 'Order of the fields in dates such as 03/04/21: `dmy`, `mdy`, `ymd` or `auto`.'
+    ReadEncoding:
+      type: string
+      description: Encoding of tables without a byte order mark, such as `windows-1251`, or `auto`.
     BeginUpload:
       type: object
       required: [name, size]
@@ -3287,8 +3308,15 @@ components:
         elements: {type: object, description: 'The source''s own elements by its own names.', additionalProperties: {type: integer}}
         observations: {type: object, description: Number of observations by kind., additionalProperties: {type: integer}}
         partial: {type: boolean}
-        message: {type: [string, 'null']}
+        message: {type: [string, 'null'], description: 'Why the file failed or is partial, and what its reader assumed.'}
         bytes: {type: integer}
+        masked:
+          type: [integer, 'null']
+          description: Number of secrets that were masked; null if they were not counted.
+        options:
+          type: object
+          description: The read options that apply to this format (`zone`, `dateOrder`, `encoding`), each with its value or `auto`.
+          additionalProperties: {type: string}
         readAgain:
           type: [string, 'null']
           format: uuid
