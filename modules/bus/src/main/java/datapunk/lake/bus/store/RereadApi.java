@@ -5,11 +5,13 @@ import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.store.StoreWriteApi.InputPath;
 import datapunk.lake.bus.store.StoreWriteApi.ReaderVersion;
+import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -34,6 +36,47 @@ public final class RereadApi {
     public static final Call<ForgetOriginals, Done> FORGET_ORIGINALS = new Call<>("store.originals.forget", SHORT);
 
     private RereadApi() {}
+
+    /**
+     * Reading the files of an import again.
+     *
+     * @param replaced the earlier import, whose place the new one takes
+     * @param acceptFewer whether a reading may take the place of one that states more
+     * @param with kinds that the earlier import left out and this one does not
+     */
+    public record Reread(UUID replaced, boolean acceptFewer, Set<ObservationKind> with) {
+        public Reread {
+            with = Set.copyOf(with);
+        }
+    }
+
+    /**
+     * How far a content was read.
+     *
+     * @param checkpoint number of records, with rejects, that are committed already: skip them
+     * @param alreadyStored whether nothing can be learned by reading it, because the lake holds what this or a newer
+     *     reader understands of these bytes; the ledger is already written then
+     * @param replaced whether the import was interrupted while it read another content at this position, so that the
+     *     file must have been replaced since
+     * @param entries for an archive that needs not be opened again: how many positions in the ledger its entries take,
+     *     which are written already; otherwise {@link #NOT_WRITTEN}
+     * @param options the read options to apply
+     */
+    public record FileState(
+            long checkpoint, boolean alreadyStored, boolean replaced, int entries, Map<String, String> options)
+            implements BusMessage {
+        /** The entries of the archive have to be read. */
+        public static final int NOT_WRITTEN = -1;
+
+        public FileState {
+            options = Map.copyOf(options);
+        }
+
+        /** The state of a content that is no archive, or of one whose entries have to be read. */
+        public FileState(long checkpoint, boolean alreadyStored, boolean replaced) {
+            this(checkpoint, alreadyStored, replaced, NOT_WRITTEN, Map.of());
+        }
+    }
 
     /**
      * The read options that the user gave with an import. A file keeps them for later imports and rereads.

@@ -54,24 +54,14 @@ final class ContentSink implements Sink {
     private long weight;
     private Optional<String> partial = Optional.empty();
 
-    /**
-     * @param without kinds that the import leaves out
-     * @param latest latest accepted instant, see {@link Validator#latestAccepted}
-     * @param maskSecrets whether the pipeline masks secrets
-     */
-    ContentSink(
-            PipelineInput pipelineInput,
-            ImportLimits limits,
-            BatchOrigin origin,
-            Set<ObservationKind> without,
-            long latest,
-            boolean maskSecrets) {
-        this.skippedSecrets = new SecretFilter(maskSecrets);
+    /** @param without kinds that the import leaves out */
+    ContentSink(PipelineInput pipelineInput, ImportContext context, BatchOrigin origin, Set<ObservationKind> without) {
+        this.skippedSecrets = new SecretFilter(context.maskSecrets());
         this.pipelineInput = pipelineInput;
-        this.limits = limits;
+        this.limits = context.limits();
         this.origin = origin;
         this.without = without;
-        this.latest = latest;
+        this.latest = context.validator().latestAccepted();
         this.batchFrom = origin.firstOrdinal();
         this.records = new ArrayList<>(limits.recordsPerBatch());
     }

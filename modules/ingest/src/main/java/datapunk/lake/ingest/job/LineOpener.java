@@ -1,9 +1,9 @@
 package datapunk.lake.ingest.job;
 
+import datapunk.lake.bus.store.RereadApi.FileState;
 import datapunk.lake.bus.store.RereadApi.ReadSettings;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreWriteApi;
-import datapunk.lake.bus.store.StoreWriteApi.FileState;
 import datapunk.lake.bus.store.StoreWriteApi.OpenFile;
 import datapunk.lake.bus.store.StoreWriteApi.OpenImport;
 import datapunk.lake.bus.store.StoreWriteApi.ReaderVersion;
@@ -129,13 +129,7 @@ final class LineOpener implements ImportVisitor.LedgerLines {
         var pipelineInput = new PipelineInput(
                 committer, sorter, new InFlightWindow(context.limits().batchesInFlight()), cancellation);
         var origin = new BatchOrigin(request.owner(), request.id(), content, info.sorted() ? checkpoint : 0);
-        return new ContentSink(
-                pipelineInput,
-                context.limits(),
-                origin,
-                request.without(),
-                context.validator().latestAccepted(),
-                context.maskSecrets());
+        return new ContentSink(pipelineInput, context, origin, request.without());
     }
 
     @Override

@@ -1,11 +1,11 @@
 package datapunk.lake.store.write;
 
 import datapunk.lake.bus.store.RereadApi.FileOptions;
+import datapunk.lake.bus.store.RereadApi.FileState;
 import datapunk.lake.bus.store.RereadApi.ListOutdated;
 import datapunk.lake.bus.store.RereadApi.OutdatedReading;
 import datapunk.lake.bus.store.RereadApi.OutdatedReadings;
 import datapunk.lake.bus.store.RereadApi.ReadSettings;
-import datapunk.lake.bus.store.StoreWriteApi.FileState;
 import datapunk.lake.bus.store.StoreWriteApi.InputPath;
 import datapunk.lake.bus.store.StoreWriteApi.OpenFile;
 import datapunk.lake.bus.store.StoreWriteApi.ReaderVersion;
