@@ -3,6 +3,7 @@ package datapunk.lake.app.cli;
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.client.LakeClientException;
 import datapunk.lake.app.config.ConfigException;
+import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.backup.BackupException;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.servers.ServerException;
@@ -38,7 +39,7 @@ public final class CommandErrorHandler implements IExecutionExceptionHandler {
                 yield "Something unforeseen went wrong: " + error + ". The log under the data folder says more.";
             }
         };
-        command.getErr().println("lake: " + sentence);
+        ("lake: " + sentence).lines().map(TextFormat::printable).forEach(command.getErr()::println);
         return 1;
     }
 

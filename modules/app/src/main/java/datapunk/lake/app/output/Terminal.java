@@ -37,16 +37,17 @@ public final class Terminal {
         return width;
     }
 
-    /** Prints a line. */
+    /** Prints a line; whatever imported text it holds cannot control the terminal. */
     public void say(String line) {
         finish();
-        out.println(line);
+        out.println(TextFormat.printable(line));
     }
 
     /** Prints a text as a QR code for a phone: white on black, whatever the colours of the terminal are. */
     public void qrCode(String text) {
+        finish();
         for (String line : QrText.lines(text)) {
-            say("  " + (live ? "\033[97;40m" + line + "\033[0m" : line));
+            out.println("  " + (live ? "\033[97;40m" + line + "\033[0m" : line));
         }
     }
 
@@ -59,7 +60,8 @@ public final class Terminal {
     }
 
     /** Shows a line of progress in the same way. */
-    public void progress(String line) {
+    public void progress(String text) {
+        String line = TextFormat.printable(text);
         long now = System.nanoTime();
         if (live) {
             out.print("\r\033[K" + line);

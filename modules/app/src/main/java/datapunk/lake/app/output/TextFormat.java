@@ -3,6 +3,7 @@ package datapunk.lake.app.output;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Formats numbers and durations, and fits text into lines. */
 public final class TextFormat {
@@ -10,6 +11,8 @@ public final class TextFormat {
     private static final double LONG = 90;
     private static final double THOUSAND = 1000;
     private static final List<String> UNITS = List.of("B", "kB", "MB", "GB", "TB");
+
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069]");
 
     private TextFormat() {}
 
@@ -41,9 +44,14 @@ public final class TextFormat {
                 : String.format(Locale.ROOT, "%d min %02d s", (long) (seconds / MINUTE), (long) (seconds % MINUTE));
     }
 
+    /** The text without what a terminal would act on: control characters, line breaks and direction overrides. */
+    public static String printable(String text) {
+        return UNPRINTABLE.matcher(text).replaceAll("?");
+    }
+
     /** The text on one line of at most this width, without control characters. */
     public static String line(String text, int width) {
-        String plain = text.replaceAll("\\p{Cntrl}", "?");
+        String plain = printable(text);
         int length = plain.codePointCount(0, plain.length());
         if (length <= width) {
             return plain;

@@ -21,6 +21,8 @@ final class ImportList {
     private static final DateTimeFormatter STARTED =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT).withZone(ZoneId.systemDefault());
 
+    private static final int NAME_WIDTH = 40;
+
     private ImportList() {}
 
     /** The lines of the list. @param found all imports as the API answers them */
@@ -83,6 +85,18 @@ final class ImportList {
         return (numbers.size() == 1 ? "part " : "parts ") + String.join(", ", ranges);
     }
 
+    /** The first file or folder that was imported, and how many more there are. */
+    private static String names(JsonObject one) {
+        List<String> names = objects(one.getJsonArray("files", new JsonArray())).stream()
+                .map(file -> file.getString("path").split("!?/", 2)[0])
+                .distinct()
+                .toList();
+        return names.isEmpty()
+                ? ""
+                : "  " + TextFormat.line(names.getFirst(), NAME_WIDTH)
+                        + (names.size() > 1 ? " and " + TextFormat.number(names.size() - 1) + " more" : "");
+    }
+
     private static String line(JsonObject one) {
         String started = STARTED.format(Instant.parse(one.getString("started")));
         String parts = Stream.of("stored", "duplicate", "superseded", "rejected")
@@ -92,6 +106,7 @@ final class ImportList {
         long kept = one.getJsonObject("originals").getLong("bytes");
         return ImportIds.abbreviated(one.getString("id")) + "  " + started + "  "
                 + String.format(Locale.ROOT, "%-9s", one.getString("status"))
+                + names(one)
                 + "  " + TextFormat.number(one.getLong("read")) + " read" + (parts.isEmpty() ? "" : " = " + parts)
                 + (one.getJsonArray("without", new JsonArray()).isEmpty()
                         ? ""

@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli.imports;
 
+import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.client.ImportIds;
 import datapunk.lake.app.output.Terminal;
@@ -10,6 +11,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Removes one kind of data from one import, or from all. */
@@ -34,11 +36,20 @@ public final class RemoveCommand implements Callable<Integer> {
             description = "Only what this import brought, as `lake imports` lists it. Without it: of all imports.")
     private @Nullable String id;
 
+    @Option(names = "--yes", description = "Remove without asking. Scripts are never asked.")
+    private boolean yes;
+
     @Override
     public Integer call() {
         Terminal out = options.terminal();
         try (var lake = options.requireRunning()) {
-            JsonObject done = lake.remove(kind, Optional.ofNullable(id).map(text -> ImportIds.find(lake, text)));
+            Optional<String> importId = Optional.ofNullable(id).map(text -> ImportIds.find(lake, text));
+            String from =
+                    importId.map(one -> "import " + ImportIds.abbreviated(one)).orElse("all imports and devices");
+            if (!yes && options.canAsk() && !options.confirms("Remove all " + kind + " data of " + from + "?")) {
+                throw new CommandException("Nothing was removed.");
+            }
+            JsonObject done = lake.remove(kind, importId);
             if (options.json) {
                 System.out.println(done.encode());
             }

@@ -3,6 +3,7 @@ package datapunk.lake.app.cli.options;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.output.Terminal;
+import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.app.run.RunningProcess;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -21,8 +22,18 @@ public final class GlobalOptions {
 
     /** Prints for people: to standard error when standard output is for a program. */
     public Terminal terminal() {
-        boolean watched = System.console() != null && System.console().isTerminal();
-        return new Terminal(json ? System.err : System.out, watched && !json);
+        return new Terminal(json ? System.err : System.out, canAsk());
+    }
+
+    /** Whether a person at a terminal can answer a question. Scripts are never asked. */
+    public boolean canAsk() {
+        return !json && System.console() != null && System.console().isTerminal();
+    }
+
+    /** Asks a yes-or-no question at the terminal; anything but yes is no. */
+    public boolean confirms(String question) {
+        String answer = System.console().readLine("%s [y/N] ", TextFormat.printable(question));
+        return answer != null && answer.strip().matches("(?i)y|yes");
     }
 
     /** The process of the lake that runs on the data folder, if any. */

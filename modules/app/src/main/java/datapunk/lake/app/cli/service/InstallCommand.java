@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -102,7 +103,9 @@ final class InstallCommand implements Callable<Integer> {
         out.say("Trying the lake on " + config.data());
         try (RunningLake lake = ServiceCommand.start(config, out);
                 var _ = new ShutdownHook(lake::close)) {
-            lake.token().ifPresent(token -> out.say("\n  Your access token, shown only this once:\n    " + token));
+            lake.token()
+                    .ifPresent(token -> List.of("", "  Your access token, shown only this once:", "    " + token)
+                            .forEach(out::say));
         }
     }
 }

@@ -50,6 +50,18 @@ class ImportListTest {
     }
 
     @Test
+    void anImportIsNamedByItsFiles() {
+        var files = new JsonArray();
+        for (String path : List.of("a.zip", "a.zip!/Takeout/Records.json", "Photos/*", "ride.gpx")) {
+            files.add(JsonObject.of("path", path));
+        }
+        String line = ImportList.lines(
+                        JsonObject.of("imports", JsonArray.of(one("aaaaaaaa-1").put("files", files))))
+                .getFirst();
+        assertEquals("a.zip and 2 more", line.split(" {2,}", -1)[3]);
+    }
+
+    @Test
     void withoutAGapNobodyKnowsWhetherMoreFollow() {
         assertEquals(
                 "takeout-20260619T050700Z, parts 1 to 2; whether more follow, only the page of Google says",
