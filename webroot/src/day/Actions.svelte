@@ -11,7 +11,6 @@
   import Trash from '@lucide/svelte/icons/trash'
   import Undo2 from '@lucide/svelte/icons/undo-2'
   import { untrack } from 'svelte'
-  import * as api from '../api/lake'
   import { corrections, type MadeCorrection } from '../api/settings'
   import type { Correction, Mode } from '../api/types'
   import { clock, count, distanceText, spanText } from '../logic/format'
@@ -20,12 +19,11 @@
   import { sourceName } from '../logic/sources'
   import { MODES, type Part } from '../logic/story'
   import { correct, takeBack } from '../state/corrections.svelte'
-  import { diary } from '../state/diary.svelte'
   import { lake } from '../state/lake.svelte'
   import { places } from '../state/places.svelte'
   import { href } from '../state/router.svelte'
-  import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'
+  import DeleteForm from './DeleteForm.svelte'
   import TimeHandles from './TimeHandles.svelte'
 
   interface Props {
@@ -107,21 +105,6 @@
   async function send(correction: Correction, said: string) {
     busy = true
     if (await correct([correction], said)) onclose()
-    busy = false
-  }
-
-  /** Deletes what the row shows, and nothing of the days before and after. */
-  async function deleteForGood() {
-    busy = true
-    try {
-      await api.correct([{ kind: 'delete', start: instant(part.from), end: instant(part.to) }])
-      diary.forget()
-      await lake.refresh()
-      toasts.info(w.fix.deleted(title))
-      onclose()
-    } catch (e) {
-      lake.report(e)
-    }
     busy = false
   }
 
@@ -227,9 +210,7 @@
         <p class="dim">{w.fix.hideText}</p>
         {@render buttons(w.fix.doHide, () => void send({ kind: 'hide-stay', at }, w.fix.hidden(title)))}
       {:else if form === 'delete'}
-        <h2>{w.fix.deleteTitle(spanText(part.to - part.from))}</h2>
-        <p class="dim">{w.fix.deleteText(clock(part.from, part.zone), clock(part.to, part.zone))}</p>
-        {@render buttons(w.fix.delete, () => void deleteForGood(), 'danger')}
+        <DeleteForm from={part.from} to={part.to} zone={part.zone} {title} {onclose} />
       {/if}
     </div>
   {/key}

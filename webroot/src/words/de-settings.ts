@@ -2,6 +2,26 @@ import { bytes, count, plural } from '../logic/format'
 import { system } from './de-system'
 
 export const settings: typeof import('./en-settings').settings = {
+  deletion: {
+    period: (from, to, zone) =>
+      `Löscht, wo du von ${from} bis ${to} warst (${zone}). Spätere Importe lassen es aus. Das lässt sich nicht rückgängig machen.`,
+    loading: 'Prüft, was gelöscht wird …',
+    retry: 'Erneut versuchen',
+    counts: (points, others) =>
+      `Gelöscht ${points === 1 && !others ? 'wird' : 'werden'} ${count(points)} ${points === 1 ? 'Punkt' : 'Punkte'}${others ? ` und ${count(others)} ${others === 1 ? 'weiterer Datensatz' : 'weitere Datensätze'}` : ''}.`,
+    redacted: (n) => (n === 1 ? '1 Foto oder anderer Eintrag verliert seine Position.' : `${count(n)} Fotos oder andere Einträge verlieren ihre Position.`),
+    unread: 'Nicht oder teilweise gelesene Dateien',
+    actions: {
+      remove: 'Wird entfernt. Ihre übrigen Punkte bleiben im Lake.',
+      'remove-all': 'Wird mit dem gesamten Inhalt entfernt. Es bleibt nur, was bereits daraus gelesen wurde.',
+      keep: 'Bleibt erhalten und enthält diese Positionen weiterhin.',
+      'keep-folder': 'Bleibt erhalten. Einige dieser Dateien enthalten die Positionen weiterhin.',
+      external: 'Deine eigene Datei, die der Lake nie ändert. Sie enthält diese Positionen weiterhin.',
+    },
+    originals: 'Hochgeladene Dateien mit diesen Positionen',
+    policies: { auto: 'Dateien mit reinen Standortdaten entfernen', keep: 'Alle behalten', drop: 'Alle entfernen' },
+    stillIn: (name, more) => `Die Positionen stehen weiterhin in ${name}${more ? ` und ${count(more)} weiteren` : ''}.`,
+  },
   webhooks: {
     title: 'Ausgehende Webhooks',
     none: 'Der See meldet sich bei niemandem. Ein Webhook sagt einem anderen Programm, etwa Home Assistant, was hier geschieht.',

@@ -3,6 +3,26 @@ import { system } from './en-system'
 
 /** The settings, signing in, messages, keys and the page of all parts. */
 export const settings = {
+  deletion: {
+    period: (from: string, to: string, zone: string) =>
+      `Deletes where you were from ${from} to ${to} (${zone}). Later imports leave it out. This cannot be undone.`,
+    loading: 'Checking what this deletes…',
+    retry: 'Try again',
+    counts: (points: number, others: number) =>
+      `${count(points)} ${points === 1 ? 'point' : 'points'}${others ? ` and ${count(others)} other ${others === 1 ? 'record' : 'records'}` : ''} will be deleted.`,
+    redacted: (n: number) => (n === 1 ? '1 photo or other item loses its position.' : `${count(n)} photos or other items lose their position.`),
+    unread: 'Unread or partly read files',
+    actions: {
+      remove: 'Will be removed. Its other points stay in the lake.',
+      'remove-all': 'Will be removed with everything in it. Only what was already read from it stays.',
+      keep: 'Kept. It still contains these positions.',
+      'keep-folder': 'Kept. Some of these files still contain the positions.',
+      external: 'Your own file, which the lake never changes. It still contains these positions.',
+    },
+    originals: 'Uploaded files with these positions',
+    policies: { auto: 'Remove those with only location data', keep: 'Keep all', drop: 'Remove all' },
+    stillIn: (name: string, more: number) => `The positions are still in ${name}${more ? ` and ${count(more)} more` : ''}.`,
+  },
   webhooks: {
     title: 'Outgoing webhooks',
     none: 'The lake calls nobody. A webhook tells another program, such as Home Assistant, what happens here.',

@@ -255,6 +255,19 @@ class BrokerIT {
     }
 
     @Test
+    void aRetainedEventOfADeletedPeriodGoesThoughTheLastPositionStays() throws Exception {
+        String event =
+                "{\"_type\":\"transition\",\"event\":\"enter\",\"desc\":\"Clinic\",\"lat\":52.5,\"lon\":13.4,\"tst\":"
+                        + (Lake.MONDAY + 100) + "}";
+        Mosquitto.publish(as(nora) + " -q 1 -r -t owntracks/n/p/event -m " + event);
+        Mosquitto.publish(as(nora) + " -q 1 -r -t owntracks/n/p -m " + point(900));
+        assertEquals(2, retainedFor(nora).size());
+        var deletion = new Correction.Delete((Lake.MONDAY + 50) * 1000, (Lake.MONDAY + 150) * 1000);
+        lake.ask(StoreApi.CORRECT, new StoreApi.Correct(owner, List.of(deletion)));
+        assertEquals(List.of("owntracks/n/p"), retainedFor(nora));
+    }
+
+    @Test
     void theWillIsPublishedWhenKeepAliveRunsOutButNotAfterAGoodbye() throws Exception {
         try (var friend = Mosquitto.subscribe(as(lake.phone(owner, "Emil", true)) + " -t devices/+/will/#");
                 var silent = new Packets(PORT)) {

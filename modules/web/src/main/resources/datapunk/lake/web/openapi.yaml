@@ -833,14 +833,44 @@ paths:
                 required: [ids]
                 properties:
                   ids: {type: array, items: {type: string, format: uuid}}
-                  deleted:
-                    type: object
-                    description: What a deletion removed.
-                    required: [observations, originals]
-                    properties:
-                      observations: {type: integer, description: Number of statements that are gone.}
-                      originals: {type: array, description: Names of uploaded files that are gone too., items: {type: string}}
+                  deleted: {$ref: '#/components/schemas/Deletion'}
               example: {"ids": ["92db5ab5-4ea0-2043-a91b-fc9239feae8e"]}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/deletions/preview:
+    get:
+      tags: [life]
+      operationId: previewDeletion
+      summary: What a correction of the kind `delete` with these values would do. Changes nothing.
+      parameters:
+        - {name: start, in: query, required: true, schema: {type: string, format: date-time}}
+        - {name: end, in: query, required: true, schema: {type: string, format: date-time}}
+        - {name: originals, in: query, schema: {$ref: '#/components/schemas/OriginalsPolicy'}}
+        - {name: zone, in: query, description: The time zone to name in the result., schema: {type: string}}
+      responses:
+        '200':
+          description: The counts and the affected files.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Deletion'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/deletions/zone:
+    get:
+      tags: [life]
+      operationId: zoneOfDeletion
+      summary: The time zone that you were in at a local time, to convert it to the instants of a deletion.
+      parameters:
+        - {name: time, in: query, required: true, description: 'Without an offset: `2019-10-12T18:30`.', schema: {type: string}}
+      responses:
+        '200':
+          description: The zone of the nearest position; null if there is none within about a day.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [zone]
+                properties:
+                  zone: {type: [string, 'null']}
+              example: {"zone": "Asia/Tokyo"}
         default: {$ref: '#/components/responses/Problem'}
   /api/corrections/{id}:
     delete:
@@ -2806,9 +2836,9 @@ components:
         `retime-stay` at, start and end; `merge-stays` first and last; `split-stay` and `hide-stay` at;
         `confirm-stay` start, end, lon and lat; `carry-device` start, end, source and device; `set-mode` at and mode;
         `prefer-payload` source and payload, and at if it is only about the fix of that moment.
-        `delete` needs start and end, and must be sent alone. It deletes for good all observations that say where the
-        person was then, and uploaded files that hold them. Later imports leave them out. Taking it back only lets later
-        imports bring them again.
+        `delete` needs start and end, and must be sent alone. It permanently deletes all records of where you were
+        then; photos and other items stay without their position. `originals` decides about uploaded files. Later
+        imports leave the positions out. Undoing it only lets later imports bring them again.
       examples:
         - {"kind": "name-place", "lon": 12.4921, "lat": 55.6867, "name": "Grandma"}
         - {"kind": "set-mode", "at": "2019-05-07T06:50:00Z", "mode": "bus"}
@@ -2832,6 +2862,50 @@ components:
           type: string
           description: Which one is shown when a source states the same fix in several ways.
           enum: [most-complete, most-accurate, newest-export]
+        originals: {$ref: '#/components/schemas/OriginalsPolicy'}
+        zone: {type: string, description: 'Of a deletion: the time zone to name in the result. Default: where you were.'}
+    OriginalsPolicy:
+      type: string
+      description: |
+        What happens to uploaded files that contain deleted positions. `auto` removes those with only location data and
+        keeps the others, `keep` keeps all, `drop` removes all. Files without such positions are never touched.
+      enum: [auto, keep, drop]
+      default: auto
+    Deletion:
+      type: object
+      description: What a deletion did, or would do.
+      examples:
+        - {"observations": 60, "originals": [], "start": "2019-10-12T09:00:00Z", "end": "2019-10-12T10:00:00Z", "zone": "Asia/Tokyo", "removed": {"fix": 60}, "redacted": {"media": 1}, "files": [{"name": "takeout.zip", "bytes": 912345, "contents": {"mail": 40, "photos": 20, "places": 7200}, "locationOnly": false, "action": "keep"}]}
+      required: [observations, originals, start, end, zone, removed, redacted, files]
+      properties:
+        observations: {type: integer, description: 'Deleted records, counted once for each file that reported them.'}
+        originals: {type: array, description: Names of the uploaded files that are removed., items: {type: string}}
+        start: {type: string, format: date-time}
+        end: {type: string, format: date-time}
+        zone: {type: [string, 'null']}
+        removed: {type: object, description: Distinct deleted records by kind., additionalProperties: {type: integer}}
+        redacted: {type: object, description: Records that only lose their position., additionalProperties: {type: integer}}
+        files:
+          type: array
+          description: The imported files that contain positions of the period.
+          items:
+            type: object
+            required: [name, bytes, contents, locationOnly, action]
+            properties:
+              name: {type: string}
+              bytes: {type: integer}
+              contents:
+                type: object
+                description: Records by kind of data; `unread` counts files in it that were not read completely.
+                additionalProperties: {type: integer}
+              locationOnly: {type: boolean}
+              action:
+                type: string
+                description: |
+                  Only `remove` removes the file; with every other action it still contains the positions.
+                  `keep-folder`: some files of an uploaded folder do, and it is not known which. `external`: the file
+                  is on your own disk.
+                enum: [remove, keep, keep-folder, external]
     Corrections:
       type: object
       examples:

@@ -39,7 +39,7 @@ import picocli.CommandLine.ScopeType;
             RemoveCommand.class,
             LifeCommands.Day.class,
             LifeCommands.Year.class,
-            LifeCommands.Delete.class,
+            DeleteCommand.class,
             BackupCommand.class,
             RestoreCommand.class,
             CacheCommand.class,

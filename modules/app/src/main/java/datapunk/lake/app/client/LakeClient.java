@@ -16,9 +16,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Client of a lake on this machine, over its API. Calls block until the answer arrives. */
@@ -188,12 +191,28 @@ public final class LakeClient implements AutoCloseable {
 
     /** Deletes for good where the person was in some time. @return {@code observations} and {@code originals} */
     public JsonObject delete(Instant start, Instant end) {
-        var deletion = new JsonObject()
-                .put("kind", "delete")
-                .put("start", start.toString())
-                .put("end", end.toString());
-        var corrections = new JsonObject().put("corrections", new JsonArray().add(deletion));
+        return delete(JsonObject.of("start", start.toString(), "end", end.toString()));
+    }
+
+    /** The same, given as {@code start} and {@code end}, and optionally {@code zone} and {@code originals}. */
+    public JsonObject delete(JsonObject deletion) {
+        var corrections =
+                JsonObject.of("corrections", JsonArray.of(deletion.copy().put("kind", "delete")));
         return send("POST", "/api/corrections", corrections).getJsonObject("deleted");
+    }
+
+    /** What {@link #delete(JsonObject)} would do. */
+    public JsonObject previewDeletion(JsonObject deletion) {
+        String query = deletion.stream()
+                .map(member -> member.getKey() + "=" + encoded(member.getValue().toString()))
+                .collect(Collectors.joining("&"));
+        return send("GET", "/api/deletions/preview?" + query, null);
+    }
+
+    /** The time zone that the user was in at a wall-clock time, if any position tells. */
+    public Optional<ZoneId> zoneAt(LocalDateTime time) {
+        JsonObject found = send("GET", "/api/deletions/zone?time=" + encoded(time.toString()), null);
+        return Optional.ofNullable(found.getString("zone")).map(ZoneId::of);
     }
 
     /** Status of the cache. */

@@ -101,18 +101,6 @@ public final class LifeText {
         return lines;
     }
 
-    /** What a deletion did. @param deleted {@code observations} and {@code originals} */
-    public static List<String> deleted(JsonObject deleted) {
-        List<String> lines = new ArrayList<>();
-        lines.add("Deleted for good: " + TextFormat.number(deleted.getLong("observations"), "statement")
-                + ". Later imports leave them out.");
-        for (Object original : deleted.getJsonArray("originals")) {
-            lines.add("The uploaded file " + original + " is deleted too, because it held some of them.");
-        }
-        lines.add("Backups and files on your own disk may still hold them.");
-        return lines;
-    }
-
     private static String distances(JsonObject byMode) {
         long all = byMode.stream()
                 .mapToLong(e -> ((Number) e.getValue()).longValue())

@@ -73,7 +73,10 @@ class OriginalsIT {
                     file.getJsonArray("rejects").getJsonObject(0));
 
             JsonObject kept = lake.awaitEnd(load(lake, true));
-            assertTrue(kept.getString("message").contains("what you have deleted"), kept::encodePrettily);
+            assertTrue(
+                    kept.getString("message")
+                            .contains("Removed because of positions that you have deleted: Records.json."),
+                    kept::encodePrettily);
             Await.until("the original is deleted again", () -> originals().isEmpty());
         }
     }

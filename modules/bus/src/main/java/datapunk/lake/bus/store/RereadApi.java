@@ -177,6 +177,10 @@ public final class RereadApi {
      */
     public record ReleasedOriginal(Owner owner, UUID importId, String path, boolean shared) {}
 
-    /** Asks to forget the originals of an import. */
-    public record ForgetOriginals(Owner owner, UUID id) implements BusMessage {}
+    /** Asks to forget these originals of an import. */
+    public record ForgetOriginals(Owner owner, UUID id, List<String> paths) implements BusMessage {
+        public ForgetOriginals {
+            paths = List.copyOf(paths);
+        }
+    }
 }

@@ -4,6 +4,8 @@ import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Topic;
+import datapunk.lake.bus.store.deletion.DeletionApi;
+import datapunk.lake.bus.store.deletion.DeletionReport;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.table.FixTable;
@@ -110,27 +112,21 @@ public final class StoreApi {
         }
     }
 
-    /** Asks to add corrections, all or none. */
-    public record Correct(Owner owner, List<Correction> corrections) implements BusMessage {
+    /** Asks to add corrections, all or none. The options apply to a deletion. */
+    public record Correct(Owner owner, List<Correction> corrections, DeletionApi.Options options)
+            implements BusMessage {
         public Correct {
             corrections = List.copyOf(corrections);
         }
-    }
 
-    /**
-     * What was deleted for good.
-     *
-     * @param observations number of statements that are gone
-     * @param originals names of uploaded files that are gone too, because they held them
-     */
-    public record Deleted(long observations, List<String> originals) {
-        public Deleted {
-            originals = List.copyOf(originals);
+        /** With the default options. */
+        public Correct(Owner owner, List<Correction> corrections) {
+            this(owner, corrections, DeletionApi.Options.DEFAULT);
         }
     }
 
     /** Corrections were added, each under the id in the same place. @param deleted present for a deletion */
-    public record Corrected(List<UUID> ids, Optional<Deleted> deleted) implements BusMessage {
+    public record Corrected(List<UUID> ids, Optional<DeletionReport> deleted) implements BusMessage {
         public Corrected {
             ids = List.copyOf(ids);
         }

@@ -8,10 +8,11 @@ import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.UUID;
 import java.util.logging.Logger;
+import java.util.stream.Collectors;
 
 /**
  * Deletes uploaded originals that no import needs any more. What is left when the process dies is deleted by the next
@@ -30,14 +31,14 @@ public final class OriginalsCleaner {
     public void clean() {
         List<ReleasedOriginal> released = Retrier.await(bus.ask(RereadApi.LIST_RELEASED, new RereadApi.ListReleased()))
                 .originals();
-        Set<ForgetOriginals> forgotten = new LinkedHashSet<>();
-        Set<ForgetOriginals> left = new LinkedHashSet<>();
-        for (ReleasedOriginal original : released) {
-            var owner = new ForgetOriginals(original.owner(), original.importId());
-            (original.shared() || delete(Path.of(original.path())) ? forgotten : left).add(owner);
-        }
-        forgotten.removeAll(left);
-        forgotten.forEach(forget -> Retrier.await(bus.ask(RereadApi.FORGET_ORIGINALS, forget)));
+        Map<UUID, List<ReleasedOriginal>> gone = released.stream()
+                .filter(original -> original.shared() || delete(Path.of(original.path())))
+                .collect(Collectors.groupingBy(ReleasedOriginal::importId));
+        gone.forEach((id, originals) -> {
+            List<String> paths = originals.stream().map(ReleasedOriginal::path).toList();
+            var forget = new ForgetOriginals(originals.getFirst().owner(), id, paths);
+            Retrier.await(bus.ask(RereadApi.FORGET_ORIGINALS, forget));
+        });
     }
 
     /** Deletes a file, and the folder that was made for it. @return whether it is gone */

@@ -2,6 +2,7 @@ package datapunk.lake.mqtt.broker;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.store.deletion.DeletionApi;
 import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.bus.store.live.DeviceStatus;
 import datapunk.lake.model.Owner;
@@ -53,7 +54,16 @@ final class Circle {
 
     Circle(Vertx vertx, Bus bus, Owner owner, Optional<OutTopics> out) {
         this.out = out;
-        this.roster = new Roster(vertx, bus, owner, this::listed);
+        this.roster = new Roster(vertx, bus, owner, this::listed, () -> forgetDeleted(bus, owner));
+    }
+
+    private Future<?> forgetDeleted(Bus bus, Owner owner) {
+        if (retained.isEmpty()) {
+            return Future.succeededFuture(Done.DONE);
+        }
+        return bus.ask(DeletionApi.LIST, new DeletionApi.ListDeleted(owner))
+                .onSuccess(deleted -> retained.values()
+                        .forEach(messages -> messages.values().removeIf(shared -> shared.isIn(deleted))));
     }
 
     Future<Done> refresh() {

@@ -1,5 +1,6 @@
 package datapunk.lake.mqtt.broker;
 
+import datapunk.lake.bus.store.deletion.DeletionApi.DeletedPeriods;
 import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.bus.store.live.DeviceStatus;
 import datapunk.lake.model.live.Message;
@@ -56,6 +57,13 @@ record Shared(Device sender, Publication publication, String type, long second) 
 
     boolean isCard() {
         return type.equals("card");
+    }
+
+    /** Whether it was sent in a deleted period, or reports a time in one. A card has no position. */
+    boolean isIn(DeletedPeriods deleted) {
+        return !isCard()
+                && (deleted.contain(second * 1000)
+                        || deleted.contain(publication.message().received()));
     }
 
     /** Whether the lake still holds it, as far as the last message and position of its sender tell. */

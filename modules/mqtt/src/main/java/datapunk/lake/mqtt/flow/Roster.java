@@ -12,6 +12,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the devices of an account: soon after a change, and every few seconds for those of other processes. */
@@ -22,6 +23,7 @@ public final class Roster {
     private final Bus bus;
     private final Owner owner;
     private final Consumer<List<DeviceStatus>> listener;
+    private final Supplier<Future<?>> before;
     private final List<Runnable> ends;
     private Future<?> running = Future.succeededFuture(Done.DONE);
     private @Nullable Promise<Done> next;
@@ -29,6 +31,13 @@ public final class Roster {
 
     /** Begins on the caller's event loop. @param listener gets each list, never an older one after a newer */
     public Roster(Vertx vertx, Bus bus, Owner owner, Consumer<List<DeviceStatus>> listener) {
+        this(vertx, bus, owner, listener, () -> Future.succeededFuture(Done.DONE));
+    }
+
+    /** The same, with a step that is completed before each list is read. */
+    public Roster(
+            Vertx vertx, Bus bus, Owner owner, Consumer<List<DeviceStatus>> listener, Supplier<Future<?>> before) {
+        this.before = before;
         this.bus = bus;
         this.owner = owner;
         this.listener = listener;
@@ -53,10 +62,12 @@ public final class Roster {
 
     private Future<Done> list() {
         ticksLeft = QUIET_TICKS;
-        return bus.ask(DeviceApi.LIST, new DeviceApi.ListDevices(owner)).map(all -> {
-            listener.accept(all.devices());
-            return Done.DONE;
-        });
+        return before.get()
+                .compose(_ -> bus.ask(DeviceApi.LIST, new DeviceApi.ListDevices(owner)))
+                .map(all -> {
+                    listener.accept(all.devices());
+                    return Done.DONE;
+                });
     }
 
     /** Completes when the listener has got a list that shows all that was acknowledged or removed so far. */

@@ -35,7 +35,7 @@ public record DeletedTime(long start, long end) {
     public static boolean concerns(ObservationKind kind, String feed) {
         return switch (kind) {
             case APP_USE -> Feed.isLive(feed) || feed.equals("owntracks");
-            case DEVICE_STATE -> Feed.isLive(feed);
+            case DEVICE_STATE -> Feed.isLive(feed) || feed.equals("owntracks") || feed.equals("overland");
             default -> KINDS.contains(kind);
         };
     }

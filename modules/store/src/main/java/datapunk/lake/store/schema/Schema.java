@@ -31,7 +31,8 @@ public final class Schema {
             "V017_live",
             "V018_events",
             "V019_senders",
-            "V020_read_options");
+            "V020_read_options",
+            "V021_deleted_originals");
 
     private Schema() {}
 

@@ -80,6 +80,7 @@ final class ChunkCommit {
         var pending = new PendingFixes(append.localities());
         DeletedTimes deletedTimes = DeletedTimes.read(connection, shard);
         Observations observations = deletedTimes.without(append.observations());
+        deletedTimes.note(statements, shard, line.reading(), append.observations());
         long deleted = append.observations().size() - observations.size();
         List<RejectedRecord> rejects = append.rejects().stream()
                 .filter(reject -> !reject.reason().equals(StoreWriteApi.LEFT_OUT))

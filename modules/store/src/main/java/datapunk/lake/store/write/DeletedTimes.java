@@ -5,10 +5,14 @@ import datapunk.lake.bus.store.Observations.FeedFixes;
 import datapunk.lake.model.Item;
 import datapunk.lake.model.table.FixTable;
 import datapunk.lake.store.day.DeletedTime;
+import datapunk.lake.store.day.PositionRedactor;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.IntStream;
 
 /** The times that a person has deleted for good. What a source states about them is not stored. */
 public record DeletedTimes(List<DeletedTime> times) {
@@ -43,7 +47,28 @@ public record DeletedTimes(List<DeletedTime> times) {
         }
     }
 
-    /** The observations that are not deleted; the same object if that is all of them. */
+    /** Records on a reading of which deleted times these observations of it have positions. */
+    void note(Statements statements, int shard, UUID reading, Observations observations) throws SQLException {
+        for (DeletedTime time : times) {
+            if (hasPositions(observations, time)) {
+                statements.update(
+                        "reading_deleted_period", time.start(), time.end(), shard, statements.uuids(List.of(reading)));
+            }
+        }
+    }
+
+    private static boolean hasPositions(Observations observations, DeletedTime time) {
+        return observations.fixes().stream()
+                        .map(FeedFixes::fixes)
+                        .anyMatch(fixes -> IntStream.range(0, fixes.size()).anyMatch(i -> time.contains(fixes.time(i))))
+                || observations.items().stream()
+                        .filter(item -> time.takes(item.span()))
+                        .anyMatch(item ->
+                                DeletedTime.concerns(item.kind(), item.feed().name())
+                                        || PositionRedactor.redact(item).isPresent());
+    }
+
+    /** The observations that are not deleted; photos and other items of a deleted time lose their position. */
     public Observations without(Observations observations) {
         if (times.isEmpty()) {
             return observations;
@@ -54,7 +79,9 @@ public record DeletedTimes(List<DeletedTime> times) {
                         .filter(f -> f.fixes().size() > 0)
                         .toList(),
                 observations.measurements(),
-                observations.items().stream().filter(item -> !takes(item)).toList());
+                observations.items().stream()
+                        .flatMap(item -> without(item).stream())
+                        .toList());
     }
 
     private FixTable without(FixTable fixes) {
@@ -68,8 +95,12 @@ public record DeletedTimes(List<DeletedTime> times) {
         return left.size() == fixes.size() ? fixes : left;
     }
 
-    private boolean takes(Item item) {
+    private Optional<Item> without(Item item) {
+        if (times.stream().noneMatch(deleted -> deleted.takes(item.span()))) {
+            return Optional.of(item);
+        }
         return DeletedTime.concerns(item.kind(), item.feed().name())
-                && times.stream().anyMatch(deleted -> deleted.takes(item.span()));
+                ? Optional.empty()
+                : PositionRedactor.redact(item).or(() -> Optional.of(item));
     }
 }

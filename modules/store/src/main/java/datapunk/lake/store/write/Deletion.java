@@ -1,23 +1,42 @@
 package datapunk.lake.store.write;
 
 import datapunk.lake.bus.store.Change;
+import datapunk.lake.bus.store.deletion.DeletionApi;
+import datapunk.lake.bus.store.deletion.DeletionApi.DeletedPeriods;
+import datapunk.lake.bus.store.deletion.DeletionApi.FindZone;
+import datapunk.lake.bus.store.deletion.DeletionApi.FoundZone;
+import datapunk.lake.bus.store.deletion.DeletionApi.ListDeleted;
+import datapunk.lake.bus.store.deletion.DeletionApi.Preview;
+import datapunk.lake.bus.store.deletion.DeletionReport;
+import datapunk.lake.model.Feed;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
+import datapunk.lake.model.correction.Correction.Delete;
+import datapunk.lake.pg.WriteConnections;
+import datapunk.lake.store.block.SupportBitmap;
 import datapunk.lake.store.day.DayRemoval;
 import datapunk.lake.store.day.DeletedTime;
+import datapunk.lake.store.day.ItemRedaction;
 import datapunk.lake.store.day.KindCodes;
 import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.day.StoredDays;
 import datapunk.lake.store.day.Stream;
 import datapunk.lake.store.day.Supports;
+import datapunk.lake.store.deletion.AffectedFiles;
+import datapunk.lake.store.deletion.UserZone;
 import datapunk.lake.store.index.PendingFixes;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 
 /** Deletes for good where a person was in some time, whoever states it, within the caller's transaction. */
@@ -30,6 +49,7 @@ final class Deletion {
     private final int shard;
     private final DeletedTime time;
     private final TransactionChange change;
+    private final Map<String, Long> removedKinds = new TreeMap<>();
 
     Deletion(Connection connection, Owner owner, DeletedTime time, boolean hint) {
         this.connection = connection;
@@ -39,43 +59,85 @@ final class Deletion {
         this.change = new TransactionChange(statements, owner, hint);
     }
 
-    /**
-     * What is gone.
-     *
-     * @param observations number of statements, one for each reading that had it
-     * @param originals names of uploaded files that are deleted because they hold it
-     */
-    record Outcome(long observations, List<String> originals, Optional<Change> change) {}
+    /** What is gone, and what changes for readers. */
+    record Outcome(DeletionReport report, Optional<Change> change) {}
 
-    /** Removes everything that says it. The caller has locked deletions. */
-    Outcome run() throws SQLException {
-        List<Stream> streams = streams();
-        Locks.streams(connection, shard, streams.stream().map(Stream::id).toList());
-        Map<UUID, Long> removed = new TreeMap<>();
-        for (Stream stream : streams) {
-            remove(stream).forEach((reading, count) -> removed.merge(reading, count, Long::sum));
-        }
-        for (var reading : removed.entrySet()) {
-            statements.update("reading_deleted", reading.getValue(), shard, reading.getKey());
-        }
+    /** Deletes, and stores the options with the correction. The caller has locked deletions. */
+    Outcome run(UUID correction, DeletionApi.Options options) throws SQLException {
+        DeletionReport report = apply(options);
+        statements.update(
+                "deletion_options",
+                options.originals().name().toLowerCase(Locale.ROOT),
+                report.zone().map(ZoneId::getId),
+                shard,
+                correction);
         var deleted = new DeletedTimes(List.of(time));
         deleted.clearRejects(statements, shard);
         deleted.clearMessages(connection, shard);
         change.events().forgetTime(time.start(), time.end());
         statements.update("corrections_deleted", shard, time.start() / 1000.0, time.end() / 1000.0);
-        long observations = removed.values().stream().mapToLong(n -> n).sum();
-        return new Outcome(observations, originals(removed), change.log());
+        return new Outcome(report, change.log());
     }
 
-    private List<Stream> streams() throws SQLException {
-        List<Stream> streams = new ArrayList<>();
+    /** Deletes and rolls the transaction back, so that a preview cannot differ from the deletion. */
+    DeletionReport preview(DeletionApi.Options options) throws SQLException {
+        Locks.deletion(connection, shard);
+        DeletionReport report = apply(options);
+        connection.rollback();
+        return report;
+    }
+
+    private DeletionReport apply(DeletionApi.Options options) throws SQLException {
+        Optional<ZoneId> zone = options.zone().isPresent()
+                ? options.zone()
+                : new UserZone(connection, shard).at(Instant.ofEpochMilli(time.start()));
+        Map<Stream, String> streams = streams();
+        Locks.streams(
+                connection, shard, streams.keySet().stream().map(Stream::id).toList());
+        Map<UUID, Long> removed = new TreeMap<>();
+        Set<UUID> readings = new TreeSet<>();
+        Map<String, Long> redacted = new TreeMap<>();
+        for (var entry : streams.entrySet()) {
+            Stream stream = entry.getKey();
+            if (DeletedTime.concerns(stream.kind(), entry.getValue())) {
+                remove(stream).forEach((reading, count) -> removed.merge(reading, count, Long::sum));
+            } else {
+                var result = new ItemRedaction(connection, shard, stream, change.builder())
+                        .run(time, Feed.measured(entry.getValue()));
+                readings.addAll(result.readings());
+                count(redacted, stream, result.items());
+            }
+        }
+        for (var reading : removed.entrySet()) {
+            statements.update("reading_deleted", reading.getValue(), shard, reading.getKey());
+        }
+        readings.addAll(removed.keySet());
+        statements.update("reading_deleted_period", time.start(), time.end(), shard, statements.uuids(readings));
+        return new DeletionReport(
+                new Delete(time.start(), time.end()),
+                zone,
+                removed.values().stream().mapToLong(n -> n).sum(),
+                removedKinds,
+                redacted,
+                new AffectedFiles(connection, shard).ofDeletion(time, options.originals()));
+    }
+
+    private static void count(Map<String, Long> kinds, Stream stream, long count) {
+        if (count > 0) {
+            kinds.merge(stream.kind().code(), count, Long::sum);
+        }
+    }
+
+    /** The streams that can have positions, with the names of their feeds. */
+    private Map<Stream, String> streams() throws SQLException {
+        Map<Stream, String> streams = new LinkedHashMap<>();
         String[] kinds = KindCodes.of(Change.ALL_KINDS);
         try (var s = statements.prepare("streams_of_kinds", shard, kinds);
                 var found = s.executeQuery()) {
             while (found.next()) {
                 var stream = Stream.of(found.getLong(1), found.getString(2), found.getString(3));
-                if (DeletedTime.concerns(stream.kind(), found.getString(3))) {
-                    streams.add(stream);
+                if (!stream.kind().isMeasured()) {
+                    streams.put(stream, found.getString(3));
                 }
             }
         }
@@ -89,6 +151,16 @@ final class Deletion {
             StoredDays<?> days = StoredDays.of(connection, shard, stream, change.builder(), pending);
             var remaining = days.without(part);
             if (!remaining.isEmpty()) {
+                long before = days.known(remaining.keySet()).values().stream()
+                        .mapToLong(StoredDays.Known::n)
+                        .sum();
+                count(
+                        removedKinds,
+                        stream,
+                        before
+                                - remaining.values().stream()
+                                        .mapToLong(SupportBitmap::count)
+                                        .sum());
                 new DayRemoval(days, new Supports(connection, shard, stream.id()))
                         .remove(remaining)
                         .forEach((reading, count) -> removed.merge(reading, count, Long::sum));
@@ -98,14 +170,25 @@ final class Deletion {
         return removed;
     }
 
-    private List<String> originals(Map<UUID, Long> removed) throws SQLException {
-        List<String> names = new ArrayList<>();
-        try (var s = statements.prepare("originals_release", shard, statements.uuids(removed.keySet()));
-                var found = s.executeQuery()) {
-            while (found.next()) {
-                names.add(found.getString(1));
-            }
+    /** Answers the queries about deletions, none of which changes anything. Blocks. */
+    record Queries(WriteConnections connections) {
+        DeletionReport preview(Preview preview) throws SQLException {
+            var time =
+                    new DeletedTime(preview.period().start(), preview.period().end());
+            return connections.transaction(
+                    c -> new Deletion(c, preview.owner(), time, false).preview(preview.options()));
         }
-        return names;
+
+        FoundZone zone(FindZone asked) throws SQLException {
+            return connections.transaction(
+                    c -> new FoundZone(new UserZone(c, asked.owner().shard()).at(asked.time())));
+        }
+
+        DeletedPeriods periods(ListDeleted asked) throws SQLException {
+            return connections.transaction(c ->
+                    new DeletedPeriods(DeletedTimes.read(c, asked.owner().shard()).times().stream()
+                            .map(time -> new Delete(time.start(), time.end()))
+                            .toList()));
+        }
     }
 }

@@ -18,6 +18,7 @@ import datapunk.lake.bus.store.StoreWriteApi.UnfinishedImports;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.store.day.KindCodes;
+import datapunk.lake.store.deletion.AffectedFiles;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -35,6 +36,9 @@ final class LedgerWriter {
     private static final String KEPT = " What had been read before is kept; hand in this file again to get the rest.";
     private static final String NO_ORIGINALS =
             "Where the files of that import are is not known any more; hand them in again.";
+
+    private static final String DROPPED =
+            "The uploaded files of that import were removed when you deleted a period. Upload them again.";
 
     private final Connection connection;
     private final Statements statements;
@@ -83,7 +87,8 @@ final class LedgerWriter {
             }
             List<InputPath> inputs = StoredJson.inputs(found.getString(2));
             if (inputs.isEmpty() || status.equals("undone") || status.equals("replaced")) {
-                throw Fault.user("originals-missing", NO_ORIGINALS).exception();
+                throw Fault.user("originals-missing", found.getBoolean("dropped") ? DROPPED : NO_ORIGINALS)
+                        .exception();
             }
             Set<ObservationKind> without = KindCodes.of(found.getArray(6));
             without.removeAll(reread.with());
@@ -261,7 +266,11 @@ final class LedgerWriter {
                 close.message(),
                 close.owner().shard(),
                 close.id());
-        statements.update("import_release", close.owner().shard(), close.id());
+        if (wasRunning) {
+            int shard = close.owner().shard();
+            new AffectedFiles(connection, shard)
+                    .ofImport(close.id(), DeletedTimes.read(connection, shard).times());
+        }
         statements.update("import_replace", close.owner().shard(), close.id());
         statements.update("reading_unheld", close.owner().shard(), close.id());
         if (wasRunning) {

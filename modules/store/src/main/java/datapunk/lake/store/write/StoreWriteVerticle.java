@@ -9,6 +9,7 @@ import datapunk.lake.bus.store.FolderStoreApi;
 import datapunk.lake.bus.store.RereadApi;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreWriteApi;
+import datapunk.lake.bus.store.deletion.DeletionApi;
 import datapunk.lake.bus.store.live.TailApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
@@ -81,6 +82,7 @@ public final class StoreWriteVerticle extends VerticleBase {
                 StoreApi.TAKE_BACK,
                 takeBack -> blocking(() -> writer.takeBack(takeBack))
                         .compose(done -> afterPublishing(done.change(), Done.DONE)));
+        answerDeletions(writer.deletions());
         WatchedFolders folders = writer.folders();
         answer(FolderStoreApi.LIST, question -> folders.list());
         answer(FolderStoreApi.ADD, folders::add);
@@ -110,11 +112,20 @@ public final class StoreWriteVerticle extends VerticleBase {
         return Future.succeededFuture();
     }
 
+    private void answerDeletions(Deletion.Queries queries) {
+        answer(DeletionApi.LIST, queries::periods);
+        bus.answer(DeletionApi.PREVIEW, asked -> afterFolding(asked.owner(), () -> queries.preview(asked)));
+        bus.answer(DeletionApi.FIND_ZONE, asked -> afterFolding(asked.owner(), () -> queries.zone(asked)));
+    }
+
+    private <A> Future<A> afterFolding(Owner owner, Task<A> task) {
+        return bus.ask(TailApi.FOLD, new TailApi.FoldTail(owner)).compose(_ -> blocking(task));
+    }
+
     /** A correction has to find all that devices have sent so far. */
     private Future<StoreApi.Corrected> correct(StoreApi.Correct asked) {
         boolean deletes = asked.corrections().stream().anyMatch(Correction.Delete.class::isInstance);
-        return bus.ask(TailApi.FOLD, new TailApi.FoldTail(asked.owner()))
-                .compose(_ -> blocking(() -> writer.correct(asked)))
+        return afterFolding(asked.owner(), () -> writer.correct(asked))
                 .compose(done -> afterPublishing(done.change(), new StoreApi.Corrected(done.ids(), done.deleted())))
                 .compose(done -> deletes ? clearHeld(asked.owner(), Set.of()).map(done) : Future.succeededFuture(done));
     }

@@ -24,6 +24,7 @@ import datapunk.lake.bus.store.StoreWriteApi.RequestPause;
 import datapunk.lake.bus.store.StoreWriteApi.Undo;
 import datapunk.lake.bus.store.StoreWriteApi.UnfinishedImports;
 import datapunk.lake.bus.store.StoreWriteApi.UpdateIndex;
+import datapunk.lake.bus.store.deletion.DeletionReport;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.Correction.Delete;
@@ -188,7 +189,7 @@ public final class StoreWriter implements AutoCloseable {
         Owner owner = correct.owner();
         List<Correction> corrections = correct.corrections();
         if (corrections.size() == 1 && corrections.getFirst() instanceof Delete(long start, long end)) {
-            return delete(owner, new DeletedTime(start, end), corrections);
+            return delete(correct, new DeletedTime(start, end));
         }
         if (corrections.stream().anyMatch(Delete.class::isInstance)) {
             throw Fault.user("deletion-not-alone", "Send a deletion alone, without other corrections.")
@@ -208,18 +209,24 @@ public final class StoreWriter implements AutoCloseable {
     }
 
     /** Observations are gone with the commit of the first transaction; what is derived from them follows. */
-    private Corrected delete(Owner owner, DeletedTime time, List<Correction> deletion) throws SQLException {
+    private Corrected delete(StoreApi.Correct correct, DeletedTime time) throws SQLException {
+        Owner owner = correct.owner();
+        List<Correction> deletion = correct.corrections();
         List<UUID> ids = new ArrayList<>();
         Deletion.Outcome gone = writeConnections.transaction(c -> {
             Locks.deletion(c, owner.shard());
             ids.clear();
             ids.addAll(timeline.add(c, owner.shard(), deletion));
-            return new Deletion(c, owner, time, hint).run();
+            return new Deletion(c, owner, time, hint).run(ids.getFirst(), correct.options());
         });
         updateIndex(new UpdateIndex(owner, false));
         Optional<Change> last = writeConnections.transaction(c -> follow(c, owner, deletion));
-        return new Corrected(
-                ids, Optional.of(new StoreApi.Deleted(gone.observations(), gone.originals())), last.or(gone::change));
+        return new Corrected(ids, Optional.of(gone.report()), last.or(gone::change));
+    }
+
+    /** The queries about deletions. */
+    Deletion.Queries deletions() {
+        return new Deletion.Queries(writeConnections);
     }
 
     /** Takes a correction back; fault {@code correction-unknown}. */
@@ -301,7 +308,12 @@ public final class StoreWriter implements AutoCloseable {
     /** Forgets the originals of an import, after they were deleted. */
     public Done forget(ForgetOriginals forget) throws SQLException {
         return writeConnections.transaction(c -> {
-            new Statements(c).update("originals_forget", forget.owner().shard(), forget.id());
+            new Statements(c)
+                    .update(
+                            "originals_forget",
+                            forget.paths().toArray(String[]::new),
+                            forget.owner().shard(),
+                            forget.id());
             return Done.DONE;
         });
     }
@@ -313,7 +325,7 @@ public final class StoreWriter implements AutoCloseable {
     }
 
     /** Corrections were added or taken back. @param change what changed for readers */
-    public record Corrected(List<UUID> ids, Optional<StoreApi.Deleted> deleted, Optional<Change> change) {}
+    public record Corrected(List<UUID> ids, Optional<DeletionReport> deleted, Optional<Change> change) {}
 
     /** Kinds were removed. @param change what changed for readers */
     public record KindsGone(KindsRemoved removed, Optional<Change> change) {}

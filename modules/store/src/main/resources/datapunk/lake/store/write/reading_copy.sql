@@ -1,7 +1,7 @@
 insert into reading (id, shard_key, content, format, complete, records, rejected, partial, message, bytes, elements,
                      observations, reader_version, rules_version, due, head, declined_reader, declined_rules, declined,
-                     deleted, without, left_out, options, masking, masked, oldest_correct)
+                     deleted, deleted_periods, without, left_out, options, masking, masked, oldest_correct)
 select ?, shard_key, content, format, complete, records, rejected, partial, message, bytes, elements,
        observations, reader_version, rules_version, due, head, declined_reader, declined_rules, declined,
-       deleted, without, left_out, options, masking, masked, oldest_correct
+       deleted, deleted_periods, without, left_out, options, masking, masked, oldest_correct
 from reading where shard_key = ? and id = ?

@@ -8,10 +8,10 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.Ledger.Counts;
 import datapunk.lake.bus.store.StoreApi.Correct;
-import datapunk.lake.bus.store.StoreApi.Deleted;
 import datapunk.lake.bus.store.StoreApi.TakeBack;
 import datapunk.lake.bus.store.StoreWriteApi.CloseImport;
 import datapunk.lake.bus.store.StoreWriteApi.UpdateIndex;
+import datapunk.lake.bus.store.deletion.DeletionReport;
 import datapunk.lake.model.ActivitySamples;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.Fix;
@@ -103,7 +103,7 @@ class DeletionIT {
         var again = new TestFile("the same in another file", file.observations());
         try (var lake = new TestLake()) {
             lake.load(file, 70);
-            Deleted gone = delete(lake).deleted().orElseThrow();
+            DeletionReport gone = delete(lake).deleted().orElseThrow();
             assertTrue(gone.observations() > 0 && gone.observations() <= deleted, gone::toString);
             assertEquals(List.of(), gone.originals());
             List<String> left = observations(lake);

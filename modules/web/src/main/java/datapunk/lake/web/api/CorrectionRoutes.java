@@ -4,6 +4,7 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.CorrectionJson;
 import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.deletion.DeletionApi;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.web.auth.Caller;
 import io.vertx.core.json.DecodeException;
@@ -34,32 +35,32 @@ public final class CorrectionRoutes {
                 .handler(BodyHandler.create(false).setBodyLimit(BODY_LIMIT))
                 .handler(this::correct);
         router.delete("/api/corrections/:id").handler(this::takeBack);
+        new DeletionRoutes(bus).add(router);
     }
 
     private void correct(RoutingContext ctx) {
-        bus.ask(StoreApi.CORRECT, new StoreApi.Correct(Caller.of(ctx).owner(), corrections(ctx)))
+        List<JsonObject> sent = corrections(ctx);
+        List<Correction> corrections = sent.stream().map(CorrectionJson::read).toList();
+        DeletionApi.Options options = corrections.getFirst() instanceof Correction.Delete
+                ? DeletionRoutes.options(sent.getFirst())
+                : DeletionApi.Options.DEFAULT;
+        bus.ask(StoreApi.CORRECT, new StoreApi.Correct(Caller.of(ctx).owner(), corrections, options))
                 .onSuccess(done -> {
                     ctx.response().setStatusCode(201);
                     JsonObject answer = new JsonObject()
                             .put("ids", done.ids().stream().map(UUID::toString).toList());
-                    done.deleted()
-                            .ifPresent(deleted -> answer.put(
-                                    "deleted",
-                                    new JsonObject()
-                                            .put("observations", deleted.observations())
-                                            .put("originals", deleted.originals())));
+                    done.deleted().ifPresent(deleted -> answer.put("deleted", DeletionRoutes.json(deleted)));
                     ctx.json(answer);
                 })
                 .onFailure(ctx::fail);
     }
 
-    private static List<Correction> corrections(RoutingContext ctx) {
+    private static List<JsonObject> corrections(RoutingContext ctx) {
         try {
             @Nullable JsonObject body = ctx.body().asJsonObject();
             if (body != null && body.getValue("corrections") instanceof JsonArray list && isPossible(list.size())) {
                 return list.stream()
                         .map(one -> one == null ? new JsonObject() : (JsonObject) one)
-                        .map(CorrectionJson::read)
                         .toList();
             }
         } catch (DecodeException | ClassCastException e) {

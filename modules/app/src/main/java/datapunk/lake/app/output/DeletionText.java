@@ -1,0 +1,93 @@
+package datapunk.lake.app.output;
+
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The preview and the result of a deletion as lines of text, from the JSON of the API. */
+public final class DeletionText {
+    private DeletionText() {}
+
+    /** What would go. {@code period} is the time as the user gave it. */
+    public static List<String> preview(String period, JsonObject report) {
+        return lines("Deleting " + period + " would permanently remove:", report, false);
+    }
+
+    /** What has gone. */
+    public static List<String> result(String period, JsonObject report) {
+        List<String> lines = lines("Permanently deleted " + period + ":", report, true);
+        lines.add("");
+        lines.add("Later imports leave these positions out. Backups may still contain them.");
+        return lines;
+    }
+
+    private static List<String> lines(String heading, JsonObject report, boolean done) {
+        List<String> lines = new ArrayList<>(List.of(heading));
+        JsonObject removed = report.getJsonObject("removed");
+        JsonObject redacted = report.getJsonObject("redacted");
+        if (!removed.isEmpty()) {
+            lines.add("  " + records(removed));
+        }
+        if (!redacted.isEmpty()) {
+            lines.add("  only the position of " + records(redacted));
+        }
+        if (removed.isEmpty() && redacted.isEmpty()) {
+            lines.add("  no records; the lake has no positions in this period");
+        }
+        for (Object each : report.getJsonArray("files")) {
+            var file = (JsonObject) each;
+            lines.add("");
+            lines.add(file.getString("name") + " (" + TextFormat.bytes(file.getLong("bytes")) + "): "
+                    + contents(file.getJsonObject("contents")));
+            lines.add("  " + action(file, done));
+        }
+        return lines;
+    }
+
+    private static String action(JsonObject file, boolean done) {
+        boolean locationOnly = file.getBoolean("locationOnly");
+        return switch (file.getString("action")) {
+            case "remove" ->
+                (done ? "Removed" : "Will be removed")
+                        + (locationOnly
+                                ? "; its other points stay in the lake." + (done ? "" : " To keep it: --keep-originals")
+                                : " with everything in it. Only what was already read from it stays.");
+            case "keep" -> "Kept; it still contains these positions. To remove it: --drop-originals";
+            case "keep-folder" -> "Kept; some of these files still contain the positions, but it is not known which.";
+            default -> "Your own file, which the lake never changes; it still contains these positions.";
+        };
+    }
+
+    private static String records(JsonObject kinds) {
+        return kinds.fieldNames().stream()
+                .map(kind -> TextFormat.number(kinds.getLong(kind), noun(kind)))
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String noun(String kind) {
+        return switch (kind) {
+            case "fix" -> "point";
+            case "media" -> "media file";
+            case "event" -> "appointment";
+            case "search", "watch", "app_use", "memory", "access" -> kind.replace('_', ' ') + " record";
+            default -> kind.replace('_', ' ');
+        };
+    }
+
+    private static String contents(JsonObject groups) {
+        return groups.fieldNames().stream()
+                .map(group -> TextFormat.number(
+                        groups.getLong(group),
+                        switch (group) {
+                            case "places" -> "location record";
+                            case "photos" -> "photo record";
+                            case "mail" -> "message";
+                            case "documents" -> "document";
+                            case "devices" -> "device record";
+                            case "unread" -> "unread or partly read file";
+                            default -> group + " record";
+                        }))
+                .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,254 @@
+package datapunk.lake.app.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import datapunk.lake.app.e2e.LakeHttp.Upload;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Deleting a period removes its positions everywhere, and no file that the user did not agree to lose. */
+class DeletionIT {
+    /** 18:00 in Tokyo. */
+    private static final Instant START = Instant.parse("2019-10-12T09:00:00Z");
+
+    private static final Instant END = START.plusSeconds(3600);
+    private static final String PHOTO_LATITUDE = "35.31987";
+    private static final String ENTRIES = "/api/entries?from=2019-10-12&to=2019-10-13&zone=Asia/Tokyo";
+
+    @TempDir
+    Path folder;
+
+    private LakeUnderTest lake;
+    private LakeHttp http;
+
+    @BeforeEach
+    void start() {
+        lake = LakeUnderTest.fresh(folder.resolve("data"));
+        http = new LakeHttp(lake);
+    }
+
+    @AfterEach
+    void stop() {
+        lake.close();
+    }
+
+    /** A point every minute in Kamakura. */
+    private static String gpx(Instant first, int points, String extensions) {
+        return IntStream.range(0, points)
+                .mapToObj(i -> "<trkpt lat=\"35.%d\" lon=\"139.55\"><time>%s</time>%s</trkpt>"
+                        .formatted(3000 + i, first.plusSeconds(60L * i), extensions))
+                .collect(Collectors.joining(
+                        "",
+                        "<gpx version=\"1.1\" xmlns=\"http://www.topografix.com/GPX/1/1\"><trk><trkseg>",
+                        "</trkseg></trk></gpx>"));
+    }
+
+    private static String sidecar(String name, Instant taken) {
+        var place = JsonObject.of("latitude", Double.valueOf(PHOTO_LATITUDE), "longitude", 139.5467, "altitude", 21.5);
+        return JsonObject.of("title", name, "description", "Dinner", "geoData", place)
+                .put("photoTakenTime", JsonObject.of("timestamp", String.valueOf(taken.getEpochSecond())))
+                .put("geoDataExif", place.copy().put("longitude", 139.5))
+                .encode();
+    }
+
+    private Path file(String name, String text) {
+        return Takeout.file(folder.resolve(name), text);
+    }
+
+    private Path takeout() {
+        return Takeout.zip(
+                folder.resolve("takeout.zip"),
+                "Takeout/track.gpx",
+                gpx(START.minusSeconds(1800), 120, ""),
+                "Takeout/Google Photos/Japan/a.jpg.json",
+                sidecar("a.jpg", START.plusSeconds(1200)),
+                "Takeout/Mail/all.mbox",
+                "From a@example.org Sat Oct 12 09:30:00 2019\nFrom: a@example.org\nTo: b@example.org\nSubject: Hello\n"
+                        + "Date: Sat, 12 Oct 2019 09:30:00 +0000\nMessage-ID: <1@example.org>\n\nSee you.\n");
+    }
+
+    private JsonObject deletion(String originals) {
+        return JsonObject.of("start", START.toString(), "end", END.toString(), "originals", originals);
+    }
+
+    private static List<String> actions(JsonObject report) {
+        return report.getJsonArray("files").stream()
+                .map(JsonObject.class::cast)
+                .map(file -> file.getString("name") + " " + file.getString("action"))
+                .toList();
+    }
+
+    private List<String> stored() {
+        try (Stream<Path> files = Files.walk(folder.resolve("data/uploads"))) {
+            return files.filter(
+                            file -> file.getParent().getFileName().toString().matches("[0-9a-f]{64}"))
+                    .map(file -> file.getFileName().toString())
+                    .sorted()
+                    .toList();
+        } catch (IOException | UncheckedIOException e) {
+            return List.of("changing: " + e);
+        }
+    }
+
+    private void awaitStored(String... names) {
+        Await.until("the stored originals are " + List.of(names), () -> stored().equals(List.of(names)));
+    }
+
+    @Test
+    void onlyTheUploadWithTheDeletedPointsGoesWhetherUploadedBeforeOrAfter() throws IOException {
+        var ride = new Upload(file("ride.gpx", gpx(START, 90, "")));
+        var wedding = new Upload(Takeout.zip(
+                folder.resolve("wedding.zip"), "w/1.jpg.json", sidecar("1.jpg", START.minusSeconds(40_000_000))));
+        var sameName = new Upload("ride.gpx", file("other.gpx", gpx(END.plusSeconds(7200), 5, "")));
+        String id = http.upload(ride, wedding, sameName).getString("id");
+
+        JsonObject deleted = lake.client.delete(deletion("auto"));
+        assertEquals(List.of("ride.gpx remove"), actions(deleted));
+        assertEquals(
+                Files.size(ride.file()),
+                deleted.getJsonArray("files").getJsonObject(0).getLong("bytes"));
+        assertEquals(JsonArray.of("ride.gpx"), deleted.getJsonArray("originals"));
+        awaitStored("ride.gpx", "wedding.zip");
+        JsonObject reread = lake.awaitEnd(lake.client.reread(id, false, List.of()));
+        assertEquals("done", reread.getString("status"), reread::encodePrettily);
+        assertEquals(35, lake.client.summary().getLong("fixes"));
+
+        JsonObject again = http.upload(ride, wedding);
+        assertEquals("Removed because of positions that you have deleted: ride.gpx.", again.getString("message"));
+        awaitStored("ride.gpx", "wedding.zip");
+    }
+
+    @Test
+    void aTakeoutIsKeptAndNamedUntilTheUserDropsIt() throws IOException {
+        Path takeout = takeout();
+        String id = http.upload(new Upload(takeout)).getString("id");
+        List<String> before = lake.content();
+
+        JsonObject preview = lake.client.previewDeletion(deletion("auto"));
+        assertEquals(before, lake.content(), "a preview changes nothing");
+        assertTrue(http.text(ENTRIES).contains(PHOTO_LATITUDE));
+        assertEquals("Asia/Tokyo", preview.getString("zone"));
+        assertEquals(JsonObject.of("fix", 60), preview.getJsonObject("removed"));
+        assertEquals(JsonObject.of("media", 1), preview.getJsonObject("redacted"));
+        JsonObject file = preview.getJsonArray("files").getJsonObject(0);
+        assertEquals(Files.size(takeout), file.getLong("bytes"));
+        assertEquals(JsonObject.of("mail", 1, "photos", 1, "places", 120), file.getJsonObject("contents"));
+
+        assertEquals(preview, lake.client.delete(deletion("auto")));
+        assertEquals(List.of("takeout.zip keep"), actions(preview));
+        photoHasNoPosition();
+
+        JsonObject again = http.upload(new Upload(Takeout.zip(
+                folder.resolve("newer.zip"),
+                "Google Photos/Other/b.jpg.json",
+                sidecar("b.jpg", START.plusSeconds(9)))));
+        assertEquals("Kept, but with positions that you have deleted: newer.zip.", again.getString("message"));
+        photoHasNoPosition();
+        assertEquals(List.of("newer.zip", "takeout.zip"), stored());
+
+        assertEquals(List.of("newer.zip remove", "takeout.zip remove"), actions(lake.client.delete(deletion("drop"))));
+        awaitStored();
+        var reread = http.post("/api/imports/" + id + "/reread", JsonObject.of());
+        assertEquals(409, reread.statusCode());
+        assertTrue(reread.body().contains("removed when you deleted a period"), reread::body);
+    }
+
+    private void photoHasNoPosition() {
+        String entries = http.text(ENTRIES);
+        assertTrue(entries.contains("a.jpg") && entries.contains("Hello"), entries);
+        assertFalse(entries.contains(PHOTO_LATITUDE), entries);
+        assertFalse(http.text("/api/shapes?from=" + START + "&to=" + END).contains(PHOTO_LATITUDE));
+        assertEquals(
+                0,
+                DatabaseContent.number(
+                        lake.database(),
+                        "select count(*) from item where geom is not null or attributes::text ~ 'itude|35[.]3'"));
+    }
+
+    @Test
+    void undoingADeletionLetsTheKeptOriginalBringEverythingBack() throws IOException {
+        String id = http.upload(new Upload(takeout())).getString("id");
+        var corrections =
+                JsonObject.of("corrections", JsonArray.of(deletion("auto").put("kind", "delete")));
+        var made = new JsonObject(http.post("/api/corrections", corrections).body());
+        http.send(lake.request("/api/corrections/" + made.getJsonArray("ids").getString(0))
+                .DELETE());
+
+        lake.awaitEnd(lake.client.reread(id, false, List.of()));
+        assertEquals(120, lake.client.summary().getLong("fixes"));
+        assertTrue(http.text(ENTRIES).contains(PHOTO_LATITUDE));
+        assertEquals(2, DatabaseContent.number(lake.database(), "select count(*) from item"));
+    }
+
+    @Test
+    void filesWithHealthDataOrAnUnreadRestAreKeptAndKeepKeepsAll() throws IOException {
+        String pulse = "<extensions><TrackPointExtension><hr>120</hr></TrackPointExtension></extensions>";
+        String whole = gpx(START, 80, "");
+        var plain = new Upload(file("plain.gpx", whole));
+        http.upload(
+                new Upload(file("pulse.gpx", gpx(START, 70, pulse))),
+                new Upload(file("cut.gpx", whole.substring(0, whole.length() / 2))),
+                plain);
+        lake.load(file("mine.gpx", gpx(START, 3, "")));
+
+        assertEquals(
+                List.of("cut.gpx keep", "mine.gpx external", "plain.gpx remove", "pulse.gpx keep"),
+                actions(lake.client.previewDeletion(deletion("auto"))));
+        assertEquals(JsonArray.of(), lake.client.delete(deletion("keep")).getJsonArray("originals"));
+        assertEquals(
+                "Kept, but with positions that you have deleted: plain.gpx.",
+                http.upload(plain).getString("message"));
+        assertEquals(List.of("cut.gpx", "plain.gpx", "pulse.gpx"), stored());
+        assertEquals(
+                400,
+                http.send(lake.request("/api/deletions/preview?start=" + START + "&end=" + END + "&originals=all"))
+                        .statusCode());
+    }
+
+    @Test
+    void ofAnUploadedFolderOnlyThePhotoOfThatTimeIsDropped() throws IOException {
+        http.upload(
+                new Upload(
+                        "Trip/a.jpg.supplemental-metadata.json",
+                        file("a.json", sidecar("a.jpg", START.plusSeconds(60)))),
+                new Upload("Trip/b.jpg.json", file("b.json", sidecar("b.jpg", END.plusSeconds(60)))));
+        assertEquals(
+                List.of("Trip/a.jpg.supplemental-metadata.json remove"), actions(lake.client.delete(deletion("drop"))));
+        awaitStored("b.jpg.json");
+    }
+
+    @Test
+    void theCommandTakesTheZoneFromThePointsOfThatDayAlsoWhenNoneIsLeft() {
+        lake.load(file("ride.gpx", gpx(START.plusSeconds(600), 20, "")));
+        try (var program =
+                new LakeProgram(folder.resolve("data"), lake.database().url()).withVariable("TZ", "UTC")) {
+            var preview = program.run("delete", "2019-10-12", "18:00", "19:00");
+            assertEquals(1, preview.code());
+            assertTrue(
+                    preview.out().contains("(Asia/Tokyo)") && preview.out().contains("20 points"), preview::toString);
+            assertEquals(20, lake.client.summary().getLong("fixes"));
+
+            var deleted = program.run("delete", "2019-10-12", "18:00", "19:00", "--yes", "--json");
+            assertEquals(20, deleted.json().getLong("observations"), deleted::toString);
+            assertEquals(START.toString(), deleted.json().getString("start"));
+            assertEquals(
+                    "Asia/Tokyo",
+                    http.json("/api/deletions/zone?time=2019-10-12T18:30").getString("zone"));
+        }
+    }
+}

@@ -1,0 +1,168 @@
+package datapunk.lake.store.deletion;
+
+import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
+import datapunk.lake.bus.store.deletion.DeletionReport.Action;
+import datapunk.lake.bus.store.deletion.DeletionReport.AffectedFile;
+import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.pg.Sql;
+import datapunk.lake.store.day.DeletedTime;
+import datapunk.lake.store.deletion.ImportInputs.Input;
+import java.io.File;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the imported files that contain deleted positions, and marks those uploads for removal that the user's choice
+ * allows. A file without such positions is never touched. Runs within the caller's transaction.
+ */
+public final class AffectedFiles {
+    private static final int MAX_NAMES = 5;
+    private static final Contents ONE_PHOTO = new Contents(Map.of(KindGroup.PHOTOS.code(), 1L), false);
+
+    private final Connection connection;
+    private final int shard;
+    private final Map<String, AffectedFile> found = new HashMap<>();
+    private final List<String> dropped = new ArrayList<>();
+
+    /** For one deletion, or one import, of this account. */
+    public AffectedFiles(Connection connection, int shard) {
+        this.connection = connection;
+        this.shard = shard;
+    }
+
+    /** Applies a deletion to all imports, and returns the files that contain its positions. */
+    public List<AffectedFile> ofDeletion(DeletedTime time, OriginalsPolicy policy) throws SQLException {
+        Map<UUID, Set<Integer>> imports = new LinkedHashMap<>();
+        try (var statement = prepare("affected_imports", shard, time.start(), time.end());
+                var rows = statement.executeQuery()) {
+            while (rows.next()) {
+                imports.put(rows.getObject(1, UUID.class), Set.of((Integer[])
+                        rows.getArray(2).getArray()));
+            }
+        }
+        var media = RedactedMedia.read(connection, shard, List.of(time));
+        for (var affected : imports.entrySet()) {
+            collect(affected.getKey(), affected.getValue(), _ -> policy, media);
+        }
+        return drop();
+    }
+
+    /** Applies earlier deletions to an import that has just ended. Only uploads with nothing but location data go. */
+    public void ofImport(UUID importId, List<DeletedTime> deleted) throws SQLException {
+        Map<Integer, OriginalsPolicy> lines = new HashMap<>();
+        try (var statement = prepare("affected_lines", shard, shard, importId);
+                var rows = statement.executeQuery()) {
+            while (rows.next()) {
+                lines.put(rows.getInt(1), rows.getBoolean(2) ? OriginalsPolicy.KEEP : OriginalsPolicy.AUTO);
+            }
+        }
+        if (lines.isEmpty()) {
+            return;
+        }
+        collect(
+                importId,
+                lines.keySet(),
+                line -> lines.getOrDefault(line, OriginalsPolicy.KEEP),
+                RedactedMedia.read(connection, shard, deleted));
+        List<AffectedFile> files = drop();
+        notice(importId, "Removed because of positions that you have deleted: ", files, Set.of(Action.REMOVE));
+        notice(
+                importId,
+                "Kept, but with positions that you have deleted: ",
+                files,
+                Set.of(Action.KEEP, Action.KEEP_FOLDER));
+    }
+
+    private void collect(UUID importId, Set<Integer> affected, IntFunction<OriginalsPolicy> policy, RedactedMedia media)
+            throws SQLException {
+        var inputs = ImportInputs.read(connection, shard, importId);
+        inputs.lines().forEach((input, lines) -> {
+            List<OriginalsPolicy> policies = lines.stream()
+                    .filter(line -> affected.contains(line.ordinal()))
+                    .map(line -> policy.apply(line.ordinal()))
+                    .toList();
+            if (!policies.isEmpty()) {
+                add(
+                        input,
+                        Contents.of(lines),
+                        policies.contains(OriginalsPolicy.KEEP) ? OriginalsPolicy.KEEP : policies.getFirst());
+            }
+        });
+        for (LedgerLine folder : inputs.folders()) {
+            if (affected.contains(folder.ordinal())) {
+                addFolder(folder, inputs.filesOf(folder), policy.apply(folder.ordinal()), media);
+            }
+        }
+    }
+
+    private void addFolder(LedgerLine folder, List<Input> files, OriginalsPolicy policy, RedactedMedia media) {
+        List<Input> photos = files.stream()
+                .filter(file -> media.isSource(folder, file.name()))
+                .toList();
+        photos.forEach(photo -> add(photo, ONE_PHOTO, policy));
+        if (photos.isEmpty() && !files.isEmpty()) {
+            Contents contents = Contents.of(List.of(folder));
+            Action action = files.getFirst().uploaded() ? Action.KEEP_FOLDER : Action.EXTERNAL;
+            found.putIfAbsent(
+                    folder.path(),
+                    new AffectedFile(
+                            folder.path(), folder.bytes(), contents.groups(), contents.locationOnly(), action));
+        }
+    }
+
+    private void add(Input input, Contents contents, OriginalsPolicy policy) {
+        boolean remove = policy == OriginalsPolicy.DROP || (policy == OriginalsPolicy.AUTO && contents.locationOnly());
+        Action action = !input.uploaded() ? Action.EXTERNAL : remove ? Action.REMOVE : Action.KEEP;
+        var file = new AffectedFile(
+                input.name(), new File(input.path()).length(), contents.groups(), contents.locationOnly(), action);
+        if (found.putIfAbsent(input.path(), file) == null && action == Action.REMOVE) {
+            dropped.add(input.key());
+        }
+    }
+
+    private List<AffectedFile> drop() throws SQLException {
+        if (!dropped.isEmpty()) {
+            try (var statement = prepare("drop", dropped.toArray(String[]::new), shard)) {
+                statement.executeUpdate();
+            }
+        }
+        return found.values().stream()
+                .sorted(Comparator.comparing(AffectedFile::name).thenComparingLong(AffectedFile::bytes))
+                .toList();
+    }
+
+    private void notice(UUID importId, String opening, List<AffectedFile> files, Set<Action> actions)
+            throws SQLException {
+        List<String> names = files.stream()
+                .filter(file -> actions.contains(file.action()))
+                .map(AffectedFile::name)
+                .toList();
+        if (names.isEmpty()) {
+            return;
+        }
+        String more = names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more." : ".";
+        String sentence = names.stream().limit(MAX_NAMES).collect(Collectors.joining(", ", opening, more));
+        try (var statement = prepare("notice", sentence, shard, importId)) {
+            statement.executeUpdate();
+        }
+    }
+
+    private PreparedStatement prepare(String name, Object... values) throws SQLException {
+        var statement = connection.prepareStatement(Sql.of(AffectedFiles.class, name));
+        for (int i = 0; i < values.length; i++) {
+            statement.setObject(i + 1, values[i]);
+        }
+        return statement;
+    }
+}

@@ -1,0 +1,51 @@
+package datapunk.lake.store.deletion;
+
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.kind.KindGroup;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * What a file contains according to its lines in the ledger.
+ *
+ * @param groups number of records by group of kinds, and of files that were not read whole
+ * @param locationOnly whether it has nothing but location data, all of which is in the lake
+ */
+record Contents(Map<String, Long> groups, boolean locationOnly) {
+    private static final String UNREAD = "unread";
+    private static final Set<String> ARCHIVES = Set.of("zip", "tgz", "tar", "gzip", "gz", "tar.gz");
+
+    /** What a tracker records along with a position. Heart rate and the like are health data. */
+    private static final Set<ObservationKind> WITH_A_POSITION = EnumSet.of(
+            ObservationKind.SPEED, ObservationKind.ALTITUDE, ObservationKind.DISTANCE, ObservationKind.BATTERY);
+
+    static Contents of(Collection<LedgerLine> lines) {
+        Map<String, Long> groups = new TreeMap<>();
+        boolean locationOnly = true;
+        for (LedgerLine line : lines) {
+            boolean understood = !line.observations().isEmpty() || ARCHIVES.contains(line.format());
+            if (!line.whole() || !understood) {
+                groups.merge(UNREAD, 1L, Long::sum);
+                locationOnly = false;
+            }
+            for (var counted : line.observations().entrySet()) {
+                var kind = ObservationKind.of(counted.getKey());
+                groups.merge(kind.map(k -> KindGroup.of(k).code()).orElse(UNREAD), counted.getValue(), Long::sum);
+                locationOnly &=
+                        kind.filter(k -> isLocationData(k, line.format())).isPresent();
+            }
+        }
+        return new Contents(groups, locationOnly);
+    }
+
+    private static boolean isLocationData(ObservationKind kind, String format) {
+        return switch (kind) {
+            // A location profile, a region event or a trip of a location history; elsewhere settings or an album.
+            case DEVICE_STATE, APP_USE, MEMORY -> format.matches("(google-timeline|owntracks|overland)-.*");
+            default -> KindGroup.of(kind) == KindGroup.PLACES || WITH_A_POSITION.contains(kind);
+        };
+    }
+}

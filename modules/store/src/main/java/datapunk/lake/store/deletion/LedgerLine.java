@@ -1,0 +1,19 @@
+package datapunk.lake.store.deletion;
+
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * One content of an import.
+ *
+ * @param whole whether it was read to its end and nothing was left out
+ * @param observations number of its records by kind
+ */
+record LedgerLine(
+        int ordinal,
+        String path,
+        UUID content,
+        String format,
+        boolean whole,
+        long bytes,
+        Map<String, Long> observations) {}

@@ -1,0 +1,4 @@
+select ordinal, path, content, format, status in ('done', 'replaced') and not partial and left_out = 0, bytes,
+       observations::text
+from import_file
+where shard_key = ? and import_id = ?

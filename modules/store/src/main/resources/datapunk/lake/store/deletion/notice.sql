@@ -1,0 +1,1 @@
+update import set message = concat_ws(' ', message, ?::text) where shard_key = ? and id = ?

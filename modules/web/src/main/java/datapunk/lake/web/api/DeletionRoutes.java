@@ -1,0 +1,125 @@
+package datapunk.lake.web.api;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.store.CorrectionJson;
+import datapunk.lake.bus.store.deletion.DeletionApi;
+import datapunk.lake.bus.store.deletion.DeletionApi.Options;
+import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
+import datapunk.lake.bus.store.deletion.DeletionReport;
+import datapunk.lake.model.Owner;
+import datapunk.lake.model.correction.Correction.Delete;
+import datapunk.lake.web.auth.Caller;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The preview of a deletion, and the JSON that it shares with the deletion itself. */
+final class DeletionRoutes {
+    private static final int FIRST_YEAR = 1900;
+    private static final int LAST_YEAR = 2100;
+
+    private final Bus bus;
+
+    DeletionRoutes(Bus bus) {
+        this.bus = bus;
+    }
+
+    void add(Router router) {
+        router.get("/api/deletions/preview").handler(this::preview);
+        router.get("/api/deletions/zone").handler(this::zone);
+    }
+
+    private void preview(RoutingContext ctx) {
+        var params = new Params(ctx.queryParams());
+        var deletion = JsonObject.of("kind", "delete");
+        for (String name : new String[] {"start", "end", "originals", "zone"}) {
+            params.text(name).ifPresent(value -> deletion.put(name, value));
+        }
+        Owner owner = Caller.of(ctx).owner();
+        var preview = new DeletionApi.Preview(owner, (Delete) CorrectionJson.read(deletion), options(deletion));
+        bus.ask(DeletionApi.PREVIEW, preview).onComplete(report -> send(ctx, json(report)), ctx::fail);
+    }
+
+    private void zone(RoutingContext ctx) {
+        String text = new Params(ctx.queryParams()).text("time").orElse("");
+        bus.ask(DeletionApi.FIND_ZONE, new DeletionApi.FindZone(Caller.of(ctx).owner(), localTime(text)))
+                .onComplete(
+                        found -> send(
+                                ctx,
+                                new JsonObject()
+                                        .put(
+                                                "zone",
+                                                found.zone().map(ZoneId::getId).orElse(null))),
+                        ctx::fail);
+    }
+
+    private static LocalDateTime localTime(String text) {
+        try {
+            LocalDateTime time = LocalDateTime.parse(text);
+            if (time.getYear() >= FIRST_YEAR && time.getYear() <= LAST_YEAR) {
+                return time;
+            }
+        } catch (DateTimeException e) {
+            // Answered below.
+        }
+        throw Params.malformed(
+                "time",
+                "must be a local time such as 2020-01-02T18:30, in the years " + FIRST_YEAR + " to " + LAST_YEAR + ".");
+    }
+
+    private static void send(RoutingContext ctx, JsonObject body) {
+        ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+        ctx.json(body);
+    }
+
+    /** Reads the options of a deletion; fault {@code correction-malformed}. */
+    static Options options(JsonObject deletion) {
+        OriginalsPolicy originals = switch (String.valueOf(deletion.getValue("originals", "auto"))) {
+            case "auto" -> OriginalsPolicy.AUTO;
+            case "keep" -> OriginalsPolicy.KEEP;
+            case "drop" -> OriginalsPolicy.DROP;
+            default -> throw malformed("originals must be auto, keep or drop.");
+        };
+        try {
+            return new Options(
+                    originals, Optional.ofNullable(deletion.getValue("zone")).map(zone -> ZoneId.of(zone.toString())));
+        } catch (DateTimeException e) {
+            throw malformed("zone must be a time zone such as Europe/Berlin.");
+        }
+    }
+
+    private static RuntimeException malformed(String why) {
+        return Fault.user("correction-malformed", "In a deletion, " + why).exception();
+    }
+
+    static JsonObject json(DeletionReport report) {
+        var files = new JsonArray();
+        for (var file : report.files()) {
+            files.add(new JsonObject()
+                    .put("name", file.name())
+                    .put("bytes", file.bytes())
+                    .put("contents", new JsonObject(new TreeMap<>(file.contents())))
+                    .put("locationOnly", file.locationOnly())
+                    .put("action", file.action().name().toLowerCase(Locale.ROOT).replace('_', '-')));
+        }
+        return new JsonObject()
+                .put("observations", report.observations())
+                .put("originals", new JsonArray(report.originals()))
+                .put("start", Instant.ofEpochMilli(report.period().start()).toString())
+                .put("end", Instant.ofEpochMilli(report.period().end()).toString())
+                .put("zone", report.zone().map(ZoneId::getId).orElse(null))
+                .put("removed", new JsonObject(new TreeMap<>(report.removed())))
+                .put("redacted", new JsonObject(new TreeMap<>(report.redacted())))
+                .put("files", files);
+    }
+}

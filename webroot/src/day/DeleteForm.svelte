@@ -1,0 +1,146 @@
+<script lang="ts">
+  import { deletePeriod, previewDeletion, type Deletion, type DeletionRequest, type OriginalsPolicy } from '../api/deletions'
+  import { bytes, clock, count, spanText } from '../logic/format'
+  import { diary } from '../state/diary.svelte'
+  import { lake } from '../state/lake.svelte'
+  import { toasts } from '../state/toasts.svelte'
+  import { w } from '../words'
+
+  interface Props {
+    /** UTC milliseconds. */
+    from: number
+    to: number
+    zone: string
+    title: string
+    onclose: () => void
+  }
+  /** Shows what deleting a period removes, and deletes it. */
+  let { from, to, zone, title, onclose }: Props = $props()
+
+  const POLICIES: OriginalsPolicy[] = ['auto', 'keep', 'drop']
+
+  let originals = $state<OriginalsPolicy>('auto')
+  let preview = $state<Deletion>()
+  /** Whether the preview is that of the present choice. */
+  let current = $state(false)
+  let failed = $state(false)
+  let busy = $state(false)
+
+  const request: DeletionRequest = $derived({ start: new Date(from).toISOString(), end: new Date(to).toISOString(), zone, originals })
+  const sum = (counts: Record<string, number>): number => Object.values(counts).reduce((a, b) => a + b, 0)
+  const contents = (groups: Record<string, number>): string =>
+    Object.entries(groups).map(([group, n]) => `${group === 'unread' ? w.deletion.unread : (w.kinds[group]?.name ?? group)}: ${count(n)}`).join(' · ')
+
+  async function load(asked: DeletionRequest) {
+    current = failed = false
+    try {
+      const found = await previewDeletion(asked)
+      if (asked !== request) return
+      preview = found
+      current = true
+    } catch (e) {
+      failed = true
+      lake.report(e)
+    }
+  }
+
+  $effect(() => void load(request))
+
+  async function confirm() {
+    busy = true
+    try {
+      const kept = (await deletePeriod(request)).files.filter((file) => file.action !== 'remove')
+      const message = [w.fix.deleted(title), ...(kept[0] ? [w.deletion.stillIn(kept[0].name, kept.length - 1)] : [])].join('. ')
+      diary.forget()
+      await lake.refresh()
+      toasts.info(message)
+      onclose()
+    } catch (e) {
+      lake.report(e)
+    }
+    busy = false
+  }
+</script>
+
+<h2>{w.fix.deleteTitle(spanText(to - from))}</h2>
+<p class="dim">{w.deletion.period(clock(from, zone), clock(to, zone), zone)}</p>
+<div aria-live="polite" data-testid="deletion-preview">
+  {#if preview}
+    {@const points = preview.removed['fix'] ?? 0}
+    <p>{w.deletion.counts(points, sum(preview.removed) - points)}{#if sum(preview.redacted)}&#32;{w.deletion.redacted(sum(preview.redacted))}{/if}</p>
+    <ul>
+      {#each preview.files as file, i (i)}
+        <li>
+          <b>{file.name}</b> <span class="dim num">{bytes(file.bytes)}</span>
+          <p class="dim">{contents(file.contents)}</p>
+          <p class:lost={file.action === 'remove' && !file.locationOnly}>{w.deletion.actions[file.action === 'remove' && !file.locationOnly ? 'remove-all' : file.action]}</p>
+        </li>
+      {/each}
+    </ul>
+  {:else if !failed}
+    <p class="dim">{w.deletion.loading}</p>
+  {/if}
+</div>
+{#if preview?.files.some((file) => file.action === 'remove' || file.action === 'keep')}
+  <fieldset disabled={busy}>
+    <legend>{w.deletion.originals}</legend>
+    {#each POLICIES as policy (policy)}
+      <label><input type="radio" name="originals" value={policy} bind:group={originals} />{w.deletion.policies[policy]}</label>
+    {/each}
+  </fieldset>
+{/if}
+<div class="actions">
+  {#if failed}
+    <button type="button" class="button" onclick={() => load(request)}>{w.deletion.retry}</button>
+  {:else}
+    <button type="button" class="button danger" disabled={busy || !current} onclick={confirm} data-testid="do">{w.fix.delete}</button>
+  {/if}
+  <button type="button" class="button plain" onclick={onclose}>{w.cancel}</button>
+</div>
+
+<style>
+  h2,
+  [aria-live] {
+    margin-block: 0 var(--s8);
+  }
+
+  [aria-live] > p,
+  li {
+    margin-top: var(--s8);
+    overflow-wrap: anywhere;
+  }
+
+  ul {
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+
+  .lost {
+    color: var(--bad);
+  }
+
+  fieldset {
+    margin: var(--s12) 0 0;
+    padding: 0;
+    border: 0;
+  }
+
+  legend {
+    padding: 0;
+    font-weight: 620;
+  }
+
+  label {
+    display: flex;
+    align-items: center;
+    gap: var(--s8);
+    min-height: var(--control);
+  }
+
+  input {
+    flex: none;
+    margin: 0;
+    accent-color: var(--accent);
+  }
+</style>
