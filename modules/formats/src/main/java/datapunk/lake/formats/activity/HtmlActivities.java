@@ -8,7 +8,9 @@ import datapunk.lake.formats.activity.HtmlCell.Line;
 import datapunk.lake.formats.activity.HtmlCell.Part;
 import datapunk.lake.formats.json.JsonTree;
 import datapunk.lake.formats.json.JsonTreeWriter;
+import datapunk.lake.formats.time.ZonelessTimes;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,17 +31,18 @@ final class HtmlActivities {
     private final Sink sink;
     private final AttributesBuilder attributes = new AttributesBuilder();
     private final AttributesBuilder member = new AttributesBuilder();
-    /** UTC milliseconds of the export; the name of its folder may state the day, otherwise the newest entry is close to it. */
-    private OptionalLong export;
+    private final ZonelessTimes times;
+    private final TimeZones zones;
 
-    private HtmlActivities(Sink sink, OptionalLong export) {
+    private HtmlActivities(Content content, Sink sink) {
         this.sink = sink;
-        this.export = export;
+        this.times = new ZonelessTimes(content.options(), sink);
+        this.zones = new TimeZones(content.options().zone(), exported(content.path()), sink);
     }
 
     /** Reads to the end. */
     static void read(Content content, Sink sink) throws IOException {
-        var activities = new HtmlActivities(sink, exported(content.path()));
+        var activities = new HtmlActivities(content, sink);
         var cells = new CellReader(content.bytes());
         long count = 0;
         while (cells.next()) {
@@ -96,17 +99,26 @@ final class HtmlActivities {
         }
         Optional<ActivityAddress> where = ActivityAddress.ifAny(first.address());
         sink.record(new ActivityEntry(first.text(), first.linked(), where, below)
-                .toRecord(instant(written.get()), position)
+                .toRecord(instant(written.get(), lines.get(last + 1).text()), position)
                 .media(cell.media())
                 .attributes(attributes(cell, lines.get(last + 1).text(), where))
                 .build());
     }
 
-    private long instant(WrittenTime written) {
-        if (export.isEmpty()) {
-            export = OptionalLong.of(written.local());
+    /** The instant. Where it is a guess, the attributes get the other instants that the text can mean. */
+    private long instant(WrittenTime written, String text) {
+        OptionalInt offset = zones.offset(written.zone(), text);
+        if (offset.isEmpty() && written.offset() == 0) {
+            return times.local(written.local(), attributes);
         }
-        OptionalInt offset = TimeZones.offset(written.zone(), export.getAsLong());
+        if (zones.isGuessed(written.zone())) {
+            attributes.putJson(
+                    "timeAlternatives",
+                    TimeZones.offsets(written.zone()).stream()
+                            .filter(minutes -> minutes != offset.orElse(0))
+                            .map(minutes -> "\"" + Instant.ofEpochMilli(written.local() - minutes * 60_000L) + "\"")
+                            .collect(Collectors.joining(",", "[", "]")));
+        }
         return written.local() - (offset.orElse(0) + written.offset()) * 60_000L;
     }
 

@@ -4,8 +4,10 @@ import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.ReadOptions.Option;
 import datapunk.lake.formats.Sink;
 import java.io.IOException;
+import java.util.Set;
 
 /** Reads My Activity as a web page. Its entries are the same observations as those in JSON. */
 public final class MyActivityHtmlReader implements FormatReader {
@@ -21,6 +23,17 @@ public final class MyActivityHtmlReader implements FormatReader {
                 "Google Takeout, “My Activity”, with the format HTML, which is the usual one",
                 "the same as in the form of JSON; times have no milliseconds there",
                 "the sentences that say why Google keeps an entry");
+    }
+
+    /** Version 2 does not take the season of an entry as a hint to its time zone. */
+    @Override
+    public int version() {
+        return 2;
+    }
+
+    @Override
+    public Set<Option> options() {
+        return Set.of(Option.ZONE);
     }
 
     @Override

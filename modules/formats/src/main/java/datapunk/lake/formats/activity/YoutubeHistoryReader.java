@@ -4,9 +4,11 @@ import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.ReadOptions.Option;
 import datapunk.lake.formats.Sink;
 import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.util.Set;
 
 /** Reads what a person watched and searched on YouTube, as JSON or as a web page. My Activity states the same again, so its entries are the same observations. */
 public final class YoutubeHistoryReader implements FormatReader {
@@ -27,6 +29,17 @@ public final class YoutubeHistoryReader implements FormatReader {
                 "the sentences that say why Google keeps an entry");
     }
 
+    /** Version 2 does not take the season of an entry as a hint to its time zone. */
+    @Override
+    public int version() {
+        return 2;
+    }
+
+    @Override
+    public Set<Option> options() {
+        return Set.of(Option.ZONE);
+    }
+
     @Override
     public int certainty(ContentHead head) {
         ActivityHead activities = head.startsWith('<') ? ActivityHead.ofHtml(head) : ActivityHead.ofJson(head);
@@ -40,7 +53,7 @@ public final class YoutubeHistoryReader implements FormatReader {
         var head = new ContentHead(bytes.readNBytes(LOOK));
         bytes.reset();
         if (head.startsWith('<')) {
-            HtmlActivities.read(new Content(bytes, content.path(), content.siblings()), sink);
+            HtmlActivities.read(new Content(bytes, content.path(), content.siblings()).with(content.options()), sink);
         } else {
             JsonActivities.read(bytes, sink);
         }

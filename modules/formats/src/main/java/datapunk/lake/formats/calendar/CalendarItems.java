@@ -43,6 +43,7 @@ final class CalendarItems {
 
     /** Sends the item of a component. @param calendar what the calendar says of itself */
     void add(Component component, Component calendar, CalendarZones zones) {
+        zones.at(place(component));
         Optional<Property> stated = component.first("DTSTART").or(() -> component.first("DUE"));
         Optional<Moment> start = stated.flatMap(zones::moment);
         if (component.properties().isEmpty()) {

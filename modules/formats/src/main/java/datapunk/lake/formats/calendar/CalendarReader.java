@@ -4,8 +4,10 @@ import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.ReadOptions.Option;
 import datapunk.lake.formats.Sink;
 import java.io.IOException;
+import java.util.Set;
 
 /** Reads calendars (iCalendar), event by event. A rule that repeats an event is kept, but not followed. */
 public final class CalendarReader implements FormatReader {
@@ -31,6 +33,17 @@ public final class CalendarReader implements FormatReader {
         return false;
     }
 
+    /** Version 2 knows the display names of Windows time zones. */
+    @Override
+    public int version() {
+        return 2;
+    }
+
+    @Override
+    public Set<Option> options() {
+        return Set.of(Option.ZONE, Option.ENCODING);
+    }
+
     @Override
     public int certainty(ContentHead head) {
         boolean may = head.startsWith('B') || head.startsWith('b');
@@ -39,6 +52,6 @@ public final class CalendarReader implements FormatReader {
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        new CalendarWalk(sink).read(content.bytes());
+        new CalendarWalk(content.options(), sink).read(content.bytes());
     }
 }

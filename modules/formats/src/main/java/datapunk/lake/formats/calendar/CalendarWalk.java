@@ -1,6 +1,8 @@
 package datapunk.lake.formats.calendar;
 
+import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.text.TextDecoder;
 import datapunk.lake.formats.vobject.Component;
 import datapunk.lake.formats.vobject.Property;
 import datapunk.lake.formats.vobject.PropertyReader;
@@ -24,20 +26,23 @@ final class CalendarWalk {
     private static final int DEEPEST = 10;
 
     private final Sink sink;
+    private final ReadOptions options;
     private final CalendarItems items;
     private final Deque<Component> open = new ArrayDeque<>();
     private Component calendar = new Component("VCALENDAR", 0);
-    private CalendarZones zones = new CalendarZones();
+    private CalendarZones zones;
     private boolean found;
 
-    CalendarWalk(Sink sink) {
+    CalendarWalk(ReadOptions options, Sink sink) {
+        this.options = options;
+        this.zones = new CalendarZones(options, sink);
         this.sink = sink;
         this.items = new CalendarItems(sink);
     }
 
     /** Reads to the end. */
     void read(InputStream in) throws IOException {
-        PropertyReader properties = PropertyReader.of(in);
+        PropertyReader properties = PropertyReader.of(in, new TextDecoder(options, sink));
         boolean ended = true;
         for (Optional<Property> next = properties.next(); next.isPresent(); next = properties.next()) {
             Property property = next.get();
@@ -81,7 +86,7 @@ final class CalendarWalk {
                 close();
             }
             calendar = new Component(name, position);
-            zones = new CalendarZones();
+            zones = new CalendarZones(options, sink);
             return;
         }
         while (OUTER.contains(name) && !open.isEmpty() || open.size() == DEEPEST) {

@@ -1,7 +1,11 @@
 package datapunk.lake.formats.calendar;
 
+import datapunk.lake.formats.ReadOptions;
+import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.formats.vobject.Component;
 import datapunk.lake.formats.vobject.Property;
+import datapunk.lake.model.Shape;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -15,8 +19,23 @@ final class CalendarZones {
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("uuuuMMdd");
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss");
     private static final int MOST = 1000;
+    private static final int LONGEST_NAME = 100;
 
     private final Map<String, ZoneDefinition> defined = new HashMap<>();
+    private final Map<String, Optional<ZoneId>> named = new HashMap<>();
+    private final ZonelessTimes times;
+    private final Sink sink;
+    private Optional<Shape> place = Optional.empty();
+
+    CalendarZones(ReadOptions options, Sink sink) {
+        this.times = new ZonelessTimes(options, sink);
+        this.sink = sink;
+    }
+
+    /** Sets the position of the component whose times are read next. It decides the zone of those that have none. */
+    void at(Optional<Shape> position) {
+        place = position;
+    }
 
     /**
      * A time in its zone.
@@ -69,12 +88,35 @@ final class CalendarZones {
             ZoneOffset offset = ZoneOffset.ofTotalSeconds(definition.offset(local));
             return new Moment(millis(local, offset), time, Optional.of(definition.name(local)));
         }
-        Optional<ZoneId> known = ZoneNames.find(zone);
+        Optional<ZoneId> known = (zone.isEmpty() ? Optional.<ZoneId>empty() : find(zone)).or(() -> times.zoneOf(place));
         return new Moment(
                 known.map(id -> local.atZone(id).toInstant().toEpochMilli())
                         .orElseGet(() -> millis(local, ZoneOffset.UTC)),
                 time,
                 known);
+    }
+
+    private Optional<ZoneId> find(String name) {
+        if (named.size() >= MOST) {
+            named.clear();
+        }
+        return named.computeIfAbsent(name, _ -> ZoneNames.find(name).or(() -> findByDisplayName(name)));
+    }
+
+    private Optional<ZoneId> findByDisplayName(String name) {
+        Optional<DisplayNames.Match> match = DisplayNames.find(name);
+        if (match.isPresent() && !match.get().isGuess()) {
+            return Optional.of(match.get().zone());
+        }
+        Optional<ZoneId> found = ZoneNames.findTranslated(name);
+        if (found.isPresent() || times.requested().isPresent()) {
+            return found.or(times::requested);
+        }
+        String unknown =
+                "The time zone \"" + name.substring(0, Math.min(name.length(), LONGEST_NAME)) + "\" is unknown";
+        sink.assumed(match.map(guess -> unknown + "; assumed " + guess.zone() + ". Use --zone to change this.")
+                .orElse(unknown + "."));
+        return match.map(DisplayNames.Match::zone);
     }
 
     private static long millis(LocalDateTime local, ZoneOffset offset) {

@@ -5,12 +5,17 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
+import java.time.format.TextStyle;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TimeZone;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The time zones that calendars name: those of IANA, those of Windows, and those of IANA with a prefix of a program. */
 final class ZoneNames {
@@ -35,7 +40,7 @@ final class ZoneNames {
 
     /** The zone with this name, if it is known, such as {@code /example.org/2020/Europe/Berlin}. */
     static Optional<ZoneId> find(String name) {
-        ZoneId windows = WINDOWS.get(name);
+        ZoneId windows = WINDOWS.get(name.replace(" Daylight Time", " Standard Time"));
         if (windows != null) {
             return Optional.of(windows);
         }
@@ -48,6 +53,36 @@ final class ZoneNames {
             from = slash + 1;
         }
         return Optional.of(ZoneId.of(name.substring(from)));
+    }
+
+    /** The zone whose long name this is in a major language, such as {@code Mitteleuropäische Zeit}. */
+    static Optional<ZoneId> findTranslated(String name) {
+        return Optional.ofNullable(Translated.ZONES.get(name.toLowerCase(Locale.ROOT)));
+    }
+
+    /** Loaded at the first use. */
+    private static final class Translated {
+        private static final String LANGUAGES = "en de fr es it nl pt pl cs sv da nb fi ru tr ja zh ko";
+        static final Map<String, ZoneId> ZONES = load();
+
+        private Translated() {}
+
+        private static Map<String, ZoneId> load() {
+            var zones = new HashMap<String, ZoneId>();
+            for (String language : LANGUAGES.split(" ", -1)) {
+                Locale locale = Locale.of(language);
+                for (ZoneId zone : WINDOWS.values()) {
+                    TimeZone old = TimeZone.getTimeZone(zone);
+                    Stream.of(
+                                    zone.getDisplayName(TextStyle.FULL, locale),
+                                    old.getDisplayName(false, TimeZone.LONG, locale),
+                                    old.getDisplayName(true, TimeZone.LONG, locale))
+                            .filter(name -> !name.startsWith("GMT"))
+                            .forEach(name -> zones.putIfAbsent(name.toLowerCase(Locale.ROOT), zone));
+                }
+            }
+            return zones;
+        }
     }
 
     /** The most usual zone for which this is true. */

@@ -4,7 +4,9 @@ import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.ReadOptions.Option;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.text.TextDecoder;
 import datapunk.lake.formats.vobject.Component;
 import datapunk.lake.formats.vobject.Property;
 import datapunk.lake.formats.vobject.PropertyReader;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads address books (vCard 2.1, 3.0 and 4.0), person by person. */
 public final class VcardReader implements FormatReader {
@@ -40,6 +43,17 @@ public final class VcardReader implements FormatReader {
         return false;
     }
 
+    /** Version 2 reads charset labels as browsers do. */
+    @Override
+    public int version() {
+        return 2;
+    }
+
+    @Override
+    public Set<Option> options() {
+        return Set.of(Option.ENCODING);
+    }
+
     @Override
     public int certainty(ContentHead head) {
         boolean may = head.startsWith('B') || head.startsWith('b');
@@ -48,7 +62,7 @@ public final class VcardReader implements FormatReader {
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        PropertyReader properties = PropertyReader.of(content.bytes());
+        PropertyReader properties = PropertyReader.of(content.bytes(), new TextDecoder(content.options(), sink));
         var keys = new RepeatedKeys();
         Deque<Component> open = new ArrayDeque<>();
         boolean found = false;

@@ -1,5 +1,6 @@
 package datapunk.lake.formats.mail;
 
+import datapunk.lake.formats.text.TextDecoder;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,11 +18,15 @@ final class Addresses {
     /** Where characters go. */
     private StringBuilder part = name;
 
-    private Addresses() {}
+    private final TextDecoder decoder;
+
+    private Addresses(TextDecoder decoder) {
+        this.decoder = decoder;
+    }
 
     /** Each as name and address, or as what there is of them. @param header one character for each byte (ISO 8859-1) */
-    static List<String> parse(String header) {
-        var addresses = new Addresses();
+    static List<String> parse(String header, TextDecoder decoder) {
+        var addresses = new Addresses(decoder);
         for (int i = 0; i < header.length(); i++) {
             char c = header.charAt(i);
             if (c == '\\' && i + 1 < header.length()) {
@@ -61,10 +66,10 @@ final class Addresses {
     private void end() {
         String mail = (hasAddress ? address : name).toString().strip();
         String called = EncodedWords.decode(
-                        (hasAddress ? name : comment).toString().strip())
+                        (hasAddress ? name : comment).toString().strip(), decoder)
                 .strip();
         if (called.isEmpty() || called.equalsIgnoreCase(mail)) {
-            called = EncodedWords.decode(mail);
+            called = EncodedWords.decode(mail, decoder);
         } else if (!mail.isEmpty()) {
             called = called + " <" + mail + ">";
         }

@@ -4,11 +4,13 @@ import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.ReadOptions.Option;
 import datapunk.lake.formats.Sink;
 import java.io.IOException;
 import java.util.OptionalLong;
+import java.util.Set;
 
-/** Reads files of one mail each (eml), as mail programs save them. */
+/** Reads files of one mail each (eml, emlx), as mail programs save them. */
 public final class EmlReader implements FormatReader {
     @Override
     public String format() {
@@ -18,7 +20,7 @@ public final class EmlReader implements FormatReader {
     @Override
     public FormatDescription description() {
         return new FormatDescription(
-                "Single mails (eml)",
+                "Single mails (eml, emlx)",
                 "saved from Thunderbird, Apple Mail, Outlook or Gmail",
                 "the mail with its people and text, and the names of its files",
                 "the files themselves, and what servers write for each other");
@@ -34,31 +36,49 @@ public final class EmlReader implements FormatReader {
         return false;
     }
 
-    /** Version 2 also finds further mails in the same file. */
+    /** Version 3 reads Apple Mail files, any header name, and everything that version 3 of mbox does. */
     @Override
     public int version() {
-        return 2;
+        return 3;
+    }
+
+    @Override
+    public Set<Option> options() {
+        return Set.of(Option.ZONE, Option.ENCODING);
     }
 
     @Override
     public int certainty(ContentHead head) {
         // Most contents are no mails, and their first line says so.
-        return MailStart.isHeader(head.latin1(MailStart.LONGEST_NAME)) && MailStart.isMail(head.text()) ? CERTAIN : 0;
+        String start = head.latin1(MailStart.LONGEST_NAME);
+        int skipped = Emlx.prefixLength(start);
+        if (skipped == 0 && start.startsWith("\u00ef\u00bb\u00bf")) {
+            start = start.substring(3);
+        }
+        return MailStart.isHeader(start.substring(skipped))
+                        && MailStart.isMail(head.text().substring(skipped))
+                ? CERTAIN
+                : 0;
     }
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        var lines = new MailLines(content.bytes(), false);
-        Message message = Message.read(lines);
+        var file = new Emlx(content.bytes());
+        var lines = new MailLines(file.message(), false, file.offset());
+        var mails = new Mails(content.options(), sink);
+        Message message = mails.read(lines);
         if (message.headers().all().isEmpty()) {
             sink.reject("headers-missing", "", 0, "");
             return;
         }
-        var mails = new Mails(sink);
         mails.add(message, OptionalLong.empty());
         while (lines.nextMessage()) {
-            mails.add(Message.read(lines), OptionalLong.empty());
+            mails.add(mails.read(lines), OptionalLong.empty());
         }
         mails.finish();
+        if (!file.hasDeclaredLength()) {
+            sink.partial("This Apple Mail file does not have the length that its first line declares."
+                    + " The end of the mail may be missing.");
+        }
     }
 }

@@ -13,11 +13,17 @@ final class EncodedWords {
     private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
     private String charset = "";
 
-    private EncodedWords() {}
+    private final TextDecoder decoder;
+
+    private EncodedWords(TextDecoder decoder) {
+        this.decoder = decoder;
+    }
 
     /** The text of a header. @param header one character for each byte (ISO 8859-1) */
-    static String decode(String header) {
-        return header.indexOf("=?") < 0 ? TextDecoder.decodeLatin1(header, "") : new EncodedWords().decodeWords(header);
+    static String decode(String header, TextDecoder decoder) {
+        return header.indexOf("=?") < 0
+                ? decoder.decodeLatin1(header, "")
+                : new EncodedWords(decoder).decodeWords(header);
     }
 
     private String decodeWords(String header) {
@@ -33,22 +39,22 @@ final class EncodedWords {
             String between = header.substring(plain, word);
             if (plain == 0 || !between.isBlank()) {
                 flush();
-                text.append(TextDecoder.decodeLatin1(between, ""));
+                text.append(decoder.decodeLatin1(between, ""));
             }
             add(header.substring(word + 2, encoding - 1), header.substring(encoding, end));
             plain = end + 2;
             word = header.indexOf("=?", plain);
         }
         flush();
-        return text.append(TextDecoder.decodeLatin1(header.substring(plain), ""))
-                .toString();
+        return text.append(decoder.decodeLatin1(header.substring(plain), "")).toString();
     }
 
     /** @param encoded the letter of the encoding, a question mark and the text */
     private void add(String stated, String encoded) {
         int language = stated.indexOf('*');
         String named = language < 0 ? stated : stated.substring(0, language);
-        if (!named.equalsIgnoreCase(charset)) {
+        // Words of encodings with shift states are complete in themselves.
+        if (!named.equalsIgnoreCase(charset) || named.endsWith("-7") || named.endsWith("-16")) {
             flush();
             charset = named;
         }
@@ -58,7 +64,7 @@ final class EncodedWords {
     }
 
     private void flush() {
-        text.append(TextDecoder.decode(pending.toByteArray(), charset));
+        text.append(decoder.decode(pending.toByteArray(), charset));
         pending.reset();
     }
 }

@@ -5,11 +5,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.apache.james.mime4j.stream.NameValuePair;
-import org.apache.james.mime4j.stream.RawBody;
-import org.apache.james.mime4j.stream.RawField;
-import org.apache.james.mime4j.stream.RawFieldParser;
-import org.apache.james.mime4j.util.MimeParameterMapping;
 
 /** The headers of a message or of a part of it, in their order. */
 final class Headers {
@@ -22,18 +17,18 @@ final class Headers {
      * @param name as it is written
      * @param value without folds, one character for each byte (ISO 8859-1)
      */
-    record Header(String name, String value) {
-        /** Its text for people. */
-        String text() {
-            return EncodedWords.decode(value).strip();
-        }
-    }
+    record Header(String name, String value) {}
 
     private final List<Header> all = new ArrayList<>();
+    private TextDecoder decoder;
+
+    private Headers(TextDecoder decoder) {
+        this.decoder = decoder;
+    }
 
     /** Reads the headers here, up to the empty line after them. Lines that are none are left out. */
-    static Headers read(MailLines lines) throws IOException {
-        var headers = new Headers();
+    static Headers read(MailLines lines, TextDecoder decoder) throws IOException {
+        var headers = new Headers(decoder);
         var current = new StringBuilder();
         int size = 0;
         while (lines.next() && lines.from() < lines.to()) {
@@ -49,6 +44,21 @@ final class Headers {
         }
         headers.add(current);
         return headers;
+    }
+
+    /** Reads bytes that are not UTF-8 in the charset of the message's text, as the sending program most likely meant. */
+    void prefer(String charset) {
+        decoder = decoder.preferring(charset);
+    }
+
+    /** The text of one of these headers. */
+    String text(Header header) {
+        return EncodedWords.decode(header.value(), decoder).strip();
+    }
+
+    /** The people in one of these headers. */
+    List<String> people(Header header) {
+        return Addresses.parse(header.value(), decoder);
     }
 
     private void add(StringBuilder line) {
@@ -80,7 +90,7 @@ final class Headers {
 
     /** The text of the first one with this name, in any case, or empty. */
     String text(String name) {
-        return EncodedWords.decode(first(name)).strip();
+        return EncodedWords.decode(first(name), decoder).strip();
     }
 
     /** The first value of a header such as {@code Content-Type}, in lower case, without its parameters. */
@@ -90,28 +100,15 @@ final class Headers {
         return (end < 0 ? value : value.substring(0, end)).strip().toLowerCase(Locale.ROOT);
     }
 
-    /** A parameter of such a header, or empty. @param parameter in lower case */
+    /** A parameter of such a header with one character for each byte, or empty. @param parameter in lower case */
     String parameter(String name, String parameter) {
-        String value = first(name);
-        if (value.indexOf(';') < 0) {
-            return "";
-        }
-        RawBody parts = RawFieldParser.DEFAULT.parseRawBody(new RawField(name, value));
-        var parameters = new MimeParameterMapping();
-        for (NameValuePair part : parts.getParams()) {
-            if (part.getValue() != null) {
-                parameters.addParameter(part.getName(), part.getValue());
-            }
-        }
-        String found = parameters.get(parameter);
-        return found == null ? "" : found;
+        return new HeaderParameters(first(name)).raw(parameter);
     }
 
     /** The name of a file that its headers give it, or empty. */
     String fileName() {
-        String name = parameter("Content-Disposition", "filename");
-        return EncodedWords.decode(name.isEmpty() ? parameter("Content-Type", "name") : name)
-                .strip();
+        String name = new HeaderParameters(first("Content-Disposition")).text("filename", decoder);
+        return name.isEmpty() ? new HeaderParameters(first("Content-Type")).text("name", decoder) : name;
     }
 
     /** The charset of a text, or empty. */
@@ -121,6 +118,6 @@ final class Headers {
 
     /** Decodes what these headers belong to. */
     String decode(byte[] body) {
-        return TextDecoder.decode(TextDecoder.undo(value("Content-Transfer-Encoding"), body), charset());
+        return decoder.decode(TextDecoder.undo(value("Content-Transfer-Encoding"), body), charset());
     }
 }

@@ -1,6 +1,7 @@
 package datapunk.lake.formats.mail;
 
 import datapunk.lake.formats.TimestampParser;
+import datapunk.lake.formats.activity.TimeZones;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -66,27 +67,61 @@ final class MailDate {
     private int minute;
     private int second;
     private int offset;
+    private boolean hasZone;
+    private String abbreviation = "";
+    private OptionalLong iso = OptionalLong.empty();
 
     private MailDate() {}
 
     /** The instant of a date in milliseconds, cut to the second, or empty when it is none. */
     static OptionalLong parse(String text) {
+        return of(text).instant();
+    }
+
+    /** Reads the date of a header. */
+    static MailDate of(String text) {
         var date = new MailDate();
         int comment = text.indexOf('(');
         String stated = comment < 0 ? text : text.substring(0, comment);
         for (int from = 0; from < stated.length() && from < 200; ) {
             int to = endOfWord(stated, from);
-            if (to > from) {
-                date.add(stated.substring(from, to));
+            if (to > from && !date.add(stated.substring(from, to))) {
+                date.named(stated.substring(from, to));
             }
             from = to + 1;
         }
-        OptionalLong instant = date.instant();
-        return instant.isPresent() || stated.isBlank()
-                ? instant
-                : TimestampParser.millis(stated).stream()
-                        .map(t -> t - Math.floorMod(t, 1000L))
-                        .findFirst();
+        int commentEnd = text.indexOf(')', comment + 1);
+        if (comment >= 0 && commentEnd > 0 && !date.hasZone) {
+            date.named(text.substring(comment + 1, commentEnd));
+        }
+        var iso = new TimestampParser();
+        if (date.instant().isEmpty() && iso.parse(stated)) {
+            date.iso = OptionalLong.of(iso.millis() - Math.floorMod(iso.millis(), 1000L));
+            date.hasZone = iso.hasZone();
+            date.abbreviation = "";
+        }
+        return date;
+    }
+
+    /** Takes a word that may name a zone. An offset in digits always wins. */
+    private void named(String word) {
+        Integer hours = ZONES.get(word.toLowerCase(Locale.ROOT));
+        if (!hasZone && hours != null) {
+            offset = hours * 60;
+            hasZone = true;
+        } else if (!hasZone && !TimeZones.offsets(word).isEmpty()) {
+            abbreviation = word;
+        }
+    }
+
+    /** Whether its offset is known. If not, {@link #instant} is the time on the sender's clock as if it were UTC. */
+    boolean hasZone() {
+        return hasZone;
+    }
+
+    /** The name of a zone that RFC 5322 does not define, or empty. */
+    String abbreviation() {
+        return abbreviation;
     }
 
     /** Whether a line that begins with {@code From } begins a message of a mailbox. */
@@ -136,12 +171,11 @@ final class MailDate {
             month = named + 1;
             return true;
         }
-        Integer hours = ZONES.get(name);
-        if (hours != null) {
-            offset = hours * 60;
+        if (ZONES.containsKey(name)) {
+            named(word);
             return true;
         }
-        if (name.startsWith("gmt") && name.length() > 3) {
+        if ((name.startsWith("gmt") || name.startsWith("utc")) && name.length() > 3) {
             return zone(word.substring(3));
         }
         return find(name, WEEKDAYS) >= 0 || name.equals("dst") || name.equals("am") || name.equals("pm") && afternoon();
@@ -205,6 +239,7 @@ final class MailDate {
         if (n >= 0 && digits.length() <= 4) {
             int minutes = digits.length() <= 2 ? n * 60 : n / 100 * 60 + n % 100;
             offset = word.charAt(0) == '-' ? -minutes : minutes;
+            hasZone = true;
         }
         return n >= 0;
     }
@@ -221,7 +256,11 @@ final class MailDate {
         return from < to ? n : -1;
     }
 
-    private OptionalLong instant() {
+    /** The time in milliseconds, cut to the second, or empty when the text is no date. */
+    OptionalLong instant() {
+        if (iso.isPresent()) {
+            return iso;
+        }
         if (year < 0 || month == 0 || day == 0 || hour < 0) {
             return OptionalLong.empty();
         }

@@ -37,6 +37,12 @@ final class MailLines {
 
     /** @param isMailbox whether there may be several messages, each after a separator */
     MailLines(InputStream in, boolean isMailbox) {
+        this(in, isMailbox, 0);
+    }
+
+    /** Lines that begin at this byte offset of the content. */
+    MailLines(InputStream in, boolean isMailbox, long offset) {
+        this.offset = offset;
         this.in = in;
         this.isMailbox = isMailbox;
     }

@@ -71,6 +71,11 @@ final class MailPart {
         return alternatives;
     }
 
+    /** Its headers. */
+    Headers headers() {
+        return headers;
+    }
+
     /** Its name as a file, or empty. */
     String fileName() {
         return headers.fileName();

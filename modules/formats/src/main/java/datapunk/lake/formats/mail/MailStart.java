@@ -4,11 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Recognises the headers with which a mail begins. */
 final class MailStart {
-    /** Characters within which the name of a header ends. */
-    static final int LONGEST_NAME = 80;
+    /** Characters within which the name of the first header ends. */
+    static final int LONGEST_NAME = 120;
 
     private static final int MOST_LINES = 500;
     /** Headers of which a mail has three or more, beside its sender. */
@@ -24,16 +26,29 @@ final class MailStart {
             "reply-to",
             "cc");
 
+    private static final Pattern SENDER = Pattern.compile("(?im)^From[ \\t]*:[^@\\n]*@");
+    private static final Pattern DATE = Pattern.compile("(?im)^Date[ \\t]*:(.*)");
+
     private MailStart() {}
 
     /** Whether a text begins with the name of a header. */
     static boolean isHeader(String text) {
-        return isName(text, 0, text.indexOf(':'));
+        // Valid in a name, but far more likely the start of JSON or XML.
+        return isName(text, 0, text.indexOf(':')) && "{[<\"".indexOf(text.charAt(0)) < 0;
     }
 
     /** Whether a text begins like a mail, which may be a draft. */
     static boolean isMail(String text) {
-        return isMail(names(text));
+        List<String> names = names(text);
+        return isMail(names) || (names.contains("from") && names.contains("date") && hasRequiredHeaders(text));
+    }
+
+    /** Whether the only two headers that RFC 5322 requires have an address and a date with a time of day. */
+    private static boolean hasRequiredHeaders(String text) {
+        Matcher date = DATE.matcher(text);
+        return SENDER.matcher(text).find()
+                && date.find()
+                && MailDate.of(date.group(1)).hasZone();
     }
 
     /** Whether a text begins like a mail that was sent, and not like the few lines that a reply quotes of one. */
@@ -62,7 +77,7 @@ final class MailStart {
                 if (colon < 0 || colon > end || !isName(text, line, colon)) {
                     return List.of();
                 }
-                String name = text.substring(line, colon).toLowerCase(Locale.ROOT);
+                String name = text.substring(line, colon).stripTrailing().toLowerCase(Locale.ROOT);
                 // Browsers save web pages in the form of mails.
                 if (name.equals("snapshot-content-location") || text.startsWith("<Saved by ", colon + 2)) {
                     return List.of();
@@ -74,13 +89,17 @@ final class MailStart {
         return names;
     }
 
-    private static boolean isName(String text, int from, int to) {
+    /** RFC 5322: any printable ASCII character. Its obsolete syntax allows blanks before the colon. */
+    private static boolean isName(String text, int from, int colon) {
+        int to = colon;
+        while (to > from && (text.charAt(to - 1) == ' ' || text.charAt(to - 1) == '\t')) {
+            to--;
+        }
         for (int i = from; i < to; i++) {
-            char c = text.charAt(i);
-            if (!(c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c == '-' || c == '_')) {
+            if (text.charAt(i) <= ' ' || text.charAt(i) > '~') {
                 return false;
             }
         }
-        return to > from && to - from < LONGEST_NAME;
+        return to > from;
     }
 }

@@ -1,21 +1,34 @@
 package datapunk.lake.formats.mail;
 
+import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.text.TextDecoder;
+import datapunk.lake.formats.time.ZonelessTimes;
+import java.io.IOException;
 import java.util.OptionalLong;
 
 /** Passes on the mails of one content, and says what is wrong with it. */
 final class Mails {
     private final Sink sink;
+    private final TextDecoder decoder;
+    private final ZonelessTimes times;
     private long found;
     private long within;
 
-    Mails(Sink sink) {
+    Mails(ReadOptions options, Sink sink) {
         this.sink = sink;
+        this.decoder = new TextDecoder(options, sink);
+        this.times = new ZonelessTimes(options, sink);
+    }
+
+    /** Reads the mail that begins with the next line. */
+    Message read(MailLines lines) throws IOException {
+        return Message.read(lines, decoder);
     }
 
     /** Adds the next mail. @param separated when its separator says it was sent */
     void add(Message message, OptionalLong separated) {
-        MessageItem.add(message, separated, sink);
+        MessageItem.add(message, separated, times, sink);
         found++;
         within += message.mailsWithin();
         if (message.isCut()) {

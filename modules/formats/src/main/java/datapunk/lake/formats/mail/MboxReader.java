@@ -4,9 +4,11 @@ import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.ReadOptions.Option;
 import datapunk.lake.formats.Sink;
 import java.io.IOException;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** Reads mailboxes (mbox) of any size, such as that of Gmail in a Takeout, message by message. */
 public final class MboxReader implements FormatReader {
@@ -26,10 +28,15 @@ public final class MboxReader implements FormatReader {
                 "the files themselves, and what servers write for each other");
     }
 
-    /** Version 2 also finds mails that no line "From " separates. */
+    /** Version 3 reads charset labels as browsers do, file names in any encoding, and more time zones. */
     @Override
     public int version() {
-        return 2;
+        return 3;
+    }
+
+    @Override
+    public Set<Option> options() {
+        return Set.of(Option.ZONE, Option.ENCODING);
     }
 
     @Override
@@ -49,10 +56,10 @@ public final class MboxReader implements FormatReader {
     @Override
     public void read(Content content, Sink sink) throws IOException {
         var lines = new MailLines(content.bytes(), true);
-        var mails = new Mails(sink);
+        var mails = new Mails(content.options(), sink);
         while (lines.nextMessage()) {
             OptionalLong separated = MailDate.ofSeparator(lines.text());
-            mails.add(Message.read(lines), separated);
+            mails.add(mails.read(lines), separated);
         }
         sink.count("lines_starting_From", lines.linesStartingFrom());
         mails.finish();

@@ -1,5 +1,6 @@
 package datapunk.lake.formats.mail;
 
+import datapunk.lake.formats.text.TextDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ final class Message {
     private record Container(byte[] boundary, int alternatives) {}
 
     private final MailLines lines;
+    private final TextDecoder decoder;
     private final long position;
     private final Headers headers;
     private final List<Container> containers = new ArrayList<>();
@@ -42,16 +44,25 @@ final class Message {
     private boolean ended = true;
     private int mailsWithin;
 
-    private Message(MailLines lines) throws IOException {
+    private Message(MailLines lines, TextDecoder decoder) throws IOException {
+        this.decoder = decoder;
         this.lines = lines;
         this.position = lines.position();
-        this.headers = Headers.read(lines);
+        this.headers = Headers.read(lines, decoder);
     }
 
     /** Reads the message that begins with the next line. */
-    static Message read(MailLines lines) throws IOException {
-        var message = new Message(lines);
+    static Message read(MailLines lines, TextDecoder decoder) throws IOException {
+        var message = new Message(lines, decoder);
         message.readBody();
+        for (MailPart part : message.parts) {
+            String charset = part.isText() ? part.headers().charset() : "";
+            if (!charset.isEmpty()) {
+                message.headers.prefer(charset);
+                message.files().forEach(file -> file.headers().prefer(charset));
+                break;
+            }
+        }
         return message;
     }
 
@@ -73,7 +84,9 @@ final class Message {
                         .clear();
                 part = last
                         ? null
-                        : begin(Headers.read(lines), containers.get(container).alternatives());
+                        : begin(
+                                Headers.read(lines, decoder),
+                                containers.get(container).alternatives());
             } else if (part != null) {
                 part.add(lines);
             }

@@ -2,7 +2,9 @@ package datapunk.lake.formats.mail;
 
 import datapunk.lake.formats.AttributesBuilder;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.activity.TimeZones;
 import datapunk.lake.formats.mail.Headers.Header;
+import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
@@ -14,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -27,6 +30,11 @@ final class MessageItem {
     private static final String MESSAGE_ID = "Message-ID";
     /** Longest header of a program that still may say something to a person, in characters. */
     private static final int LONGEST_OWN = 200;
+
+    private static final long QUARTER_HOUR = 900_000;
+    private static final long LARGEST_OFFSET = 14 * 4 * QUARTER_HOUR;
+    /** Usual upper bound of the time from the sender to the last server, milliseconds. */
+    private static final long DELIVERY = 300_000;
 
     /** Longest header that is kept whole, in characters. */
     private static final int LONGEST = 10_000;
@@ -55,7 +63,7 @@ final class MessageItem {
     private MessageItem() {}
 
     /** Sends the item of a mail, and counts what the source has. @param separated when its separator says it was sent */
-    static void add(Message message, OptionalLong separated, Sink sink) {
+    static void add(Message message, OptionalLong separated, ZonelessTimes times, Sink sink) {
         Headers headers = message.headers();
         String id = headers.first(MESSAGE_ID);
         sink.count("messages");
@@ -63,14 +71,15 @@ final class MessageItem {
         sink.count("gmail_labels", headers.first(GMAIL_LABELS).isEmpty() ? 0 : 1);
         String subject = cut(headers.text("Subject"));
         String text = message.text();
-        OptionalLong time = time(headers, separated);
+        var attributes = new AttributesBuilder();
+        OptionalLong time = time(headers, separated, times, attributes, sink);
         sink.record(ItemRecord.of(FEED, ObservationKind.MESSAGE, message.position())
                 .key(id.isEmpty() ? content(headers, subject, text) : id)
                 .span(new Span(time, OptionalLong.empty()))
                 .title(subject)
                 .body(text)
                 .people(people(headers))
-                .attributes(attributes(message))
+                .attributes(attributes(message, attributes))
                 .build());
     }
 
@@ -81,14 +90,36 @@ final class MessageItem {
         return ItemRecord.key(headers.first("From"), headers.first("Date"), subject, Hash64.of(letters.toString()));
     }
 
-    /** The date that the sender states, else that of the separator, else that of the last server. */
-    private static OptionalLong time(Headers headers, OptionalLong separated) {
-        OptionalLong time = MailDate.parse(headers.first("Date"));
-        if (time.isPresent() || separated.isPresent()) {
-            return time.isPresent() ? time : separated;
+    /**
+     * The date of the sender, else that of the separator, else that of the last server. If the sender's date has no
+     * zone, the time of the last server shows which one it is.
+     */
+    private static OptionalLong time(
+            Headers headers, OptionalLong separated, ZonelessTimes times, AttributesBuilder attributes, Sink sink) {
+        MailDate date = MailDate.of(headers.first("Date"));
+        OptionalLong sent = date.instant();
+        if (sent.isPresent() && date.hasZone()) {
+            return sent;
         }
-        String received = headers.first("Received");
-        return MailDate.parse(received.substring(received.lastIndexOf(';') + 1));
+        String last = headers.first("Received");
+        MailDate received = MailDate.of(last.substring(last.lastIndexOf(';') + 1));
+        if (sent.isEmpty()) {
+            return separated.isPresent() ? separated : received.instant();
+        }
+        long local = sent.getAsLong();
+        if (times.requested().isEmpty()
+                && received.hasZone()
+                && received.instant().isPresent()) {
+            long ahead = local - received.instant().getAsLong();
+            long offset = Math.round((double) ahead / QUARTER_HOUR) * QUARTER_HOUR;
+            if (Math.abs(offset) <= LARGEST_OFFSET && Math.abs(ahead - offset) <= DELIVERY) {
+                return OptionalLong.of(local - offset);
+            }
+        }
+        OptionalInt minutes =
+                new TimeZones(times.requested(), OptionalLong.empty(), sink).offset(date.abbreviation(), "");
+        return OptionalLong.of(
+                minutes.isPresent() ? local - minutes.getAsInt() * 60_000L : times.local(local, attributes));
     }
 
     private static List<String> people(Headers headers) {
@@ -96,20 +127,20 @@ final class MessageItem {
         for (String name : List.of("From", "Sender", "To", "Cc", "Bcc")) {
             for (Header header : headers.all()) {
                 if (header.name().equalsIgnoreCase(name)) {
-                    people.addAll(Addresses.parse(header.value()));
+                    people.addAll(headers.people(header));
                 }
             }
         }
         return new ArrayList<>(people);
     }
 
-    private static String attributes(Message message) {
+    private static String attributes(Message message, AttributesBuilder attributes) {
         Map<String, List<String>> values = new LinkedHashMap<>();
         for (Header header : message.headers().all()) {
             String name = header.name();
             if (isForPeople(name.toLowerCase(Locale.ROOT), header.value())) {
                 List<String> all = values.computeIfAbsent(name, _ -> new ArrayList<>());
-                String text = header.text();
+                String text = message.headers().text(header);
                 if (name.equalsIgnoreCase(GMAIL_LABELS)) {
                     all.addAll(List.of(text.split("\\s*,\\s*")));
                 } else {
@@ -117,7 +148,6 @@ final class MessageItem {
                 }
             }
         }
-        var attributes = new AttributesBuilder();
         values.forEach((name, all) -> {
             if (all.size() == 1 && !name.equalsIgnoreCase(GMAIL_LABELS)) {
                 attributes.put(name, all.getFirst());

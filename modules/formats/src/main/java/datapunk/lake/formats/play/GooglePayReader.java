@@ -5,16 +5,21 @@ import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.ReadOptions.Option;
 import datapunk.lake.formats.Sink;
-import datapunk.lake.formats.TimestampParser;
+import datapunk.lake.formats.activity.TimeZones;
 import datapunk.lake.formats.activity.WrittenTime;
 import datapunk.lake.formats.csv.CsvHead;
 import datapunk.lake.formats.csv.CsvTable;
+import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
 import java.io.IOException;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** Reads what a person paid to Google, as Google Pay lists it. Its times state no zone, so they are taken as UTC. */
 public final class GooglePayReader implements FormatReader {
@@ -38,6 +43,17 @@ public final class GooglePayReader implements FormatReader {
         return false;
     }
 
+    /** Version 2 applies the time zone of a row. */
+    @Override
+    public int version() {
+        return 2;
+    }
+
+    @Override
+    public Set<Option> options() {
+        return Set.of(Option.ZONE);
+    }
+
     @Override
     public int certainty(ContentHead head) {
         return CsvHead.of(head).has("Time", ID, WHAT, "Product", "Amount") ? 90 : 0;
@@ -50,11 +66,13 @@ public final class GooglePayReader implements FormatReader {
         int time = table.column("Time");
         int id = table.column(ID);
         int what = table.column(WHAT);
+        var times = new ZonelessTimes(content.options(), sink);
+        var zones = new TimeZones(content.options().zone(), OptionalLong.empty(), sink);
         var attributes = new AttributesBuilder();
         sink.count("columns", table.columns().size());
         while (table.next()) {
             sink.count("rows");
-            OptionalLong when = time(table.get(time));
+            OptionalLong when = time(table.get(time), times, zones);
             if (when.isEmpty()) {
                 String reason = table.get(time).isEmpty() ? "time-missing" : "time-invalid";
                 sink.reject(reason, "Time", table.position(), table.fragment().replace('\0', ' '));
@@ -74,9 +92,17 @@ public final class GooglePayReader implements FormatReader {
         }
     }
 
-    private static OptionalLong time(String text) {
-        return WrittenTime.parse(text)
-                .map(time -> OptionalLong.of(time.local()))
-                .orElseGet(() -> TimestampParser.millis(text));
+    private static OptionalLong time(String text, ZonelessTimes times, TimeZones zones) {
+        OptionalLong iso = times.utc(text);
+        Optional<WrittenTime> written = iso.isPresent() ? Optional.empty() : WrittenTime.parse(text);
+        if (written.isEmpty()) {
+            return iso;
+        }
+        WrittenTime time = written.get();
+        OptionalInt offset = zones.offset(time.zone(), text);
+        return OptionalLong.of(
+                offset.isPresent()
+                        ? time.local() - (offset.getAsInt() + time.offset()) * 60_000L
+                        : times.utc(time.local()));
     }
 }

@@ -1,5 +1,7 @@
 package datapunk.lake.formats.text;
 
+import datapunk.lake.formats.ReadOptions;
+import datapunk.lake.formats.Sink;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -7,9 +9,9 @@ import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.Optional;
 import org.apache.james.mime4j.codec.Base64InputStream;
 import org.apache.james.mime4j.codec.QuotedPrintableInputStream;
-import org.apache.james.mime4j.util.CharsetUtil;
 
 /** Decodes texts as mails, calendars and address books write them, also where they state a wrong encoding or none. */
 public final class TextDecoder {
@@ -17,21 +19,87 @@ public final class TextDecoder {
     private static final char REPLACEMENT = '\ufffd';
     private static final char ESCAPE = 0x1b;
 
-    private TextDecoder() {}
+    private final Optional<Charset> requested;
+    private final Sink sink;
+    private final String likely;
+
+    /** A decoder for one file. It reports guesses to the sink, unless the options name an encoding. */
+    public TextDecoder(ReadOptions options, Sink sink) {
+        this(options.encoding(), sink, "");
+    }
+
+    private TextDecoder(Optional<Charset> requested, Sink sink, String likely) {
+        this.requested = requested;
+        this.sink = sink;
+        this.likely = likely;
+    }
+
+    /** A decoder that uses this label for unlabelled text, such as the charset of a mail for its headers. */
+    public TextDecoder preferring(String label) {
+        return new TextDecoder(requested, sink, label);
+    }
 
     /**
-     * The text of these bytes. Where UTF-8 or no encoding is stated, what is not UTF-8 is read as Windows-1252.
+     * The text of these bytes. A byte order mark wins over the label. Text that is labelled as UTF-8 or ASCII, or not at
+     * all, is UTF-8 if it can be; otherwise it has the requested or the preferred encoding, or else Windows-1252.
      *
-     * @param charset name of the stated encoding, or empty
+     * @param label name of the declared encoding, or empty
      */
-    public static String decode(byte[] bytes, String charset) {
-        Charset stated = charset.isBlank() ? null : CharsetUtil.lookup(charset.strip());
-        boolean unsure = stated == null || stated == StandardCharsets.US_ASCII || stated == StandardCharsets.UTF_8;
-        if (!unsure) {
-            return new String(bytes, stated);
+    public String decode(byte[] bytes, String label) {
+        Optional<String> declared = withByteOrderMark(bytes).or(() -> labelled(bytes, label));
+        if (declared.isPresent()) {
+            return declared.get();
         }
         String text = new String(bytes, StandardCharsets.UTF_8);
-        return text.indexOf(REPLACEMENT) >= 0 && isMostlyWrong(text) ? new String(bytes, WINDOWS) : text;
+        if (text.contains(ESCAPE + "$B")) {
+            return labelled(bytes, "iso-2022-jp").orElse(text);
+        }
+        if (text.indexOf(REPLACEMENT) < 0) {
+            return text;
+        }
+        if (requested.isPresent()) {
+            return label.isEmpty() || isMostlyWrong(text) ? new String(bytes, requested.get()) : text;
+        }
+        Optional<String> preferred = labelled(bytes, likely);
+        if (preferred.isPresent() || !isMostlyWrong(text)) {
+            return preferred.orElse(text);
+        }
+        sink.assumed("Some text is not UTF-8 and declares no known encoding; assumed Windows-1252."
+                + " Use --encoding to change this.");
+        return new String(bytes, WINDOWS);
+    }
+
+    private static Optional<String> withByteOrderMark(byte[] bytes) {
+        int mark = bytes.length < 2 ? 0 : ((bytes[0] & 0xff) << 8) | (bytes[1] & 0xff);
+        if (mark == 0xefbb && bytes.length > 2 && bytes[2] == (byte) 0xbf) {
+            return Optional.of(new String(bytes, 3, bytes.length - 3, StandardCharsets.UTF_8));
+        }
+        return mark == 0xfeff || mark == 0xfffe
+                ? Optional.of(new String(bytes, StandardCharsets.UTF_16))
+                : Optional.empty();
+    }
+
+    /** The text, if the label is known and is neither UTF-8 nor ASCII, which programs also write by mistake. */
+    private static Optional<String> labelled(byte[] bytes, String label) {
+        if (label.isEmpty() || label.equalsIgnoreCase("utf-8")) {
+            return Optional.empty();
+        }
+        Optional<Charset> known = Charsets.forLabel(label);
+        if (known.isEmpty()) {
+            return RareEncodings.decode(bytes, label);
+        }
+        return known.filter(c -> !c.equals(StandardCharsets.US_ASCII) && !c.equals(StandardCharsets.UTF_8))
+                .map(charset -> decodeAs(bytes, charset));
+    }
+
+    private static String decodeAs(byte[] bytes, Charset charset) {
+        String text = new String(bytes, charset);
+        if (text.indexOf(REPLACEMENT) >= 0 && charset.name().equals("GB18030")) {
+            // The GBK of Windows has a one-byte euro sign, which GB18030 lacks.
+            String windows = new String(bytes, Charset.forName("x-mswin-936", charset));
+            return windows.indexOf(REPLACEMENT) < 0 ? windows : text;
+        }
+        return text;
     }
 
     /** Whether a text of UTF-8 has more characters that could not be decoded than others outside of ASCII. */
@@ -44,7 +112,10 @@ public final class TextDecoder {
     }
 
     /** The same for a text that was read with one character for each byte (ISO 8859-1). */
-    public static String decodeLatin1(String text, String charset) {
+    public String decodeLatin1(String text, String charset) {
+        if (!charset.isEmpty() && Charsets.normalized(charset).endsWith("utf7")) {
+            return decode(text.getBytes(StandardCharsets.ISO_8859_1), charset);
+        }
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) >= 0x80 || text.charAt(i) == ESCAPE) {
                 return decode(text.getBytes(StandardCharsets.ISO_8859_1), charset);

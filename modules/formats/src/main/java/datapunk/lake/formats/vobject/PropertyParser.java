@@ -12,7 +12,11 @@ final class PropertyParser {
     /** What vCard 2.1 writes without {@code ENCODING=} before it. */
     private static final Set<String> ENCODINGS = Set.of("QUOTED-PRINTABLE", "BASE64", "8BIT", "7BIT");
 
-    private PropertyParser() {}
+    private final TextDecoder decoder;
+
+    PropertyParser(TextDecoder decoder) {
+        this.decoder = decoder;
+    }
 
     /**
      * A property.
@@ -20,7 +24,7 @@ final class PropertyParser {
      * @param line without folds, one character for each byte
      * @param length number of bytes of the whole line, which may have been cut
      */
-    static Property parse(String line, long length, long position) {
+    Property parse(String line, long length, long position) {
         int colon = colon(line);
         int semicolon = line.indexOf(';');
         int nameEnd = semicolon >= 0 && semicolon < colon ? semicolon : colon;
@@ -34,9 +38,8 @@ final class PropertyParser {
                 line.substring(dot + 1, nameEnd).strip().toUpperCase(Locale.ROOT),
                 parameters,
                 quoted
-                        ? TextDecoder.decode(
-                                TextDecoder.undo("q", value.getBytes(StandardCharsets.ISO_8859_1)), charset)
-                        : TextDecoder.decodeLatin1(value, charset),
+                        ? decoder.decode(TextDecoder.undo("q", value.getBytes(StandardCharsets.ISO_8859_1)), charset)
+                        : decoder.decodeLatin1(value, charset),
                 Math.max(0, length - colon - 1),
                 position);
     }
@@ -55,7 +58,7 @@ final class PropertyParser {
         return first < 0 ? line.length() : first;
     }
 
-    private static Map<String, String> parameters(String text) {
+    private Map<String, String> parameters(String text) {
         var parameters = new LinkedHashMap<String, String>();
         boolean quoted = false;
         int from = 0;
@@ -69,7 +72,7 @@ final class PropertyParser {
         return parameters;
     }
 
-    private static void parameter(String text, Map<String, String> parameters) {
+    private void parameter(String text, Map<String, String> parameters) {
         int equals = text.indexOf('=');
         String value = value(text.substring(equals + 1));
         if (value.isEmpty()) {
@@ -83,8 +86,8 @@ final class PropertyParser {
     }
 
     /** The value of a parameter, in which {@code ^n} and the like stand for what it must not contain (RFC 6868). */
-    private static String value(String text) {
-        String value = TextDecoder.decodeLatin1(text.replace("\"", "").strip(), "");
+    private String value(String text) {
+        String value = decoder.decodeLatin1(text.replace("\"", "").strip(), "");
         return value.indexOf('^') < 0
                 ? value
                 : value.replace("^n", "\n").replace("^'", "\"").replace("^^", "^");

@@ -1,6 +1,7 @@
 package datapunk.lake.formats.vobject;
 
 import datapunk.lake.formats.Utf16ToUtf8InputStream;
+import datapunk.lake.formats.text.TextDecoder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,6 +25,7 @@ public final class PropertyReader {
     private static final int NAME = 100;
 
     private final InputStream in;
+    private final PropertyParser parser;
     private byte[] buffer = new byte[BUFFER];
     private int at;
     private int filled;
@@ -36,16 +38,17 @@ public final class PropertyReader {
     private long length;
     private boolean lineEnded = true;
 
-    private PropertyReader(InputStream in) {
+    private PropertyReader(InputStream in, TextDecoder decoder) {
+        this.parser = new PropertyParser(decoder);
         this.in = in;
     }
 
     /** The properties of a content, in any encoding. */
-    public static PropertyReader of(InputStream in) throws IOException {
+    public static PropertyReader of(InputStream in, TextDecoder decoder) throws IOException {
         byte[] start = in.readNBytes(3);
         InputStream whole = new SequenceInputStream(new ByteArrayInputStream(start), in);
         boolean utf16 = start.length > 1 && Utf16ToUtf8InputStream.isUtf16(start[0] & 0xff, start[1] & 0xff);
-        var reader = new PropertyReader(utf16 ? new Utf16ToUtf8InputStream(whole) : whole);
+        var reader = new PropertyReader(utf16 ? new Utf16ToUtf8InputStream(whole) : whole, decoder);
         reader.fill(3);
         boolean mark = reader.filled > 2 && reader.buffer[0] == (byte) 0xef && reader.buffer[1] == (byte) 0xbb;
         reader.at = mark ? 3 : 0;
@@ -65,8 +68,7 @@ public final class PropertyReader {
         while (continues()) {
             addLine();
         }
-        return Optional.of(
-                PropertyParser.parse(new String(line, 0, kept, StandardCharsets.ISO_8859_1), length, position));
+        return Optional.of(parser.parse(new String(line, 0, kept, StandardCharsets.ISO_8859_1), length, position));
     }
 
     /** Whether the last line that was read has an end; without one the content may have been cut. */

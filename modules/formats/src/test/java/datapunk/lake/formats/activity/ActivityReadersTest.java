@@ -209,7 +209,7 @@ final class ActivityReadersTest {
                         "<b>Produits :</b><br>&emsp;Recherche<br><b>Lieux :</b><br>&emsp;De <a href=\"https://google.com/maps?q=1,2\">là</a><br>"
                                 + "<b>Détails :</b><br>&emsp;Autre<br><b>Pourquoi ?</b><br>&emsp;Car <a href=\"https://myaccount.google.com/activitycontrols\">ici</a>."));
         assertEquals(
-                "{\"header\":\"YouTube\",\"title\":\"Searched for x\",\"time\":\"Jul 17, 2021, 8:00:01 PM\","
+                "{\"utcAssumed\":true,\"header\":\"YouTube\",\"title\":\"Searched for x\",\"time\":\"Jul 17, 2021, 8:00:01 PM\","
                         + "\"products\":[\"Recherche\"],\"locationInfos\":[{\"name\":\"De là\",\"url\":\"https://google.com/maps?q=1,2\"}],"
                         + "\"details\":[{\"name\":\"Autre\"}]}",
                 page.items().getFirst().attributes());

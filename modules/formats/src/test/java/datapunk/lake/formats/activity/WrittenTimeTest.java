@@ -3,6 +3,7 @@ package datapunk.lake.formats.activity;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.formats.CollectingSink;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -13,11 +14,17 @@ import java.time.format.FormatStyle;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 final class WrittenTimeTest {
     private static final long SUMMER = Instant.parse("2021-07-01T00:00:00Z").toEpochMilli();
     private static final long WINTER = Instant.parse("2021-01-01T00:00:00Z").toEpochMilli();
+
+    private static OptionalInt offset(String name, long export) {
+        return new TimeZones(Optional.empty(), OptionalLong.of(export), new CollectingSink()).offset(name, "Jan 5");
+    }
 
     private static void assertTime(String expected, String written) {
         assertEquals(
@@ -108,17 +115,17 @@ final class WrittenTimeTest {
 
     @Test
     void aNameOfATimeZoneIsOneOffsetInAllSeasons() {
-        assertEquals(120, TimeZones.offset("CEST", WINTER).getAsInt());
-        assertEquals(-210, TimeZones.offset("NST", SUMMER).getAsInt());
-        assertTrue(TimeZones.offset("XYZ", SUMMER).isEmpty());
+        assertEquals(120, offset("CEST", WINTER).getAsInt());
+        assertEquals(-210, offset("NST", SUMMER).getAsInt());
+        assertTrue(offset("XYZ", SUMMER).isEmpty());
     }
 
     @Test
     void theMomentOfTheExportTellsWhichOfTwoTimeZonesIsMeant() {
-        assertEquals(60, TimeZones.offset("BST", SUMMER).getAsInt(), "London");
-        assertEquals(360, TimeZones.offset("BST", WINTER).getAsInt(), "Dhaka");
-        assertEquals(-360, TimeZones.offset("CST", WINTER).getAsInt(), "Chicago");
-        assertEquals(480, TimeZones.offset("CST", SUMMER).getAsInt(), "Shanghai");
+        assertEquals(60, offset("BST", SUMMER).getAsInt(), "London");
+        assertEquals(360, offset("BST", WINTER).getAsInt(), "Dhaka");
+        assertEquals(-360, offset("CST", WINTER).getAsInt(), "Chicago");
+        assertEquals(480, offset("CST", SUMMER).getAsInt(), "Shanghai");
     }
 
     @Test

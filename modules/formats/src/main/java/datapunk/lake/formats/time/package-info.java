@@ -1,0 +1,5 @@
+/** Times without a zone, and time zone abbreviations. See docs/times.md. */
+@NullMarked
+package datapunk.lake.formats.time;
+
+import org.jspecify.annotations.NullMarked;
