@@ -162,7 +162,7 @@ export const de: Words = {
   sources: {
     'google.timeline': 'Google Zeitachse', 'google.activity': 'Google Meine Aktivitäten', 'google.photos': 'Google Fotos', 'google.settings': 'Google-Konto', 'google.access': 'Google-Konto',
     gpx: 'GPS-Tracks', kml: 'GPS-Tracks', tcx: 'GPS-Tracks', nmea: 'GPS-Tracks', geojson: 'GPS-Tracks', fit: 'Sportgerät',
-    csv: 'Tabelle', media: 'Fotodatei', document: 'Dokument', mail: 'E-Mail', ics: 'Kalender', vcf: 'Kontakte', 'google.contacts': 'Kontakte',
+    csv: 'Tabelle', media: 'Fotodatei', document: 'Dokument', mail: 'E-Mail', ics: 'Kalender', vcf: 'Kontakte', 'google.contacts': 'Kontakte', 'contacts.csv': 'Kontakte',
   },
 
   fix: {

@@ -158,7 +158,7 @@ export const en = {
   sources: {
     'google.timeline': 'Google Timeline', 'google.activity': 'Google My Activity', 'google.photos': 'Google Photos', 'google.settings': 'Google Account', 'google.access': 'Google Account',
     gpx: 'GPS tracks', kml: 'GPS tracks', tcx: 'GPS tracks', nmea: 'GPS tracks', geojson: 'GPS tracks', fit: 'Sports device',
-    csv: 'Table', media: 'Photo file', document: 'Document', mail: 'Mail', ics: 'Calendar', vcf: 'Contacts', 'google.contacts': 'Contacts',
+    csv: 'Table', media: 'Photo file', document: 'Document', mail: 'Mail', ics: 'Calendar', vcf: 'Contacts', 'google.contacts': 'Contacts', 'contacts.csv': 'Contacts',
   } as Record<string, string>,
 
   fix: {

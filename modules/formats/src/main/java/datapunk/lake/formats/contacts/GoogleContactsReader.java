@@ -33,6 +33,17 @@ public final class GoogleContactsReader implements FormatReader {
         return false;
     }
 
+    /** Version 2 skips empty rows. */
+    @Override
+    public int version() {
+        return 2;
+    }
+
+    @Override
+    public int oldestCorrectVersion() {
+        return 2;
+    }
+
     @Override
     public int certainty(ContentHead head) {
         CsvHead table = CsvHead.of(head);
@@ -50,8 +61,10 @@ public final class GoogleContactsReader implements FormatReader {
         table.nextAsColumns();
         var rows = new ContactRows(table, sink);
         while (table.next()) {
-            sink.count("cards");
-            rows.person();
+            if (!table.cells().stream().allMatch(String::isBlank)) {
+                sink.count("cards");
+                rows.person();
+            }
         }
     }
 }

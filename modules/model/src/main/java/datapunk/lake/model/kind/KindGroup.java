@@ -22,8 +22,10 @@ public enum KindGroup {
     PHOTOS,
     /** Mails, chats and comments. */
     MAIL,
-    /** Appointments, tasks and the address book. */
+    /** Appointments and tasks. */
     CALENDAR,
+    /** The address book. */
+    CONTACTS,
     /** Web pages, searches, films and music, purchases, and what was done in apps. */
     WEB,
     /** Notes and other files with text. */
@@ -37,7 +39,8 @@ public enum KindGroup {
             case FIX, STAY, MOVE, PATH, ACTIVITY_SAMPLE, PLACE, MEMORY -> PLACES;
             case MEDIA -> PHOTOS;
             case MESSAGE -> MAIL;
-            case EVENT, TASK, CONTACT -> CALENDAR;
+            case EVENT, TASK -> CALENDAR;
+            case CONTACT -> CONTACTS;
             case WEB_VISIT, SEARCH, WATCH, APP_USE, PURCHASE -> WEB;
             case NOTE, DOCUMENT -> DOCUMENTS;
             case DEVICE_STATE, INSTALL, ACCESS, BATTERY, TEMPERATURE -> DEVICES;

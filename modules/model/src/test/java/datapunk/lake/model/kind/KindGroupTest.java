@@ -22,12 +22,11 @@ class KindGroupTest {
     @Test
     void aWordMeansAllOfItsKinds() {
         assertEquals(Optional.of(KindGroup.CALENDAR), KindGroup.of("calendar"));
-        assertEquals(
-                Set.of(ObservationKind.EVENT, ObservationKind.TASK, ObservationKind.CONTACT),
-                KindGroup.kinds(Set.of(KindGroup.CALENDAR)));
+        assertEquals(Set.of(ObservationKind.EVENT, ObservationKind.TASK), KindGroup.kinds(Set.of(KindGroup.CALENDAR)));
         assertEquals(
                 Set.of(KindGroup.HEALTH, KindGroup.DEVICES),
                 KindGroup.of(List.of(ObservationKind.STEPS, ObservationKind.BATTERY, ObservationKind.SLEEP)));
+        assertEquals(Set.of(ObservationKind.CONTACT), KindGroup.kinds(Set.of(KindGroup.CONTACTS)));
         assertEquals(Optional.empty(), KindGroup.of("Calendar"));
     }
 }
