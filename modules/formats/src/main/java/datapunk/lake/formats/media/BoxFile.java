@@ -1,6 +1,8 @@
 package datapunk.lake.formats.media;
 
-import datapunk.lake.formats.TimestampParser;
+import com.drew.lang.ByteArrayReader;
+import datapunk.lake.formats.media.CaptureTime.Source;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -19,22 +21,25 @@ final class BoxFile {
 
     private final MediaBytes bytes;
     private final MediaFacts facts;
+    private final boolean isPhoto;
+    private final PassedData passed = new PassedData();
     private long created;
     private boolean done;
 
-    private BoxFile(MediaBytes bytes, MediaFacts facts) {
+    private BoxFile(MediaBytes bytes, boolean isPhoto, MediaFacts facts) {
+        this.isPhoto = isPhoto;
         this.bytes = bytes;
         this.facts = facts;
     }
 
     /** Adds what the file says. @throws EOFException when it ends before its metadata does */
-    static void read(MediaBytes bytes, MediaFacts facts) throws IOException {
-        var file = new BoxFile(bytes, facts);
+    static void read(MediaBytes bytes, boolean isPhoto, MediaFacts facts) throws IOException {
+        var file = new BoxFile(bytes, isPhoto, facts);
         try {
             file.boxes(Long.MAX_VALUE, 0);
         } finally {
             if (file.created > EPOCH) {
-                facts.time((file.created - EPOCH) * 1000, "");
+                facts.times().add(Source.VIDEO_HEADER, (file.created - EPOCH) * 1000);
             }
         }
     }
@@ -84,14 +89,26 @@ final class BoxFile {
                     boxes(end, depth + 1);
                 }
             }
+            case "mdat" -> {
+                if (isPhoto && depth == 0 && end != Long.MAX_VALUE) {
+                    passed.read(bytes, end);
+                }
+            }
+            case "loci" -> location(bytes.take(length));
+            case "XMP_" -> {
+                if (length <= MediaBytes.MOST) {
+                    facts.xmp(bytes.take(length).array());
+                }
+            }
+            case "CMT4" -> Exif.readGps(new ByteArrayReader(bytes.take(length).array()), facts);
             case "mvhd" -> film(bytes.take(length));
             case "tkhd" -> track(bytes.take(length));
-            case "\u00a9xyz" -> note(name, text(bytes.take(length)));
+            case "\u00a9xyz", "\u00a9day" -> note(name, text(bytes.take(length)));
             case "\u00a9mak" -> facts.maker(text(bytes.take(length)));
             case "\u00a9mod" -> facts.model(text(bytes.take(length)));
             case "CMT1", "CMT2" -> PhotoFile.exif(bytes.take(length).array(), 0, facts);
             case "meta" -> {
-                if (depth == 0) {
+                if (depth == 0 && isPhoto) {
                     picture(bytes.take(length));
                 } else if (length <= MediaBytes.MOST) {
                     FilmNotes.read(bytes.take(length), this::note);
@@ -127,6 +144,17 @@ final class BoxFile {
         }
     }
 
+    /** The position of 3GPP: after language, name and role come longitude, latitude and altitude in 1/65536. */
+    private void location(ByteBuffer box) {
+        int at = 6;
+        while (at < box.limit() && box.get(at) != 0) {
+            at++;
+        }
+        if (at + 14 <= box.limit()) {
+            facts.position(box.getInt(at + 2) / 65536.0, box.getInt(at + 6) / 65536.0, box.getInt(at + 10) / 65536.0);
+        }
+    }
+
     /** A text behind its length and language. */
     private static String text(ByteBuffer box) {
         int length = box.remaining() < 4 ? 0 : Math.min(box.getChar(0), box.remaining() - 4);
@@ -136,12 +164,9 @@ final class BoxFile {
     private void note(String name, String value) {
         switch (name) {
             case "\u00a9xyz", "com.apple.quicktime.location.ISO6709" -> position(value);
-            case "com.apple.quicktime.creationdate" -> {
-                var time = new TimestampParser();
-                if (time.parse(value) && time.hasZone()) {
-                    facts.time(time.millis(), Exif.written(time.offsetMinutes()));
-                }
-            }
+            case "com.apple.quicktime.creationdate" -> facts.times().add(Source.VIDEO_CREATED, value);
+            // Also used for the release date of music and movies, which has no time of day.
+            case "\u00a9day" -> facts.times().add(Source.VIDEO_CREATED, value.contains("T") ? value : "");
             case "com.apple.quicktime.make", "com.android.manufacturer" -> facts.maker(value);
             case "com.apple.quicktime.model", "com.android.model" -> facts.model(value);
             case "com.apple.quicktime.description" -> facts.text(value);
@@ -170,14 +195,38 @@ final class BoxFile {
 
     private void picture(ByteBuffer meta) throws IOException {
         done = true;
-        var items = new PictureItems(meta, facts);
-        if (items.exifLength() > 4) {
-            bytes.skipTo(items.exifOffset());
-            byte[] block = bytes.take(items.exifLength()).array();
-            PhotoFile.exif(
-                    Arrays.copyOfRange(block, 4, block.length),
-                    ByteBuffer.wrap(block).getInt(),
-                    facts);
+        for (PictureItems.Item item : new PictureItems(meta, facts).metadata()) {
+            var whole = new ByteArrayOutputStream();
+            for (PictureItems.Extent extent : item.extents()) {
+                if (whole.size() <= MediaBytes.MOST) {
+                    whole.writeBytes(bytesOf(extent));
+                }
+            }
+            byte[] block = whole.toByteArray();
+            if (!item.isExif()) {
+                facts.xmp(block);
+            } else if (block.length > 4) {
+                PhotoFile.exif(
+                        Arrays.copyOfRange(block, 4, block.length),
+                        ByteBuffer.wrap(block).getInt(),
+                        facts);
+            }
         }
+    }
+
+    private byte[] bytesOf(PictureItems.Extent extent) throws IOException {
+        if (extent.inline().isPresent()) {
+            ByteBuffer data = Boxes.after(
+                    Math.clamp(extent.offset(), 0, MediaBytes.MOST),
+                    extent.inline().get());
+            var part = new byte[Math.clamp(extent.length(), 0, data.remaining())];
+            data.get(part);
+            return part;
+        }
+        if (extent.offset() < bytes.position()) {
+            return passed.get(extent.offset(), extent.length());
+        }
+        bytes.skipTo(extent.offset());
+        return bytes.take(extent.length()).array();
     }
 }

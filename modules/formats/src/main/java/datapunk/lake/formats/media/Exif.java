@@ -10,24 +10,13 @@ import com.drew.metadata.Metadata;
 import com.drew.metadata.exif.ExifDirectoryBase;
 import com.drew.metadata.exif.ExifTiffHandler;
 import com.drew.metadata.exif.GpsDirectory;
-import datapunk.lake.formats.TimestampParser;
+import datapunk.lake.formats.media.CaptureTime.Source;
 import java.io.IOException;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/**
- * Reads what a camera has noted in a block of Exif, which is a small TIFF file. Cameras write local time. Its distance from
- * UTC is stated by newer ones, and follows from the time of the satellites where a position was known.
- */
+/** Reads a block of Exif, which is a small TIFF file, and the XMP and IPTC that a TIFF file may contain. */
 final class Exif {
-    private static final long MINUTE = 60_000;
-    private static final long QUARTER = 15 * MINUTE;
-    private static final long MOST_OFFSET = 15 * 60 * MINUTE;
-    /** By how much the last time of the satellites may differ from that of the camera. */
-    private static final long TOLERANCE = 5 * MINUTE;
-
     private final Metadata metadata;
 
     private Exif(Metadata metadata) {
@@ -36,9 +25,18 @@ final class Exif {
 
     /** Adds what is in the block, as far as it is whole. */
     static void read(RandomAccessReader block, MediaFacts facts) {
+        read(block, false, facts);
+    }
+
+    /** Adds a block whose first directory has the GPS tags, as in raw files of Canon. */
+    static void readGps(RandomAccessReader block, MediaFacts facts) {
+        read(block, true, facts);
+    }
+
+    private static void read(RandomAccessReader block, boolean isGps, MediaFacts facts) {
         var metadata = new Metadata();
         try {
-            new TiffReader().processTiff(block, new WithoutMakerNotes(metadata), 0);
+            new TiffReader().processTiff(block, new WithoutMakerNotes(metadata, isGps), 0);
         } catch (TiffProcessingException
                 | IOException
                 | IllegalArgumentException
@@ -66,7 +64,29 @@ final class Exif {
         if (gps != null && place != null) {
             facts.position(place.getLongitude(), place.getLatitude(), altitude(gps));
         }
-        taken().ifPresent(local -> addTime(local, gps == null ? OptionalLong.empty() : satelliteTime(gps), facts));
+        if (gps != null) {
+            satelliteTime(gps).ifPresent(instant -> facts.times().add(Source.GPS, instant));
+        }
+        addTime(
+                facts,
+                Source.EXIF_ORIGINAL,
+                ExifDirectoryBase.TAG_DATETIME_ORIGINAL,
+                ExifDirectoryBase.TAG_SUBSECOND_TIME_ORIGINAL,
+                ExifDirectoryBase.TAG_TIME_ZONE_ORIGINAL);
+        addTime(
+                facts,
+                Source.EXIF_DIGITIZED,
+                ExifDirectoryBase.TAG_DATETIME_DIGITIZED,
+                ExifDirectoryBase.TAG_SUBSECOND_TIME_DIGITIZED,
+                ExifDirectoryBase.TAG_TIME_ZONE_DIGITIZED);
+        addTime(
+                facts,
+                Source.MODIFIED,
+                ExifDirectoryBase.TAG_DATETIME,
+                ExifDirectoryBase.TAG_SUBSECOND_TIME,
+                ExifDirectoryBase.TAG_TIME_ZONE);
+        Xmp.add(metadata, facts);
+        Iptc.add(metadata, facts);
     }
 
     private static long number(Directory directory, int tag) {
@@ -91,65 +111,20 @@ final class Exif {
         return metres == null ? 0 : below != null && below == 1 ? -metres.doubleValue() : metres.doubleValue();
     }
 
-    /** The local time at which it was taken, as if it were UTC. */
-    private OptionalLong taken() {
-        int[][] times = {
-            {ExifDirectoryBase.TAG_DATETIME_ORIGINAL, ExifDirectoryBase.TAG_SUBSECOND_TIME_ORIGINAL},
-            {ExifDirectoryBase.TAG_DATETIME_DIGITIZED, ExifDirectoryBase.TAG_SUBSECOND_TIME_DIGITIZED},
-            {ExifDirectoryBase.TAG_DATETIME, ExifDirectoryBase.TAG_SUBSECOND_TIME}
-        };
-        for (int[] tags : times) {
-            OptionalLong time = time(text(tags[0]), text(tags[1]));
-            if (time.isPresent()) {
-                return time;
-            }
+    /**
+     * Adds a time with its fraction and offset. The offset of the last change stands in for a missing one only if the
+     * file has no other time for it, because editors write their own zone there.
+     */
+    private void addTime(MediaFacts facts, Source source, int timeTag, int fractionTag, int offsetTag) {
+        String time = text(timeTag);
+        String fraction = text(fractionTag);
+        String offset = text(offsetTag);
+        if (offset.isEmpty() && text(ExifDirectoryBase.TAG_DATETIME).isEmpty()) {
+            offset = text(ExifDirectoryBase.TAG_TIME_ZONE);
         }
-        return OptionalLong.empty();
-    }
-
-    /** The time of a text such as {@code 2021:07:04 18:15:00}; zeros and blanks stand for none. */
-    private static OptionalLong time(String text, String fraction) {
-        if (text.length() < 10 || text.startsWith("0000")) {
-            return OptionalLong.empty();
-        }
-        String date = text.substring(0, 10).replace(':', '-').replace('/', '-');
         boolean precise = !fraction.isEmpty() && fraction.chars().allMatch(c -> c >= '0' && c <= '9');
-        return date.charAt(4) == '-'
-                ? TimestampParser.millis(date + text.substring(10) + (precise ? "." + fraction : ""))
-                : OptionalLong.empty();
-    }
-
-    private void addTime(long local, OptionalLong satellites, MediaFacts facts) {
-        String stated = text(ExifDirectoryBase.TAG_TIME_ZONE_ORIGINAL);
-        Optional<Long> offset = offset(stated.isEmpty() ? text(ExifDirectoryBase.TAG_TIME_ZONE) : stated)
-                .or(() -> satellites.isPresent() ? offset(local - satellites.getAsLong()) : Optional.empty());
-        if (offset.isPresent()) {
-            facts.time(local - offset.get(), written(offset.get() / MINUTE));
-        } else {
-            facts.localTime(local);
-        }
-    }
-
-    /** Milliseconds of an offset such as {@code +02:00}. */
-    private static Optional<Long> offset(String text) {
-        var time = new TimestampParser();
-        return time.parse("2000-01-01T00:00:00" + text) && time.hasZone()
-                ? Optional.of(time.offsetMinutes() * MINUTE)
-                : Optional.empty();
-    }
-
-    /** The nearest offset that a place on earth may have; empty if there is none near. */
-    private static Optional<Long> offset(long difference) {
-        long nearest = Math.round((double) difference / QUARTER) * QUARTER;
-        return Math.abs(difference) <= MOST_OFFSET && Math.abs(difference - nearest) <= TOLERANCE
-                ? Optional.of(nearest)
-                : Optional.empty();
-    }
-
-    /** An offset from UTC such as {@code +02:00}. */
-    static String written(long minutes) {
-        long size = Math.abs(minutes);
-        return String.format(Locale.ROOT, "%s%02d:%02d", minutes < 0 ? "-" : "+", size / 60, size % 60);
+        String exact = precise && CaptureTime.millis(time + "." + fraction).isPresent() ? time + "." + fraction : time;
+        facts.times().add(source, CaptureTime.millis(exact + offset).isPresent() ? exact + offset : exact);
     }
 
     private static OptionalLong satelliteTime(GpsDirectory gps) {
@@ -158,15 +133,27 @@ final class Exif {
         if (date == null || clock == null || clock.length != 3) {
             return OptionalLong.empty();
         }
-        OptionalLong day = time(date.strip(), "");
+        OptionalLong day = CaptureTime.millis(date);
         double seconds = clock[0].doubleValue() * 3600 + clock[1].doubleValue() * 60 + clock[2].doubleValue();
         return day.isPresent() ? OptionalLong.of(day.getAsLong() + (long) (seconds * 1000)) : OptionalLong.empty();
     }
 
     /** Passes over the notes of camera makers, which take most of the time. */
     private static final class WithoutMakerNotes extends ExifTiffHandler {
-        WithoutMakerNotes(Metadata metadata) {
+        private final boolean isGps;
+
+        WithoutMakerNotes(Metadata metadata, boolean isGps) {
             super(metadata, null, 0);
+            this.isGps = isGps;
+        }
+
+        @Override
+        public void setTiffMarker(int marker) throws TiffProcessingException {
+            if (isGps) {
+                pushDirectory(GpsDirectory.class);
+            } else {
+                super.setTiffMarker(marker);
+            }
         }
 
         @Override

@@ -1,12 +1,23 @@
 package datapunk.lake.formats.media;
 
 import datapunk.lake.formats.AttributesBuilder;
+import datapunk.lake.formats.time.ZonelessTimes;
+import datapunk.lake.geo.WallClock;
 import datapunk.lake.model.Shape;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /** What is found out about one media file, bit by bit. Of several statements the first one holds. */
 final class MediaFacts {
+    private static final int MOST_PACKETS = 4;
+
+    private final CaptureTime times = new CaptureTime();
+    private final List<byte[]> xmpPackets = new ArrayList<>();
     private OptionalLong time = OptionalLong.empty();
     private Optional<Shape> position = Optional.empty();
     private String maker = "";
@@ -18,20 +29,6 @@ final class MediaFacts {
     private long height;
     private double altitude;
     private double seconds;
-
-    /** The time in UTC milliseconds. @param utcOffset as in {@code +02:00}, empty where nobody knows it */
-    void time(long millis, String utcOffset) {
-        if (time.isEmpty()) {
-            time = OptionalLong.of(millis);
-            offset = utcOffset;
-        }
-    }
-
-    /** A time by a clock whose zone nobody knows, taken as UTC. */
-    void localTime(long millis) {
-        utcAssumed = time.isEmpty();
-        time(millis, "");
-    }
 
     /** Where it was taken in degrees, unless that is nowhere or 0, 0. @param metres above the sea, 0 when unknown */
     void position(double longitude, double latitude, double metres) {
@@ -65,6 +62,38 @@ final class MediaFacts {
 
     void duration(double length) {
         seconds = seconds == 0 ? length : seconds;
+    }
+
+    /** The times that the file has. */
+    CaptureTime times() {
+        return times;
+    }
+
+    /** Keeps a packet of XMP. It is parsed at the end, and only if it can add something. */
+    void xmp(byte[] packet) {
+        if (xmpPackets.size() < MOST_PACKETS) {
+            xmpPackets.add(packet);
+        }
+    }
+
+    /** Decides when it was taken; to be called after the file has been read. */
+    void finish(ZonelessTimes zoneless) {
+        xmpPackets.forEach(packet -> Xmp.read(packet, this));
+        times.best().ifPresent(best -> {
+            Optional<ZoneId> zone = best.offset().isPresent()
+                    ? Optional.of(ZoneOffset.ofTotalSeconds(best.offset().getAsInt() * 60))
+                    : zoneless.zoneOf(position);
+            long instant = WallClock.toInstant(best.clock(), zone.orElse(ZoneOffset.UTC));
+            time = OptionalLong.of(instant);
+            utcAssumed = zone.isEmpty();
+            offset = utcAssumed || best.isUtc() ? "" : written((best.clock() - instant) / 60_000);
+        });
+    }
+
+    /** An offset from UTC such as {@code +02:00}. */
+    private static String written(long minutes) {
+        long size = Math.abs(minutes);
+        return String.format(Locale.ROOT, "%s%02d:%02d", minutes < 0 ? "-" : "+", size / 60, size % 60);
     }
 
     OptionalLong time() {

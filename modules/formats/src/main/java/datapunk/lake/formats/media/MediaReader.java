@@ -4,8 +4,10 @@ import datapunk.lake.formats.AttributesBuilder;
 import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.ReadOptions.Option;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.media.MediaType.Kind;
+import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
@@ -13,6 +15,7 @@ import datapunk.lake.model.hash.Sha256;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Reads media files of one kind, each into one item. Of a file only as much is read as its metadata needs. So a file is known
@@ -36,6 +39,23 @@ abstract sealed class MediaReader implements FormatReader permits PhotoReader, S
         return false;
     }
 
+    /** Version 2 reads XMP and IPTC, HEIC with its index at the end, and converts local times by position. */
+    @Override
+    public int version() {
+        return 2;
+    }
+
+    @Override
+    public Set<Option> options() {
+        return Set.of(Option.ZONE);
+    }
+
+    /** Copies of a file that had no time were told apart by their names. */
+    @Override
+    public int oldestCorrectVersion() {
+        return 2;
+    }
+
     @Override
     public final int certainty(ContentHead head) {
         return MediaType.of(head)
@@ -53,11 +73,12 @@ abstract sealed class MediaReader implements FormatReader permits PhotoReader, S
             if (type.kind() == Kind.PHOTO) {
                 PhotoFile.read(type, bytes, facts);
             } else if (type.isMadeOfBoxes()) {
-                BoxFile.read(bytes, facts);
+                BoxFile.read(bytes, false, facts);
             }
         } catch (EOFException e) {
             // It is cut or says nonsense; what it said before holds.
         }
+        facts.finish(new ZonelessTimes(content.options(), sink));
         long size = content.size() < 0 ? bytes.length() : content.size();
         if (content.isAlone() && facts.time().isEmpty() && facts.position().isEmpty()) {
             sink.partial("This file says neither when nor where it was taken, as is usual with screenshots."

@@ -5,13 +5,16 @@ import com.drew.lang.RandomAccessStreamReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Finds the size and the Exif in files of pictures, each of which keeps them elsewhere. */
+/** Finds the size, Exif, XMP and IPTC in files of pictures, each of which keeps them elsewhere. */
 final class PhotoFile {
     private static final int START_OF_SCAN = 0xda;
     private static final int END_OF_IMAGE = 0xd9;
     private static final int APP1 = 0xe1;
+    private static final int APP13 = 0xed;
+    private static final byte[] XMP = "http://ns.adobe.com/xap/1.0/\0".getBytes(StandardCharsets.ISO_8859_1);
     private static final byte[] EXIF = {'E', 'x', 'i', 'f', 0, 0};
     /** Most of a TIFF file that is searched; its metadata may stand behind the picture. */
     private static final int MOST = 64 << 20;
@@ -44,7 +47,7 @@ final class PhotoFile {
             }
             case TIFF, TIFF_MOTOROLA, OLYMPUS, PANASONIC ->
                 Exif.read(new RandomAccessStreamReader(bytes.stream(MOST), CHUNK), facts);
-            default -> BoxFile.read(bytes, facts);
+            default -> BoxFile.read(bytes, true, facts);
         }
     }
 
@@ -61,7 +64,9 @@ final class PhotoFile {
             }
             long end = bytes.position() + bytes.take(2).getChar();
             if (marker == APP1) {
-                exif(bytes.take(end - bytes.position()).array(), 0, facts);
+                application(bytes.take(end - bytes.position()).array());
+            } else if (marker == APP13) {
+                Iptc.read(bytes.take(end - bytes.position()), facts);
             } else if (marker >= 0xc0 && marker <= 0xcf && marker != 0xc4 && marker != 0xc8 && marker != 0xcc) {
                 ByteBuffer frame = bytes.take(5);
                 facts.size(frame.getChar(3), frame.getChar(1));
@@ -71,19 +76,39 @@ final class PhotoFile {
         }
     }
 
-    /** A list of chunks. What stands behind the picture is not looked for. */
+    private void application(byte[] segment) {
+        if (segment.length > XMP.length && Arrays.equals(segment, 0, XMP.length, XMP, 0, XMP.length)) {
+            facts.xmp(Arrays.copyOfRange(segment, XMP.length, segment.length));
+        } else {
+            exif(segment, 0, facts);
+        }
+    }
+
+    /** A list of chunks. Those after the picture are read only if no time has been found before it. */
     private void png() throws IOException {
         bytes.take(8);
         while (true) {
             ByteBuffer begin = bytes.take(8);
             long end = bytes.position() + (begin.getInt() & 0xffffffffL) + 4;
-            switch (begin.getInt()) {
+            int type = begin.getInt();
+            switch (type) {
                 case 0x49484452 -> { // IHDR
                     ByteBuffer size = bytes.take(8);
                     facts.size(size.getInt(), size.getInt());
                 }
                 case 0x65584966 -> exif(bytes.take(end - 4 - bytes.position()).array(), 0, facts); // eXIf
-                case 0x49444154, 0x49454e44 -> { // IDAT, IEND
+                case PngText.PLAIN, PngText.COMPRESSED, PngText.INTERNATIONAL -> {
+                    if (end - bytes.position() <= MediaBytes.MOST) {
+                        PngText.read(
+                                type, bytes.take(end - 4 - bytes.position()).array(), facts);
+                    }
+                }
+                case 0x49444154 -> { // IDAT
+                    if (facts.times().best().isPresent()) {
+                        return;
+                    }
+                }
+                case 0x49454e44 -> { // IEND
                     return;
                 }
                 default -> {}
@@ -105,10 +130,8 @@ final class PhotoFile {
                     facts.size((size.getInt(4) & 0xffffff) + 1L, (size.getInt(6) >>> 8) + 1L);
                 }
                 case 0x56503820, 0x5650384c -> picture(type, length); // VP8, VP8L
-                case 0x45584946 -> { // EXIF
-                    exif(bytes.take(length).array(), 0, facts);
-                    return;
-                }
+                case 0x45584946 -> exif(bytes.take(length).array(), 0, facts); // EXIF
+                case 0x584d5020 -> facts.xmp(bytes.take(length).array()); // XMP
                 default -> {}
             }
             bytes.skipTo(end);

@@ -19,7 +19,7 @@ public final class PhotoReader extends MediaReader {
         return new FormatDescription(
                 "Photos",
                 "cameras, phones, and any archive or folder with pictures",
-                "time, position, camera and size of JPEG, HEIC, PNG, WebP, TIFF and raw files",
+                "time, position, camera and size of JPEG, HEIC, PNG, WebP, TIFF and raw files, from Exif, XMP and IPTC",
                 "the pictures themselves, exposure, and the notes of camera makers");
     }
 }

@@ -1,5 +1,6 @@
 package datapunk.lake.formats.photos;
 
+import datapunk.lake.model.media.TakeoutName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -21,30 +22,6 @@ final class DescribedFiles {
     private static final int CUT = 42;
 
     private static final int LONGEST_EXTENSION = 5;
-
-    /** What Takeout puts behind the name of an edited copy, by the language of the account. */
-    private static final List<String> EDITED = List.of(
-            "-edited",
-            "-bearbeitet",
-            "-modifié",
-            "-ha editado",
-            "-editado",
-            "-editada",
-            "-modificato",
-            "-bewerkt",
-            "-edytowane",
-            "-editat",
-            "-redigerad",
-            "-redigeret",
-            "-redigert",
-            "-muokattu",
-            "-upraveno",
-            "-düzenlendi",
-            "-измененный",
-            "-編集済み",
-            "-편집됨",
-            "-已修改",
-            "-已編輯");
 
     private static final List<String> PHOTOS = List.of(".jpg", ".jpeg", ".heic", ".png", ".webp", ".gif", ".dng");
     private static final List<String> FILMS = List.of(".MP4", ".mp4", ".MOV", ".mov", ".MP");
@@ -96,7 +73,7 @@ final class DescribedFiles {
         String extension = photo.substring(dot);
         String plain =
                 photo.substring(0, dot - (photo.startsWith(number, dot - number.length()) ? number.length() : 0));
-        EDITED.stream()
+        TakeoutName.EDITED.stream()
                 .map(edited -> named(plain + edited, extension))
                 .filter(edited -> !edited.equals(photo) && siblings.test(edited))
                 .findFirst()
@@ -127,9 +104,12 @@ final class DescribedFiles {
     }
 
     private void add(String begin, List<String> candidates) {
-        String whole = stem.length() < CUT ? begin : completed(begin);
+        boolean lacksExtension = title.startsWith(begin) && beginOfExtension(title) <= begin.length();
+        String whole = stem.length() >= CUT || lacksExtension ? completed(begin) : begin;
         int dot = beginOfExtension(whole);
         candidates.add(named(whole.substring(0, dot), whole.substring(dot)));
+        // Some exports cut only the name of the description.
+        candidates.add(whole.substring(0, dot) + number + whole.substring(dot));
         if (dot == whole.length()) {
             PHOTOS.forEach(extension -> candidates.add(named(whole, extension)));
             FILMS.forEach(extension -> candidates.add(named(whole, extension)));

@@ -66,6 +66,12 @@ public final class PhotosReader implements FormatReader {
         return false;
     }
 
+    /** Version 2 finds more of the files that a description belongs to. */
+    @Override
+    public int version() {
+        return 2;
+    }
+
     @Override
     public int certainty(ContentHead head) {
         JsonOutline outline = JsonOutline.of(head);

@@ -181,7 +181,7 @@ final class TestMedia {
                 box("mdat", 6, "Exif\0\0", exif, "picture"));
     }
 
-    private static byte[] heicMeta(int offset, int length) {
+    static byte[] heicMeta(int offset, int length) {
         byte[] items = box(
                 "iinf",
                 0,

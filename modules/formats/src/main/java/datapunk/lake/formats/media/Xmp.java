@@ -1,0 +1,66 @@
+package datapunk.lake.formats.media;
+
+import com.drew.metadata.Metadata;
+import com.drew.metadata.xmp.XmpDirectory;
+import com.drew.metadata.xmp.XmpReader;
+import datapunk.lake.formats.media.CaptureTime.Source;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads time, position and description from XMP, which photo editors write beside or instead of Exif. */
+final class Xmp {
+    /** Degrees, minutes and optional seconds, such as {@code 48,8.22N}; some programs write signed degrees. */
+    private static final Pattern COORDINATE =
+            Pattern.compile("([-+]?\\d{1,3}(?:\\.\\d+)?)(?:,(\\d+(?:\\.\\d+)?))?(?:,(\\d+(?:\\.\\d+)?))? ?([NSEW]?)");
+
+    private Xmp() {}
+
+    /** Adds a packet. Parsing takes longer than the rest of a photo, so a packet with nothing new is skipped. */
+    static void read(byte[] packet, MediaFacts facts) {
+        String text = new String(packet, StandardCharsets.ISO_8859_1);
+        boolean isUseful = (text.contains("Date") && !facts.times().isCertain())
+                || (text.contains("GPSLatitude") && facts.position().isEmpty())
+                || (text.contains(":description") && facts.text().isEmpty());
+        if (isUseful) {
+            var metadata = new Metadata();
+            // Padding after the packet is not XML.
+            new XmpReader().extract(packet, 0, text.lastIndexOf('>') + 1, metadata, null);
+            add(metadata, facts);
+        }
+    }
+
+    /** Adds the packets that have been parsed. */
+    static void add(Metadata metadata, MediaFacts facts) {
+        for (XmpDirectory directory : metadata.getDirectoriesOfType(XmpDirectory.class)) {
+            Map<String, String> values = directory.getXmpProperties();
+            CaptureTime times = facts.times();
+            times.add(Source.XMP_ORIGINAL, values.getOrDefault("exif:DateTimeOriginal", ""));
+            times.add(Source.XMP_ORIGINAL, values.getOrDefault("photoshop:DateCreated", ""));
+            times.add(Source.XMP_DIGITIZED, values.getOrDefault("xmp:CreateDate", ""));
+            times.add(Source.XMP_DIGITIZED, values.getOrDefault("exif:DateTimeDigitized", ""));
+            facts.position(
+                    degrees(values.getOrDefault("exif:GPSLongitude", "")),
+                    degrees(values.getOrDefault("exif:GPSLatitude", "")),
+                    0);
+            facts.maker(values.getOrDefault("tiff:Make", ""));
+            facts.model(values.getOrDefault("tiff:Model", ""));
+            facts.text(values.getOrDefault("dc:description[1]", ""));
+        }
+    }
+
+    private static double degrees(String text) {
+        Matcher parts = COORDINATE.matcher(text.strip());
+        if (!parts.matches()) {
+            return Double.NaN;
+        }
+        double degrees = Math.abs(Double.parseDouble(parts.group(1)))
+                + (parts.group(2) == null ? 0 : Double.parseDouble(parts.group(2)) / 60)
+                + (parts.group(3) == null ? 0 : Double.parseDouble(parts.group(3)) / 3600);
+        boolean isNegative = parts.group(1).startsWith("-")
+                || parts.group(4).equals("S")
+                || parts.group(4).equals("W");
+        return isNegative ? -degrees : degrees;
+    }
+}
