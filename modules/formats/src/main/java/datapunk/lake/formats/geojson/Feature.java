@@ -4,6 +4,7 @@ import datapunk.lake.formats.AttributesBuilder;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.geojson.Meaning.Role;
 import datapunk.lake.formats.json.ParsedTimestamp;
+import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.formats.xml.DegreeParser;
 import datapunk.lake.formats.xml.MeasuredFields;
 import datapunk.lake.formats.xml.PathBuilder;
@@ -13,7 +14,6 @@ import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.MeasurementRecord;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.PositionRecord;
-import datapunk.lake.model.RecordFlags;
 import datapunk.lake.model.Shape;
 import datapunk.lake.model.Span;
 import datapunk.lake.model.Texts;
@@ -30,6 +30,7 @@ final class Feature {
     final Geometry geometry;
     final Properties properties;
 
+    private final ZonelessTimes zoneless;
     private final Sink sink;
     private final PathBuilder path = new PathBuilder(GeoJsonReader.FEED);
     private final StatedPosition stated = new StatedPosition();
@@ -39,10 +40,11 @@ final class Feature {
     private long last;
 
     /** @param fragments gives the text of the content from a byte offset on, to show what is wrong */
-    Feature(Sink sink, LongFunction<String> fragments) {
+    Feature(ZonelessTimes zoneless, Sink sink, LongFunction<String> fragments) {
+        this.zoneless = zoneless;
         this.sink = sink;
         this.fragments = fragments;
-        this.properties = new Properties(sink);
+        this.properties = new Properties(zoneless, sink);
         this.geometry = new Geometry(Geometry.MOST_POSITIONS, () -> stateGeometry(null));
     }
 
@@ -113,9 +115,12 @@ final class Feature {
         if (geometry.time(i) != Geometry.NO_TIME || time.isPresent()) {
             long millis = geometry.time(i) != Geometry.NO_TIME
                     ? geometry.time(i)
-                    : time.get().millis();
-            boolean assumed = geometry.time(i) == Geometry.NO_TIME && time.get().assumedUtc();
-            stateFix(i, millis, attributes, assumed ? RecordFlags.TIME_ASSUMED_UTC : 0);
+                    : properties.isLocalTime()
+                            ? zoneless.local(time.get().millis(), geometry.lon(i) / 1e9, geometry.lat(i) / 1e9)
+                            : instant(time.get());
+            boolean assumed =
+                    geometry.time(i) == Geometry.NO_TIME && time.get().assumedUtc() && !properties.isLocalTime();
+            stateFix(i, millis, attributes, zoneless.flags(!assumed));
             properties.measured().forEach((kind, value) -> measure(kind, millis, value));
             double battery = properties.number(Role.BATTERY);
             if (battery >= 0) {
@@ -228,8 +233,13 @@ final class Feature {
         return new Span(begin, ordered ? end : OptionalLong.empty());
     }
 
-    private static OptionalLong millis(Optional<ParsedTimestamp> time) {
-        return time.isPresent() ? OptionalLong.of(time.get().millis()) : OptionalLong.empty();
+    private OptionalLong millis(Optional<ParsedTimestamp> time) {
+        return time.isPresent() ? OptionalLong.of(instant(time.get())) : OptionalLong.empty();
+    }
+
+    /** Like a table's column, a property that is not named as local time is UTC. */
+    private long instant(ParsedTimestamp time) {
+        return time.assumedUtc() ? zoneless.utc(time.millis()) : time.millis();
     }
 
     private void state(

@@ -18,7 +18,8 @@ final class GeoJsonInput extends InputStream {
     private final byte[] kept = new byte[KEPT];
     private long total;
     private long next;
-    private boolean bracket;
+    /** Text that is delivered before the next byte. */
+    private String prefix = "";
 
     GeoJsonInput(InputStream in) {
         this.in = in;
@@ -35,9 +36,9 @@ final class GeoJsonInput extends InputStream {
         if (len == 0) {
             return 0;
         }
-        if (bracket) {
-            bracket = false;
-            target[off] = '[';
+        if (!prefix.isEmpty()) {
+            target[off] = (byte) prefix.charAt(0);
+            prefix = prefix.substring(1);
             return 1;
         }
         if (next == total && !fill()) {
@@ -105,9 +106,48 @@ final class GeoJsonInput extends InputStream {
         return -1;
     }
 
+    /**
+     * Skips to where some arrays and objects that are open have ended.
+     *
+     * @param offset byte offset of the next byte that the parser would have read
+     * @param isText whether that is within a string, or just after it
+     * @param before text to deliver before the bytes that follow
+     * @return the byte offset of those, or -1 when the content ends first
+     */
+    long skipLevels(long offset, int levels, boolean isText, String before) throws IOException {
+        next = Math.clamp(offset, total - KEPT, total);
+        boolean inString = isText && !followsClosingQuote();
+        boolean escaped = false;
+        long open = levels;
+        while (open > 0 && (next < total || fill())) {
+            byte b = byteAt(next++);
+            if (inString) {
+                inString = escaped || b != '"';
+                escaped = !escaped && b == '\\';
+            } else {
+                inString = b == '"';
+                open += b == '{' || b == '[' ? 1 : b == '}' || b == ']' ? -1 : 0;
+            }
+        }
+        prefix = before;
+        return open > 0 ? -1 : next;
+    }
+
+    private boolean followsClosingQuote() {
+        long at = next - 2;
+        while (at > total - KEPT && byteAt(at) == '\\') {
+            at--;
+        }
+        return byteAt(next - 1) == '"' && (next - at) % 2 == 0;
+    }
+
+    private byte byteAt(long offset) {
+        return kept[(int) (offset & (KEPT - 1))];
+    }
+
     private long begin(long offset, boolean asArray) {
         next = offset;
-        bracket = asArray;
+        prefix = asArray ? "[" : "";
         return offset;
     }
 }

@@ -3,12 +3,17 @@ package datapunk.lake.formats.geojson;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.time.ZonelessTimes;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -16,12 +21,16 @@ import java.util.Locale;
  * other, as in files with a feature on each line. After damage the reading goes on at the next feature.
  */
 final class GeoJsonParser {
+    private static final int MAX_DEPTH = 100;
+    /** A feature in a collection in a collection. Anything deeper is part of the outermost member. */
+    private static final int USUAL_NESTING = 3;
+
     /** Limits for what one value may need. */
     static final JsonFactory JSON = JsonFactory.builder()
             .configure(JsonFactory.Feature.INTERN_FIELD_NAMES, false)
             .configure(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW, false)
             .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxNestingDepth(100)
+                    .maxNestingDepth(MAX_DEPTH)
                     .maxStringLength(1 << 20)
                     .maxNameLength(4096)
                     .maxNumberLength(1000)
@@ -35,6 +44,7 @@ final class GeoJsonParser {
     private final Sink sink;
     private final Feature document;
     private final Feature member;
+    private final List<OpenObject> openObjects = new ArrayList<>();
     private Feature current;
     private boolean inCollection;
     private boolean open;
@@ -42,11 +52,14 @@ final class GeoJsonParser {
     private int damages;
     private long start;
 
-    GeoJsonParser(InputStream content, Sink sink) {
+    /** A feature or collection that has begun at this byte offset and nesting depth. */
+    private record OpenObject(long offset, int depth) {}
+
+    GeoJsonParser(InputStream content, ZonelessTimes times, Sink sink) {
         this.in = new GeoJsonInput(content);
         this.sink = sink;
-        this.document = new Feature(sink, in::fragment);
-        this.member = new Feature(sink, in::fragment);
+        this.document = new Feature(times, sink, in::fragment);
+        this.member = new Feature(times, sink, in::fragment);
         this.current = document;
     }
 
@@ -55,6 +68,7 @@ final class GeoJsonParser {
         boolean going = true;
         while (going) {
             JsonParser json = JSON.createParser(in);
+            openObjects.clear();
             try {
                 readDocuments(json);
                 going = false;
@@ -62,6 +76,8 @@ final class GeoJsonParser {
                 report("The file ends in the middle, at byte %,d. Everything before it was kept.", offset(json));
                 endCut();
                 going = false;
+            } catch (StreamConstraintsException e) {
+                going = openObjects.isEmpty() ? resume(json) : skipFeature(json, e);
             } catch (JsonProcessingException e) {
                 going = resume(json);
             }
@@ -88,6 +104,35 @@ final class GeoJsonParser {
         } else if (open) {
             sink.reject("cut-off", "", current.position(), in.fragment(current.position()));
         }
+    }
+
+    /** Rejects the feature that exceeds a limit, and continues after it. @return whether there is more */
+    private boolean skipFeature(JsonParser json, StreamConstraintsException limit) throws IOException {
+        int outermost = openObjects.getFirst().depth() == 1 ? 1 : 0;
+        OpenObject feature = openObjects.size() <= USUAL_NESTING ? openObjects.getLast() : openObjects.get(outermost);
+        JsonStreamContext context = json.getParsingContext();
+        int depth = context.getNestingDepth();
+        boolean isDeep = depth > MAX_DEPTH;
+        sink.reject(isDeep ? "value-too-deep" : "value-too-long", "", feature.offset(), in.fragment(feature.offset()));
+        // A new parser gets the objects around the feature, and an empty collection in its place.
+        var prefix = new StringBuilder("{\"features\":[]}");
+        for (; !context.inRoot(); context = context.getParent()) {
+            if (context.getNestingDepth() < feature.depth()) {
+                prefix.insert(0, context.inArray() ? "[" : "{\"features\":");
+            }
+        }
+        long at = start + json.currentLocation().getByteOffset();
+        boolean isText = !isDeep && !limit.getOriginalMessage().startsWith("Number");
+        long next = in.skipLevels(at, depth - feature.depth() + 1, isText, prefix.toString());
+        if (next < 0) {
+            report(
+                    "The file ends in the middle of the feature at byte %,d. Everything before it was kept.",
+                    feature.offset());
+        }
+        start = next - prefix.length();
+        inCollection = false;
+        open = false;
+        return next >= 0;
     }
 
     /** Goes to the next feature after damage. @return whether there is one */
@@ -118,6 +163,7 @@ final class GeoJsonParser {
     /** Reads a feature, a collection of them, or a bare geometry, whose object has begun. */
     private void readObject(JsonParser json, Feature feature) throws IOException {
         feature.begin(offset(json));
+        openObjects.add(new OpenObject(offset(json), json.getParsingContext().getNestingDepth()));
         current = feature;
         open = true;
         String type = "";
@@ -161,6 +207,7 @@ final class GeoJsonParser {
         if (!collection) {
             feature.end();
         }
+        openObjects.removeLast();
         open = false;
     }
 

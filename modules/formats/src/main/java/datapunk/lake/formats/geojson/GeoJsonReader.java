@@ -4,10 +4,13 @@ import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.ReadOptions.Option;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.json.JsonOutline;
+import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.model.Feed;
 import java.io.IOException;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -39,6 +42,17 @@ public final class GeoJsonReader implements FormatReader {
                 "the frame and the coordinate system that a file states; degrees of WGS 84 are expected");
     }
 
+    /** Version 2 converts local times, and rejects only the feature that has a value that is too deep or too long. */
+    @Override
+    public int version() {
+        return 2;
+    }
+
+    @Override
+    public Set<Option> options() {
+        return Set.of(Option.ZONE);
+    }
+
     @Override
     public int certainty(ContentHead head) {
         if (head.byteAt(0) == SEPARATOR) {
@@ -56,6 +70,6 @@ public final class GeoJsonReader implements FormatReader {
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        new GeoJsonParser(content.bytes(), sink).read();
+        new GeoJsonParser(content.bytes(), new ZonelessTimes(content.options(), sink), sink).read();
     }
 }

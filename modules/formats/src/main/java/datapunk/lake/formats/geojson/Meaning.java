@@ -47,7 +47,16 @@ record Meaning(Role role, double factor, @Nullable ObservationKind measured) {
     static {
         add(Role.TIME, 3, "timelong", "timestampms", "timems", "epochms");
         add(Role.TIME, 2, "time", "timestamp", "datetime", "date", "when", "tst", "fixtime", "gpstime", "devicetime");
-        add(Role.TIME, 1, "recordedat", "utc", "isotime", "timeutc", "localtime", "dt", "ts", "epoch");
+        add(Role.TIME, 1, "recordedat", "utc", "isotime", "timeutc", "dt", "ts", "epoch");
+        add(
+                Role.TIME,
+                1,
+                "localtime",
+                "timelocal",
+                "localdatetime",
+                "datetimelocal",
+                "localtimestamp",
+                "timestamplocal");
         add(Role.TIME, 0, "createdat", "receivedat", "servertime", "updatedat");
         add(Role.BEGIN, 1, "start", "starttime", "startedat", "begin", "starttimestamp", "startdate");
         add(Role.END, 1, "end", "endtime", "endedat", "stop", "endtimestamp", "enddate");

@@ -7,6 +7,7 @@ import datapunk.lake.formats.AttributesBuilder;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.geojson.Meaning.Role;
 import datapunk.lake.formats.json.ParsedTimestamp;
+import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.formats.xml.DecimalNumbers;
 import datapunk.lake.formats.xml.DegreeParser;
 import datapunk.lake.model.CleanJson;
@@ -17,6 +18,7 @@ import java.io.StringWriter;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,7 @@ final class Properties {
     private static final int MOST_NAMES = 10_000;
     private static final int MOST_NESTED = 1 << 16;
 
+    private final ZonelessTimes zoneless;
     private final Sink sink;
     private final Map<String, Meaning> meanings = new HashMap<>();
     private final AttributesBuilder attributes = new AttributesBuilder();
@@ -43,7 +46,8 @@ final class Properties {
     private long lon;
     private long lat;
 
-    Properties(Sink sink) {
+    Properties(ZonelessTimes zoneless, Sink sink) {
+        this.zoneless = zoneless;
         this.sink = sink;
         clear();
     }
@@ -86,11 +90,11 @@ final class Properties {
             read(json);
         } else if (token == JsonToken.START_ARRAY && meaning.role() == Role.TIMES) {
             times = times == null ? new Numbers() : times;
-            times.read(json, true);
+            times.read(json, Optional.of(zoneless));
         } else if (token == JsonToken.START_ARRAY && meaning.measured() != null) {
             measuredAlong
                     .computeIfAbsent(meaning.measured(), kind -> new Numbers())
-                    .read(json, false);
+                    .read(json, Optional.empty());
         } else if (token == JsonToken.START_OBJECT || token == JsonToken.START_ARRAY) {
             addNested(name, json);
         } else if (token != JsonToken.VALUE_NULL) {
@@ -192,11 +196,16 @@ final class Properties {
     }
 
     /** Of several times the one with the highest rank counts. Others are attributes, unless they state the same instant. */
-    private boolean takeTime(double rank, String name, String text) {
+    private boolean takeTime(double rankOfName, String name, String text) {
         ParsedTimestamp stated = ParsedTimestamp.parse(text).orElse(null);
         if (stated == null) {
             return false;
         }
+        if (stated.assumedUtc() && name.toLowerCase(Locale.ROOT).contains("utc")) {
+            stated = new ParsedTimestamp(stated.millis(), false);
+        }
+        // An instant wins over a time without a zone, unless it only says when a server got the point.
+        double rank = stated.assumedUtc() ? rankOfName / 10 : rankOfName;
         if (time != null && rank <= timeRank) {
             return stated.millis() == time.millis();
         }
@@ -213,6 +222,13 @@ final class Properties {
     /** When it was, if any property says so. */
     Optional<ParsedTimestamp> time() {
         return Optional.ofNullable(time);
+    }
+
+    /** Whether the name of that property says that it is local time. */
+    boolean isLocalTime() {
+        return time != null
+                && time.assumedUtc()
+                && timeName.toLowerCase(Locale.ROOT).contains("local");
     }
 
     /** When it began, or when it was. */

@@ -1,6 +1,7 @@
 package datapunk.lake.formats.gpx;
 
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.formats.xml.PathBuilder;
 import datapunk.lake.formats.xml.XmlCursor;
 import datapunk.lake.formats.xml.XmlFields;
@@ -21,7 +22,7 @@ final class GpxParser {
     private final XmlCursor xml;
     private final Sink sink;
     private final Map<String, Long> counts = new LinkedHashMap<>();
-    private final GpxPoint point = new GpxPoint();
+    private final GpxPoint point;
     private final PathBuilder path = new PathBuilder(GpxReader.FEED);
     private final XmlFields trackFields = new XmlFields();
     private final StringBuilder text = new StringBuilder();
@@ -34,7 +35,8 @@ final class GpxParser {
     private long lastTime;
     private long uncountedPoints;
 
-    GpxParser(XmlCursor xml, Sink sink) {
+    GpxParser(XmlCursor xml, ZonelessTimes times, Sink sink) {
+        this.point = new GpxPoint(times);
         this.xml = xml;
         this.sink = sink;
     }
@@ -75,6 +77,7 @@ final class GpxParser {
                 path.begin(xml.position());
             }
             case "trkpt", "rtept", "wpt" -> {
+                xml.rejectIfOverLimit(sink, position);
                 pointElement = name;
                 depthInPoint = 0;
                 point.begin(xml.attribute("lon"), xml.attribute("lat"), xml.position());
@@ -133,6 +136,9 @@ final class GpxParser {
         String element = pointElement;
         pointElement = "";
         count(element);
+        if (xml.rejectIfOverLimit(sink, point.position())) {
+            return;
+        }
         point.complete();
         boolean track = element.equals("trkpt");
         if (track && point.fields().get("time") == null) {

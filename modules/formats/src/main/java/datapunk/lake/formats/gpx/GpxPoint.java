@@ -2,6 +2,7 @@ package datapunk.lake.formats.gpx;
 
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.TimestampParser;
+import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.formats.xml.MeasuredFields;
 import datapunk.lake.formats.xml.StatedPosition;
 import datapunk.lake.formats.xml.XmlFields;
@@ -10,7 +11,6 @@ import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.PositionRecord;
 import datapunk.lake.model.PositioningMethod;
-import datapunk.lake.model.RecordFlags;
 import datapunk.lake.model.Shape;
 import datapunk.lake.model.Span;
 import datapunk.lake.model.Texts;
@@ -22,10 +22,16 @@ final class GpxPoint {
     private final XmlFields fields = new XmlFields();
     private final TimestampParser timestampParser = new TimestampParser();
     private final StatedPosition stated = new StatedPosition();
+    private final ZonelessTimes times;
+    private long millis;
     private long position;
     private boolean hasTime;
     private String rejectReason = "";
     private String rejectField = "";
+
+    GpxPoint(ZonelessTimes times) {
+        this.times = times;
+    }
 
     void begin(@Nullable String lonText, @Nullable String latText, long start) {
         fields.clear();
@@ -47,6 +53,7 @@ final class GpxPoint {
     void complete() {
         String time = fields.get("time");
         hasTime = time != null && timestampParser.parse(time);
+        millis = hasTime ? times.utc(timestampParser) : 0;
         if (time != null && !hasTime && rejectReason.isEmpty()) {
             rejectReason = "time-invalid";
             rejectField = "time";
@@ -70,7 +77,7 @@ final class GpxPoint {
 
     /** The time in UTC milliseconds; only valid when {@link #hasTime}. */
     long time() {
-        return timestampParser.millis();
+        return millis;
     }
 
     long lon() {
@@ -96,7 +103,7 @@ final class GpxPoint {
         double vertical = takeFirst("vAcc", "vertical_accuracy");
         sink.record(new PositionRecord(
                 GpxReader.FEED,
-                timestampParser.millis(),
+                millis,
                 lon(),
                 lat(),
                 new PositionRecord.Details(
@@ -109,7 +116,7 @@ final class GpxPoint {
                 null,
                 ActivitySamples.NONE,
                 fields.json(),
-                timestampParser.hasZone() ? 0 : RecordFlags.TIME_ASSUMED_UTC,
+                times.flags(timestampParser.hasZone()),
                 position));
     }
 

@@ -4,11 +4,14 @@ import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.ReadOptions.Option;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.formats.xml.XmlDocument;
 import datapunk.lake.formats.xml.XmlRoot;
 import datapunk.lake.model.Feed;
 import java.io.IOException;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -38,13 +41,15 @@ public final class GpxReader implements FormatReader {
                 "the looks of the map");
     }
 
-    /**
-     * Version 2 states heart rate, cadence, power and temperature as measurements, version 3 knows more names of accuracy
-     * and course.
-     */
+    /** Version 4 reads on after a value that is too deep or too long, and guesses undeclared encodings. */
     @Override
     public int version() {
-        return 3;
+        return 4;
+    }
+
+    @Override
+    public Set<Option> options() {
+        return Set.of(Option.ZONE, Option.ENCODING);
     }
 
     @Override
@@ -59,6 +64,7 @@ public final class GpxReader implements FormatReader {
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        XmlDocument.read(content.bytes(), sink, xml -> new GpxParser(xml, sink).read());
+        var times = new ZonelessTimes(content.options(), sink);
+        XmlDocument.read(content, sink, xml -> new GpxParser(xml, times, sink).read());
     }
 }

@@ -1,6 +1,7 @@
 package datapunk.lake.formats.kml;
 
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.formats.xml.StatedPosition;
 import datapunk.lake.formats.xml.XmlCursor;
 import java.io.IOException;
@@ -39,11 +40,11 @@ final class KmlParser {
     private @Nullable String dataName;
     private int skippedDepth;
 
-    KmlParser(XmlCursor xml, Sink sink) {
+    KmlParser(XmlCursor xml, ZonelessTimes times, Sink sink) {
         this.xml = xml;
         this.sink = sink;
-        this.placemark = new KmlPlacemark(xml, sink);
-        this.track = new KmlTrack(xml, sink, placemark);
+        this.placemark = new KmlPlacemark(xml, times, sink);
+        this.track = new KmlTrack(xml, times, sink, placemark);
     }
 
     /** Reads to the end, or to the first damage. */
@@ -117,6 +118,7 @@ final class KmlParser {
     }
 
     private void beginPlacemark() {
+        xml.rejectIfOverLimit(sink, xml.position());
         inPlacemark = true;
         placemark.begin(folders.isEmpty() ? "" : folders.peek());
     }

@@ -2,7 +2,7 @@ package datapunk.lake.formats.kml;
 
 import datapunk.lake.formats.AttributesBuilder;
 import datapunk.lake.formats.Sink;
-import datapunk.lake.formats.TimestampParser;
+import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.formats.xml.PathBuilder;
 import datapunk.lake.formats.xml.StatedPosition;
 import datapunk.lake.formats.xml.XmlCursor;
@@ -28,6 +28,7 @@ final class KmlPlacemark {
     private static final Set<String> TEXTS = Set.of("name", "description");
 
     private final XmlCursor xml;
+    private final ZonelessTimes times;
     private final Sink sink;
     private final XmlFields fields = new XmlFields();
     private final AttributesBuilder attributes = new AttributesBuilder();
@@ -42,7 +43,8 @@ final class KmlPlacemark {
 
     private record Line(String element, PathBuilder path) {}
 
-    KmlPlacemark(XmlCursor xml, Sink sink) {
+    KmlPlacemark(XmlCursor xml, ZonelessTimes times, Sink sink) {
+        this.times = times;
         this.xml = xml;
         this.sink = sink;
     }
@@ -107,6 +109,11 @@ final class KmlPlacemark {
 
     /** Ends the placemark. */
     void end() {
+        if (xml.rejectIfOverLimit(sink, position)) {
+            points.clear();
+            lines.clear();
+            return;
+        }
         emitGeometries();
         String name = fields.get("name");
         if (firstTime <= lastTime && !fields.isEmpty()) {
@@ -194,8 +201,6 @@ final class KmlPlacemark {
 
     private OptionalLong time(String name) {
         @Nullable String text = fields.get(name);
-        return text == null || text.length() < "2020-01-01".length()
-                ? OptionalLong.empty()
-                : TimestampParser.millis(text);
+        return text == null || text.length() < "2020-01-01".length() ? OptionalLong.empty() : times.utc(text);
     }
 }

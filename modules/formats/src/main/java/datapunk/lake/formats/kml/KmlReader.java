@@ -4,7 +4,9 @@ import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.ReadOptions.Option;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.formats.xml.XmlDocument;
 import datapunk.lake.formats.xml.XmlRoot;
 import datapunk.lake.model.Feed;
@@ -37,6 +39,17 @@ public final class KmlReader implements FormatReader {
                 "the looks of the map, what is linked from it, and values of a track that are no measurement of the lake");
     }
 
+    /** Version 2 reads on after a value that is too deep or too long, and guesses undeclared encodings. */
+    @Override
+    public int version() {
+        return 2;
+    }
+
+    @Override
+    public Set<Option> options() {
+        return Set.of(Option.ZONE, Option.ENCODING);
+    }
+
     @Override
     public int certainty(ContentHead head) {
         String root = XmlRoot.of(head).name();
@@ -48,6 +61,7 @@ public final class KmlReader implements FormatReader {
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        XmlDocument.read(content.bytes(), sink, xml -> new KmlParser(xml, sink).read());
+        var times = new ZonelessTimes(content.options(), sink);
+        XmlDocument.read(content, sink, xml -> new KmlParser(xml, times, sink).read());
     }
 }

@@ -2,6 +2,7 @@ package datapunk.lake.formats.kml;
 
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.TimestampParser;
+import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.formats.xml.DecimalNumbers;
 import datapunk.lake.formats.xml.MeasuredFields;
 import datapunk.lake.formats.xml.PathBuilder;
@@ -11,7 +12,6 @@ import datapunk.lake.formats.xml.XmlFields;
 import datapunk.lake.model.ActivitySamples;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.PositionRecord;
-import datapunk.lake.model.RecordFlags;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +27,7 @@ final class KmlTrack {
     private static final Point PAUSE = new Point(0, 0, 0, 0);
     private static final XmlFields NO_FIELDS = new XmlFields();
 
+    private final ZonelessTimes zoneless;
     private final Sink sink;
     private final XmlCursor xml;
     private final TimestampParser parser = new TimestampParser();
@@ -44,7 +45,8 @@ final class KmlTrack {
     private record Point(long lon, long lat, double altitude, long position) {}
 
     /** @param placemark learns the times of the fixes */
-    KmlTrack(XmlCursor xml, Sink sink, KmlPlacemark placemark) {
+    KmlTrack(XmlCursor xml, ZonelessTimes zoneless, Sink sink, KmlPlacemark placemark) {
+        this.zoneless = zoneless;
         this.placemark = placemark;
         this.xml = xml;
         this.sink = sink;
@@ -60,7 +62,7 @@ final class KmlTrack {
 
     void addTime(String text) {
         if (parser.parse(text.strip())) {
-            times.add(parser.millis(), parser.hasZone());
+            times.add(zoneless.utc(parser), parser.hasZone());
         } else {
             times.addInvalid();
         }
@@ -122,7 +124,7 @@ final class KmlTrack {
                 null,
                 ActivitySamples.NONE,
                 null,
-                coordinateTimes.isZoned() ? 0 : RecordFlags.TIME_ASSUMED_UTC,
+                zoneless.flags(coordinateTimes.isZoned()),
                 point.position()));
     }
 

@@ -2,7 +2,7 @@ package datapunk.lake.formats.tcx;
 
 import datapunk.lake.formats.AttributesBuilder;
 import datapunk.lake.formats.Sink;
-import datapunk.lake.formats.TimestampParser;
+import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.formats.xml.DecimalNumbers;
 import datapunk.lake.formats.xml.PathBuilder;
 import datapunk.lake.formats.xml.XmlCursor;
@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 final class TcxParser {
     private static final int MAX_TEXT = 16 * 1024;
     private static final int MAX_LAPS_TEXT = 1 << 20;
-    private static final int MAX_DEPTH = 100;
 
     private final XmlCursor xml;
     private final Sink sink;
-    private final TcxPoint point = new TcxPoint();
+    private final ZonelessTimes times;
+    private final TcxPoint point;
     private final PathBuilder path = new PathBuilder(TcxReader.FEED);
     /** Of the activity or course. */
     private final XmlFields fields = new XmlFields();
@@ -44,7 +44,9 @@ final class TcxParser {
     private long first;
     private long last;
 
-    TcxParser(XmlCursor xml, Sink sink) {
+    TcxParser(XmlCursor xml, ZonelessTimes times, Sink sink) {
+        this.times = times;
+        this.point = new TcxPoint(times);
         this.xml = xml;
         this.sink = sink;
     }
@@ -61,9 +63,7 @@ final class TcxParser {
     private void start(String name) {
         text.setLength(0);
         leaf = true;
-        if (parents.size() < MAX_DEPTH) {
-            parents.push(name);
-        }
+        parents.push(name);
         switch (name) {
             case "Activity", "Course" -> {
                 finishContainer();
@@ -85,6 +85,7 @@ final class TcxParser {
             }
             case "Trackpoint", "CoursePoint" -> {
                 sink.count(name);
+                xml.rejectIfOverLimit(sink, position);
                 pointElement = name;
                 point.begin(xml.position());
             }
@@ -133,6 +134,9 @@ final class TcxParser {
 
     private void finishTrackpoint() {
         pointElement = "";
+        if (xml.rejectIfOverLimit(sink, point.position())) {
+            return;
+        }
         point.complete();
         boolean done = container.equals("Activity");
         if (done && point.isTimed()) {
@@ -158,6 +162,9 @@ final class TcxParser {
 
     private void finishCoursePoint() {
         pointElement = "";
+        if (xml.rejectIfOverLimit(sink, point.position())) {
+            return;
+        }
         point.complete();
         if (point.rejectReason().isEmpty() && point.isPlaced()) {
             point.emitPlace(sink);
@@ -192,8 +199,8 @@ final class TcxParser {
         }
     }
 
-    private static OptionalLong time(@Nullable String text) {
-        return text == null ? OptionalLong.empty() : TimestampParser.millis(text);
+    private OptionalLong time(@Nullable String text) {
+        return text == null ? OptionalLong.empty() : times.utc(text);
     }
 
     private void finishPath() {

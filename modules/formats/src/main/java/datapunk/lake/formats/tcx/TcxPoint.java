@@ -2,6 +2,7 @@ package datapunk.lake.formats.tcx;
 
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.TimestampParser;
+import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.formats.xml.MeasuredFields;
 import datapunk.lake.formats.xml.PathBuilder;
 import datapunk.lake.formats.xml.StatedPosition;
@@ -11,7 +12,6 @@ import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.MeasurementRecord;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.PositionRecord;
-import datapunk.lake.model.RecordFlags;
 import datapunk.lake.model.Shape;
 import datapunk.lake.model.Span;
 import datapunk.lake.model.Texts;
@@ -25,6 +25,8 @@ final class TcxPoint {
     private final XmlFields fields = new XmlFields();
     private final StatedPosition stated = new StatedPosition();
     private final TimestampParser time = new TimestampParser();
+    private final ZonelessTimes times;
+    private long millis;
     private long position;
     private boolean timed;
     private boolean placed;
@@ -32,6 +34,10 @@ final class TcxPoint {
     private String rejectField = "";
     private double distance = Double.NaN;
     private long distanceTime;
+
+    TcxPoint(ZonelessTimes times) {
+        this.times = times;
+    }
 
     /** Begins an activity, in which the way is counted from its start. */
     void beginActivity() {
@@ -51,6 +57,7 @@ final class TcxPoint {
     void complete() {
         String text = fields.get("Time");
         timed = text != null && time.parse(text);
+        millis = timed ? times.utc(time) : 0;
         placed = fields.get(LONGITUDE) != null || fields.get(LATITUDE) != null;
         rejectReason = "";
         rejectField = "";
@@ -87,7 +94,7 @@ final class TcxPoint {
 
     /** UTC milliseconds; only valid when {@link #isTimed}. */
     long time() {
-        return time.millis();
+        return millis;
     }
 
     /** Byte offset of its element. */
@@ -139,7 +146,7 @@ final class TcxPoint {
                 null,
                 ActivitySamples.NONE,
                 fields.json(),
-                time.hasZone() ? 0 : RecordFlags.TIME_ASSUMED_UTC,
+                times.flags(time.hasZone()),
                 position));
     }
 

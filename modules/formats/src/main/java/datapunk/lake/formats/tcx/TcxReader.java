@@ -4,11 +4,14 @@ import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.ReadOptions.Option;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.formats.xml.XmlDocument;
 import datapunk.lake.formats.xml.XmlRoot;
 import datapunk.lake.model.Feed;
 import java.io.IOException;
+import java.util.Set;
 
 /**
  * Reads Training Center XML of Garmin and others. An activity is a workout with its laps as attributes. Its track points
@@ -32,15 +35,20 @@ public final class TcxReader implements FormatReader {
                 "");
     }
 
-    /** Version 2 sums up the laps of a workout, names it, and states speeds and ways where no position is known. */
-    @Override
-    public int version() {
-        return 2;
-    }
-
     @Override
     public boolean readsWholeFolders() {
         return true;
+    }
+
+    /** Version 3 reads on after a value that is too deep or too long, and guesses undeclared encodings. */
+    @Override
+    public int version() {
+        return 3;
+    }
+
+    @Override
+    public Set<Option> options() {
+        return Set.of(Option.ZONE, Option.ENCODING);
     }
 
     @Override
@@ -50,6 +58,7 @@ public final class TcxReader implements FormatReader {
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        XmlDocument.read(content.bytes(), sink, xml -> new TcxParser(xml, sink).read());
+        var times = new ZonelessTimes(content.options(), sink);
+        XmlDocument.read(content, sink, xml -> new TcxParser(xml, times, sink).read());
     }
 }

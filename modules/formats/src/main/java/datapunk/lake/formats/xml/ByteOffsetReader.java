@@ -1,9 +1,12 @@
 package datapunk.lake.formats.xml;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
 
 /**
  * Turns each byte into the character with the same number, so that positions in an XML content are byte offsets in any
@@ -12,6 +15,9 @@ import java.nio.charset.StandardCharsets;
 final class ByteOffsetReader extends Reader {
     private static final int RING = 1 << 17;
 
+    /** An attribute value is cut where its tag reaches this many bytes. */
+    private static final int LONG_TAG = 1 << 16;
+
     private final InputStream in;
     private final TagFinder tags = new TagFinder();
     private final byte[] ring = new byte[RING];
@@ -19,9 +25,16 @@ final class ByteOffsetReader extends Reader {
     private long total;
     private boolean started;
 
+    /** How far a long tag has been searched for quotes, and what is open there. */
+    private long scanned;
+
+    private int quote;
+    private boolean inReference;
+    private final Deque<Long> shortened = new ArrayDeque<>();
+
     /** Reads a content; a byte order mark and white space at its beginning are skipped. */
     ByteOffsetReader(InputStream in) {
-        this.in = in;
+        this.in = new BufferedInputStream(in);
     }
 
     @Override
@@ -32,16 +45,55 @@ final class ByteOffsetReader extends Reader {
         if (bytes.length < len) {
             bytes = new byte[len];
         }
-        int n = started ? in.read(bytes, 0, len) : readFirst();
+        int n = !started ? readFirst() : isInLongTag() ? readLongTag() : in.read(bytes, 0, len);
         for (int i = 0; i < n; i++) {
             chars[off + i] = (char) (bytes[i] & 0xff);
         }
         tags.accept(bytes, n, total);
         keep(n);
         if (tags.tooLong()) {
-            throw new IOException("a tag, comment or section longer than " + TagFinder.MAX_TAG_BYTES + " bytes");
+            throw new IOException("a tag or comment longer than " + TagFinder.MAX_TAG_BYTES + " bytes");
         }
         return n <= 0 ? -1 : n;
+    }
+
+    private boolean isInLongTag() {
+        long tag = tags.openTag();
+        return tag >= 0 && total - tag >= LONG_TAG && total - tag < RING - LONG_TAG / 2;
+    }
+
+    /** Reads one byte of a long tag. An attribute value is cut, because the parser would hold all of it in memory. */
+    private int readLongTag() throws IOException {
+        long tag = tags.openTag();
+        if (scanned < tag) {
+            scanned = tag;
+            quote = 0;
+        }
+        for (; scanned < total; scanned++) {
+            int b = ring[(int) (scanned & (RING - 1))];
+            quote = quote == 0 && (b == '"' || b == '\'') ? b : b == quote ? 0 : quote;
+            inReference = b == '&' || (inReference && b != ';');
+        }
+        int b = in.read();
+        if (quote != 0 && !inReference) {
+            shortened.add(tag);
+            for (; b >= 0 && b != quote && b != '<'; b = in.read()) {
+                ring[(int) (total++ & (RING - 1))] = (byte) b;
+                tags.skipped(1);
+            }
+            scanned = total;
+        }
+        bytes[0] = (byte) b;
+        return b < 0 ? -1 : 1;
+    }
+
+    /** Whether a value was cut in the start tag at this offset. To be asked for each tag in turn. */
+    boolean wasShortened(long tag) {
+        boolean found = false;
+        while (!shortened.isEmpty() && shortened.element() <= tag) {
+            found |= shortened.remove() == tag;
+        }
+        return found;
     }
 
     private void keep(int length) {

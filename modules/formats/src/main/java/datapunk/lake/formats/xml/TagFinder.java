@@ -5,7 +5,7 @@ package datapunk.lake.formats.xml;
  * offset found here belongs to the n-th element that the parser reports.
  */
 final class TagFinder {
-    /** Most bytes of a tag, comment or section, which the parser holds in memory. */
+    /** Most bytes of a tag or comment, which the parser holds in memory. */
     static final int MAX_TAG_BYTES = 1 << 20;
 
     private static final int MAX_PENDING = 1 << 14;
@@ -26,6 +26,7 @@ final class TagFinder {
     private int next;
     private State state = State.TEXT;
     private long tagStart;
+    private long skippedInTag;
     private int depth;
     private int secondLast;
     private int last;
@@ -39,6 +40,7 @@ final class TagFinder {
                 i = indexOfTag(bytes, i, length);
                 if (i < length) {
                     state = State.OPENED;
+                    skippedInTag = 0;
                     tagStart = offset + i;
                 }
             } else if (state == State.TAG) {
@@ -54,7 +56,9 @@ final class TagFinder {
                 last = bytes[i++];
             }
         }
-        tooLong |= state != State.TEXT && offset + length - tagStart > MAX_TAG_BYTES;
+        tooLong |= state != State.TEXT
+                && state != State.SECTION
+                && offset + length - tagStart - skippedInTag > MAX_TAG_BYTES;
     }
 
     private static int indexOfTag(byte[] bytes, int from, int to) {
@@ -115,7 +119,17 @@ final class TagFinder {
         }
     }
 
-    /** Whether a tag, comment or section was longer than {@link #MAX_TAG_BYTES}. */
+    /** Byte offset of the tag that has not ended yet, or -1. */
+    long openTag() {
+        return state == State.TAG ? tagStart : -1;
+    }
+
+    /** Notes that this many bytes of the open tag were left out, so that they do not count for its length. */
+    void skipped(long bytes) {
+        skippedInTag += bytes;
+    }
+
+    /** Whether a tag or comment was longer than {@link #MAX_TAG_BYTES}. */
     boolean tooLong() {
         return tooLong;
     }

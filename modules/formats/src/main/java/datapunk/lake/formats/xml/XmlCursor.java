@@ -1,9 +1,9 @@
 package datapunk.lake.formats.xml;
 
+import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.text.TextDecoder;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.function.Consumer;
 import javax.xml.stream.XMLInputFactory;
@@ -17,10 +17,23 @@ import org.jspecify.annotations.Nullable;
  * entities are ignored. Positions are byte offsets.
  */
 public final class XmlCursor {
+    /** Elements below this depth are skipped, and the record that has them is rejected. */
+    private static final int MAX_DEPTH = 100;
+    /** The parser needs memory for each open element, so it gives up at this depth. */
+    private static final int MAX_PARSER_DEPTH = 1_250_000;
+    /** A record with a longer text, in bytes, is rejected. */
+    private static final int MAX_TEXT = 1 << 20;
+
     private final ByteOffsetReader chars;
-    private final Charset charset;
+    private final String encoding;
+    private final TextDecoder decoder;
     private final XMLStreamReader reader;
     private long position;
+    private int depth;
+    private long textLength;
+    private String violation = "";
+    private String violatingElement = "";
+    private String element = "";
 
     /** The rest of the XML cannot be read. */
     public static final class DamagedXmlException extends Exception {
@@ -36,10 +49,11 @@ public final class XmlCursor {
         }
     }
 
-    /** Reads this content. @param charset encoding of its texts, an extension of ASCII */
-    XmlCursor(InputStream in, Charset charset) throws DamagedXmlException {
+    /** Reads this content. @param encoding the declared one, an extension of ASCII; or empty */
+    XmlCursor(InputStream in, String encoding, TextDecoder decoder) throws DamagedXmlException {
         this.chars = new ByteOffsetReader(in);
-        this.charset = charset;
+        this.encoding = encoding;
+        this.decoder = decoder;
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
@@ -48,6 +62,8 @@ public final class XmlCursor {
         // These count each "&amp;" of a long file. Without document types, no entity can be longer than it looks.
         factory.setProperty("jdk.xml.maxGeneralEntitySizeLimit", 0);
         factory.setProperty("jdk.xml.totalEntitySizeLimit", 0);
+        factory.setProperty("jdk.xml.maxElementDepth", 0);
+        factory.setProperty("jdk.xml.cdataChunkSize", 1 << 14);
         try {
             reader = factory.createXMLStreamReader(chars);
         } catch (XMLStreamException e) {
@@ -68,12 +84,58 @@ public final class XmlCursor {
             throws IOException, DamagedXmlException {
         for (int event = next(); event != XMLStreamConstants.END_DOCUMENT; event = next()) {
             switch (event) {
-                case XMLStreamConstants.START_ELEMENT -> start.accept(name());
-                case XMLStreamConstants.END_ELEMENT -> end.accept(name());
-                case XMLStreamConstants.CHARACTERS, XMLStreamConstants.CDATA, XMLStreamConstants.SPACE -> text.run();
+                case XMLStreamConstants.START_ELEMENT -> start(start);
+                case XMLStreamConstants.END_ELEMENT -> {
+                    if (depth-- <= MAX_DEPTH) {
+                        end.accept(name());
+                    }
+                    textLength = 0;
+                }
+                case XMLStreamConstants.CHARACTERS, XMLStreamConstants.CDATA, XMLStreamConstants.SPACE -> {
+                    if (depth <= MAX_DEPTH) {
+                        text.run();
+                    }
+                }
                 default -> {}
             }
         }
+    }
+
+    private void start(Consumer<String> start) throws DamagedXmlException {
+        textLength = 0;
+        if (++depth <= MAX_DEPTH) {
+            element = name();
+            start.accept(element);
+            if (chars.wasShortened(position)) {
+                violate("value-too-long");
+            }
+        } else if (depth > MAX_PARSER_DEPTH) {
+            throw damage(String.format(Locale.ROOT, "elements are nested more than %,d levels deep", MAX_PARSER_DEPTH));
+        } else {
+            violate("value-too-deep");
+        }
+    }
+
+    private void violate(String reason) {
+        if (violation.isEmpty()) {
+            violation = reason;
+            violatingElement = element;
+        }
+    }
+
+    /**
+     * Rejects a record if a value since the last call was too deep or too long.
+     *
+     * @param start byte offset of the record
+     * @return whether it was rejected
+     */
+    public boolean rejectIfOverLimit(Sink sink, long start) {
+        if (violation.isEmpty()) {
+            return false;
+        }
+        sink.reject(violation, violatingElement, start, fragment(start));
+        violation = "";
+        return true;
     }
 
     private int next() throws IOException, DamagedXmlException {
@@ -117,6 +179,10 @@ public final class XmlCursor {
 
     /** Adds the text of the event to the builder, up to its limit. */
     public void text(StringBuilder out, int limit) {
+        textLength += reader.getTextLength();
+        if (textLength > MAX_TEXT && limit <= MAX_TEXT && !reader.isWhiteSpace()) {
+            violate("value-too-long");
+        }
         int n = Math.min(reader.getTextLength(), limit - out.length());
         if (n > 0) {
             out.append(reader.getTextCharacters(), reader.getTextStart(), n);
@@ -133,13 +199,13 @@ public final class XmlCursor {
             return raw;
         }
         if (bits < 256) {
-            return new String(raw.getBytes(StandardCharsets.ISO_8859_1), charset);
+            return decoder.decodeLatin1(raw, encoding);
         }
         var out = new StringBuilder();
         int from = 0;
         for (int i = 0; i <= raw.length(); i++) {
             if (i == raw.length() || raw.charAt(i) > 255) {
-                out.append(new String(raw.substring(from, i).getBytes(StandardCharsets.ISO_8859_1), charset));
+                out.append(decoder.decodeLatin1(raw.substring(from, i), encoding));
                 out.append(i < raw.length() ? raw.charAt(i) : "");
                 from = i + 1;
             }

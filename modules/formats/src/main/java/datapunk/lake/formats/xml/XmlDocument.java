@@ -1,15 +1,15 @@
 package datapunk.lake.formats.xml;
 
+import datapunk.lake.formats.Content;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.Utf16ToUtf8InputStream;
+import datapunk.lake.formats.text.Charsets;
+import datapunk.lake.formats.text.TextDecoder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
-import java.nio.charset.Charset;
-import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.StandardCharsets;
-import java.nio.charset.UnsupportedCharsetException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -28,28 +28,37 @@ public final class XmlDocument {
     }
 
     /** Reads a content and reports to the sink when its end cannot be reached. */
-    public static void read(InputStream in, Sink sink, ElementParser parser) throws IOException {
+    public static void read(Content content, Sink sink, ElementParser parser) throws IOException {
+        InputStream in = content.bytes();
+        var decoder = new TextDecoder(content.options(), sink);
         byte[] head = in.readNBytes(DECLARATION_BYTES);
         var whole = new SequenceInputStream(new ByteArrayInputStream(head), in);
         try {
             if (head.length > 1 && Utf16ToUtf8InputStream.isUtf16(head[0] & 0xff, head[1] & 0xff)) {
-                parser.read(new XmlCursor(new Utf16ToUtf8InputStream(whole), StandardCharsets.UTF_8));
+                read(new XmlCursor(new Utf16ToUtf8InputStream(whole), "utf-8", decoder), sink, parser);
             } else {
-                parser.read(new XmlCursor(whole, charset(head)));
+                read(new XmlCursor(whole, encoding(head), decoder), sink, parser);
             }
         } catch (XmlCursor.DamagedXmlException e) {
             sink.partial("The XML cannot be read on: " + e.getMessage() + ". Everything before it was kept.");
         }
     }
 
-    private static Charset charset(byte[] head) {
+    private static void read(XmlCursor xml, Sink sink, ElementParser parser)
+            throws IOException, XmlCursor.DamagedXmlException {
+        parser.read(xml);
+        xml.rejectIfOverLimit(sink, xml.position());
+    }
+
+    /** The declared encoding, or empty. A declaration that can be read as ASCII is not in UTF-16, whatever it says. */
+    private static String encoding(byte[] head) {
         String text = new String(head, StandardCharsets.ISO_8859_1);
         Matcher encoding = ENCODING.matcher(text.substring(Math.max(text.indexOf('<'), 0)));
-        try {
-            Charset charset = encoding.find() ? Charset.forName(encoding.group(1)) : StandardCharsets.UTF_8;
-            return charset.name().startsWith("UTF-16") ? StandardCharsets.UTF_8 : charset;
-        } catch (IllegalCharsetNameException | UnsupportedCharsetException e) {
-            return StandardCharsets.UTF_8;
-        }
+        String label = encoding.find() ? encoding.group(1) : "";
+        return Charsets.forLabel(label)
+                        .filter(charset -> charset.name().startsWith("UTF-16"))
+                        .isPresent()
+                ? ""
+                : label;
     }
 }

@@ -279,7 +279,7 @@ final class GpxReaderTest {
 
     @Test
     void aTagWithoutEndStopsTheReading() {
-        CollectingSink read = points(point("1", "2", NOON), "<trkpt lat='" + "1".repeat(3_000_000) + "'/>");
+        CollectingSink read = points(point("1", "2", NOON), "<trkpt lat='" + "1".repeat(3_000_000));
         assertEquals(1, read.positions().size());
         assertEquals(1, read.partial.size());
     }
