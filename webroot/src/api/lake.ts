@@ -58,12 +58,12 @@ const inWords = <T extends { name: string }>(place: T): T => ({ ...place, name: 
 export const diary = async (p: Period, signal?: AbortSignal): Promise<DiaryDay[]> =>
   (await getJson<{ diary: DiaryDay[] }>(`/api/diary${query({ from: p.from, to: p.to })}`, signal)).diary.map((d) => ({ ...d, stays: d.stays.map((s) => ({ ...s, place: inWords(s.place) })) }))
 
-/** What was read, written, seen and done in some days. @param zone time zone of appointments without one */
+/** What was read, written, seen and done in some days. @param zone time zone of times without one, on days when the user's is unknown */
 export const entries = async (p: Period, zone: string, signal?: AbortSignal): Promise<Entry[]> =>
   (await getJson<{ entries: Entry[] }>(`/api/entries${query({ ...p, zone })}`, signal)).entries
 
 /** On which days there are entries, the latest first. */
-export const entryDays = async (): Promise<{ day: string; count: number }[]> => (await getJson<{ days: { day: string; count: number }[] }>('/api/entry-days')).days
+export const entryDays = async (zone: string): Promise<{ day: string; count: number }[]> => (await getJson<{ days: { day: string; count: number }[] }>(`/api/entry-days${query({ zone })}`)).days
 
 export const entry = (id: string, zone: string, signal?: AbortSignal) => getJson<Entry & { statements: Statement[] }>(`/api/entries/${id}${query({ zone })}`, signal)
 

@@ -13,7 +13,7 @@
   import ShoppingBag from '@lucide/svelte/icons/shopping-bag'
   import type { Entry } from '../api/types'
   import { type Family, familyOf, nameOf, type Row, rowsOf } from '../logic/entries'
-  import { clock } from '../logic/format'
+  import { entryClock, entryZoneLabel } from '../logic/entry-time'
   import { w } from '../words'
 
   interface Props {
@@ -49,6 +49,10 @@
     if (family === 'sleep') return w.entries.slept((e.end ?? e.start) - e.start)
     return title
   }
+  function zoneNote(e: Entry): string {
+    const label = entryZoneLabel(e, zone)
+    return label && ` (${label})`
+  }
   const toggle = (row: Row) => (unfolded = unfolded.includes(row.family) ? unfolded.filter((f) => f !== row.family) : [...unfolded, row.family])
 </script>
 
@@ -56,7 +60,7 @@
   {@const Icon = ICONS[familyOf(e)]}
   <li class:inner={isInner} class:open={open?.id === e.id}>
     <button onclick={(event) => onopen(e, event.currentTarget)} aria-haspopup="dialog" data-testid="entry">
-      <time>{e.wholeDay ? '' : clock(e.start, zone)}</time><Icon size={18} strokeWidth={1.75} aria-hidden="true" /><span>{tell(e)}</span>
+      <time>{e.wholeDay ? '' : entryClock(e, zone)}</time><Icon size={18} strokeWidth={1.75} aria-hidden="true" /><span>{tell(e)}{zoneNote(e)}</span>
     </button>
   </li>
 {/snippet}
@@ -71,7 +75,7 @@
       {@const isOpen = unfolded.includes(row.family)}
       <li>
         <button onclick={() => toggle(row)} aria-expanded={isOpen} data-testid="folded">
-          <time>{clock(row.at, zone)}</time><Icon size={18} strokeWidth={1.75} aria-hidden="true" /><span>{w.entries.many[row.family](row.entries.length)}</span>
+          <time>{first ? entryClock(first, zone) : ''}</time><Icon size={18} strokeWidth={1.75} aria-hidden="true" /><span>{w.entries.many[row.family](row.entries.length)}{first ? zoneNote(first) : ''}</span>
         </button>
       </li>
       {#if isOpen}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import Plus from '@lucide/svelte/icons/plus'
   import * as api from '../api/lake'
-  import { count, dayOf, isoOf, longDay, today, weekdayName } from '../logic/format'
+  import { count, dayOf, hereOn, isoOf, longDay, today, weekdayName } from '../logic/format'
   import Rich from '../parts/Rich.svelte'
   import { lake } from '../state/lake.svelte'
   import { href } from '../state/router.svelte'
@@ -14,7 +14,7 @@
 
   $effect(() => {
     void lake.dataVersion
-    api.entryDays().then((all) => (days = all.filter((d) => d.day <= isoOf(today()))), (e: unknown) => lake.report(e))
+    api.entryDays(hereOn(today()).zone).then((all) => (days = all.filter((d) => d.day <= isoOf(today()))), (e: unknown) => lake.report(e))
   })
 </script>
 

@@ -2,21 +2,31 @@ package datapunk.lake.bus.store;
 
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Questions about what a person read, wrote, saw and did. */
 public final class EntryQuestions {
+    /** Stays and fixes decide the zone of a time that has none. */
+    private static final Scope SCOPE = Scope.of(
+            Period.ALWAYS,
+            Stream.concat(
+                            ObservationKind.ENTRIES.stream(),
+                            Stream.of(ObservationKind.STAY, ObservationKind.MOVE, ObservationKind.FIX))
+                    .collect(Collectors.toSet()));
+
     private EntryQuestions() {}
 
     /**
      * What was read, written, seen and done: mails, photos, notes, workouts. Each is told once, whoever states it.
      *
      * @param period what overlaps it
-     * @param zone time zone of what has no own, such as {@code Europe/Berlin}
+     * @param zone time zone of times without one on days when the user's zone is unknown, such as {@code Europe/Berlin}
      */
     public record Entries(Owner owner, Period period, String zone) implements Question {
         @Override
         public Scope scope() {
-            return Scope.of(Period.ALWAYS, ObservationKind.ENTRIES);
+            return SCOPE;
         }
 
         @Override
@@ -25,11 +35,16 @@ public final class EntryQuestions {
         }
     }
 
-    /** On which days there are entries, for a life of which no places are known. */
-    public record EntryDays(Owner owner) implements Question {
+    /** On which days there are entries, for a life of which no places are known. @param zone that the days are in */
+    public record EntryDays(Owner owner, String zone) implements Question {
+        /** The UTC days. */
+        public EntryDays(Owner owner) {
+            this(owner, "UTC");
+        }
+
         @Override
         public Scope scope() {
-            return Scope.of(Period.ALWAYS, ObservationKind.ENTRIES);
+            return SCOPE;
         }
 
         @Override

@@ -9,11 +9,13 @@ import datapunk.lake.store.query.scan.LakeSnapshot;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Answers {@link Question.Day}: all fixes and items of one UTC day. */
 final class DayAnswer {
+    /** If there are more, the answer has the cursor at which {@code /api/shapes} continues. */
     private static final int MAX_ITEMS = 100_000;
 
     /** More than one a second. Many phones have more; the answer then says where the points go on. */
@@ -23,7 +25,7 @@ final class DayAnswer {
 
     static Answer of(LakeSnapshot snapshot, Question.Day question) {
         ItemScan.requireRoom(snapshot, question.period());
-        Supplier<RowSet<Row>> items = ItemScan.begin(snapshot, Wanted.all(question.period(), MAX_ITEMS));
+        Supplier<RowSet<Row>> items = ItemScan.begin(snapshot, Wanted.all(question.period(), MAX_ITEMS + 1));
         var fixes = new PointsAnswer(
                 snapshot,
                 new Question.Points(
@@ -40,8 +42,14 @@ final class DayAnswer {
             out.writeObjectFieldStart("fixes");
             fixes.writePage(out);
             out.writeEndObject();
+            List<Row> found = items.get().stream().toList();
+            if (found.size() > MAX_ITEMS) {
+                out.writeStringField(
+                        "features_next",
+                        ItemScan.Cursor.of(found.get(MAX_ITEMS - 1)).text());
+            }
             out.writeArrayFieldStart("features");
-            ShapesAnswer.write(out, items.get());
+            ShapesAnswer.write(out, found.subList(0, Math.min(found.size(), MAX_ITEMS)));
             out.writeEndArray();
         });
     }

@@ -32,7 +32,8 @@ public final class Schema {
             "V018_events",
             "V019_senders",
             "V020_read_options",
-            "V021_deleted_originals");
+            "V021_deleted_originals",
+            "V022_file_names");
 
     private Schema() {}
 

@@ -4,18 +4,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
  * Finds what several sources state of one thing: a ride that a watch, a phone and a website recorded, a film in the
- * histories of a website and of the browser, a photo and its description. The order of the entries does not matter.
+ * histories of a website and of the browser. The order of the entries does not matter. Photos are matched by {@link
+ * PhotoMatcher}.
  */
 public final class EntryMerger {
     /** Two products note one visit to a page within this time, milliseconds. */
     private static final long SAME_VISIT = 5_000;
-    /** Two programs state the time of one photo as exactly. */
-    private static final long SAME_PICTURE = 2_000;
     /** Share of the time of both recordings in which they overlap, if they are of one workout. */
     private static final double SAME_WORKOUT = 0.7;
     /** Who sleeps again within this time has had one night. */
@@ -61,14 +59,17 @@ public final class EntryMerger {
     }
 
     private static boolean isNear(List<Entry> thing, Entry entry) {
-        return entry.start() - thing.getLast().start() <= FAR || thing.getLast().end() + AWAKE >= entry.start();
+        long apart = entry.start() - thing.getLast().start();
+        return switch (entry.kind()) {
+            case WORKOUT, SLEEP -> apart <= FAR || thing.getLast().end() + AWAKE >= entry.start();
+            default -> apart <= SAME_VISIT;
+        };
     }
 
     /** What things have in common that may be the same. */
     private static String likeness(Entry entry) {
         return switch (entry.kind()) {
             case WORKOUT, SLEEP -> entry.kind().code();
-            case MEDIA -> "media " + fileName(entry.title());
             case EVENT -> "event " + entry.title().strip();
             case WATCH, SEARCH, WEB_VISIT, APP_USE ->
                 "page " + (entry.link().isEmpty() ? entry.id() : page(entry.link()));
@@ -83,23 +84,9 @@ public final class EntryMerger {
                 Sport.of(a.title()).agreesWith(Sport.of(b.title()))
                         && a.overlap(b) >= SAME_WORKOUT * Math.max(1, Math.max(a.length(), b.length()));
             case SLEEP -> b.start() - a.end() <= AWAKE;
-            case MEDIA -> !a.source().equals(b.source()) && isSamePicture(apart);
             case EVENT -> apart == 0 && a.end() == b.end();
             default -> !a.source().equals(b.source()) && apart <= SAME_VISIT;
         };
-    }
-
-    /** A camera knows no time zone: its times may be whole quarters of an hour from those of others. */
-    private static boolean isSamePicture(long apart) {
-        long rest = apart % QUARTER;
-        return apart <= FAR + SAME_PICTURE && Math.min(rest, QUARTER - rest) <= SAME_PICTURE;
-    }
-
-    /** The name of a picture without its folder, its extension and what programs add to copies. */
-    private static String fileName(String name) {
-        String file = name.substring(name.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT);
-        int dot = file.lastIndexOf('.');
-        return dot > 0 ? file.substring(0, dot) : file;
     }
 
     /** A web address without its scheme, {@code www}, fragment and last slash. */

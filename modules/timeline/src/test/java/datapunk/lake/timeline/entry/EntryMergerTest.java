@@ -71,16 +71,6 @@ class EntryMergerTest {
     }
 
     @Test
-    void aPhotoAndItsDescriptionAreOneAlsoWhenTheCameraDidNotKnowTheTimeZone() {
-        assertEquals(
-                List.of(List.of("google.photos", "photo"), List.of("photo")),
-                told(
-                        entry("google.photos", ObservationKind.MEDIA, "10:00:00", 0, "IMG_1.jpg", ""),
-                        entry("photo", ObservationKind.MEDIA, "12:00:01", 0, "IMG_1.JPG", ""),
-                        entry("photo", ObservationKind.MEDIA, "12:07:00", 0, "IMG_1.JPG", "")));
-    }
-
-    @Test
     void thePhasesOfANightAreOneSleep() {
         assertEquals(
                 List.of(List.of("apple.health", "apple.health", "samsung.health"), List.of("apple.health")),

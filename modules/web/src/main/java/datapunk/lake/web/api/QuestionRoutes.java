@@ -37,7 +37,7 @@ public final class QuestionRoutes {
             new Route("/api/shapes", QuestionRoutes::shapes),
             new Route("/api/entries", QuestionRoutes::entries),
             new Route("/api/entries/:id", QuestionRoutes::entry),
-            new Route("/api/entry-days", (owner, params) -> new EntryQuestions.EntryDays(owner)),
+            new Route("/api/entry-days", (owner, params) -> new EntryQuestions.EntryDays(owner, zone(params))),
             new Route("/api/histogram", QuestionRoutes::histogram),
             new Route("/api/devices", (owner, params) -> new Question.Devices(owner)),
             new Route("/api/sources", (owner, params) -> new Question.Sources(owner)),

@@ -1,6 +1,7 @@
 package datapunk.lake.store.query.entry;
 
 import datapunk.lake.bus.store.Period;
+import datapunk.lake.geo.WallClock;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.Span;
 import datapunk.lake.store.query.scan.ItemScan;
@@ -10,8 +11,6 @@ import datapunk.lake.timeline.calendar.Series;
 import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Row;
 import java.time.DateTimeException;
-import java.time.Instant;
-import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -24,22 +23,22 @@ import java.util.OptionalLong;
 final class Appointments {
     /** Whole days and floating times begin up to so much earlier or later than if they were in UTC. */
     private static final long CONTEXT = Fix.DAY;
-    /** Nobody has more occurrences of one appointment in a month. */
-    private static final int MOST_OCCURRENCES = 1_000;
 
     private final Period period;
-    private final ZoneId viewer;
+    private final Whereabouts whereabouts;
+    private final EntryBudget budget;
     /** For each UID the occurrences that other items replace. */
     private final Map<String, String> replaced = new HashMap<>();
 
-    private Appointments(Period period, ZoneId viewer) {
+    private Appointments(Period period, Whereabouts whereabouts, EntryBudget budget) {
         this.period = period;
-        this.viewer = viewer;
+        this.whereabouts = whereabouts;
+        this.budget = budget;
     }
 
-    /** The appointments. @param viewer time zone of those that have none */
-    static List<Told> in(LakeSnapshot snapshot, Period period, ZoneId viewer) {
-        var appointments = new Appointments(period, viewer);
+    /** The appointments. */
+    static List<Told> in(LakeSnapshot snapshot, Period period, Whereabouts whereabouts, EntryBudget budget) {
+        var appointments = new Appointments(period, whereabouts, budget);
         List<Row> rows = new ArrayList<>();
         snapshot.rows("entry_events", ItemScan.time(period.from() - CONTEXT), ItemScan.time(period.to() + CONTEXT))
                 .forEach(rows::add);
@@ -84,22 +83,24 @@ final class Appointments {
                 text(stated, "RRULE"),
                 text(stated, "RDATE"),
                 exceptions);
+        Told first = Told.of(row);
         Occurrences.between(series, period.from() - CONTEXT, period.to() + CONTEXT)
-                .limit(MOST_OCCURRENCES)
-                .forEach(span -> {
-                    long start = instant(span.start().orElseThrow(), local);
-                    long stop = span.end().isPresent() ? instant(span.end().getAsLong(), local) : start;
-                    told.add(Told.of(row, start, stop, wholeDay));
+                .map(span -> occurrence(first, span, wholeDay))
+                .filter(occurrence -> Things.overlaps(occurrence.entry(), period))
+                .forEach(occurrence -> {
+                    budget.add(occurrence.length());
+                    told.add(occurrence);
                 });
     }
 
-    private long instant(long stated, boolean local) {
-        return local
-                ? LocalDateTime.ofInstant(Instant.ofEpochMilli(stated), ZoneOffset.UTC)
-                        .atZone(viewer)
-                        .toInstant()
-                        .toEpochMilli()
-                : stated;
+    /** A date is a day of the viewer; a floating time is wall-clock time. */
+    private Told occurrence(Told first, Span span, boolean wholeDay) {
+        long start = span.start().orElseThrow();
+        long end = span.end().orElse(start);
+        ZoneId viewer = whereabouts.viewer();
+        return wholeDay
+                ? first.at(WallClock.toInstant(start, viewer), WallClock.toInstant(end, viewer), true)
+                : first.at(start, end, false).converted(whereabouts);
     }
 
     private static ZoneId zone(String name) {

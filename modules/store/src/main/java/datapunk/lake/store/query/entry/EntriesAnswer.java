@@ -10,19 +10,18 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.store.query.json.JsonAnswer;
 import datapunk.lake.store.query.scan.ItemScan;
 import datapunk.lake.store.query.scan.LakeSnapshot;
-import io.vertx.core.json.JsonObject;
+import datapunk.lake.timeline.entry.Entry;
 import java.io.IOException;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** Answers what was read, written, seen and done in some days, in brief: each thing once, whoever states it. */
 public final class EntriesAnswer {
     private static final int MOST_DAYS = 32;
-    private static final int BRIEF = 300;
-    /** Numbers of a workout, see the readers of sports formats. */
-    private static final List<String> NUMBERS =
-            List.of("distanceMeters", "movingSeconds", "energyKcal", "averageHeartRate", "ascentMeters");
 
     private EntriesAnswer() {}
 
@@ -34,12 +33,13 @@ public final class EntriesAnswer {
             throw Fault.user("period-too-long", "Ask for at most " + MOST_DAYS + " days at once.")
                     .exception();
         }
-        List<List<Told>> things = Things.in(snapshot, period, ZoneId.of(question.zone()));
+        var whereabouts = new Whereabouts(snapshot, period, ZoneId.of(question.zone()));
+        List<List<Told>> things = Things.in(snapshot, period, whereabouts, new EntryBudget());
         return JsonAnswer.of(snapshot, 200 + 200 * things.size(), out -> {
             out.writeArrayFieldStart("entries");
             for (List<Told> thing : things) {
                 out.writeStartObject();
-                brief(out, thing);
+                brief(out, thing, whereabouts);
                 out.writeEndObject();
             }
             out.writeEndArray();
@@ -47,32 +47,32 @@ public final class EntriesAnswer {
     }
 
     /** Writes a thing in brief. What the most telling source does not state comes from the others. */
-    static void brief(JsonGenerator out, List<Told> thing) throws IOException {
+    static void brief(JsonGenerator out, List<Told> thing, Whereabouts whereabouts) throws IOException {
         Told best = thing.getFirst();
         long start = best.entry().start();
         out.writeStringField("id", ItemScan.Cursor.of(start, best.entry().id()).text());
         out.writeStringField("kind", best.entry().kind().code());
         out.writeNumberField("start", start);
         long end = thing.stream().mapToLong(told -> told.entry().end()).max().orElse(start);
-        if (end > start) {
+        if (end > start && best.entry().kind() != ObservationKind.MEDIA) {
             out.writeNumberField("end", end);
         }
         if (best.wholeDay()) {
             out.writeBooleanField("wholeDay", true);
         }
-        text(out, "title", first(thing, ItemScan.TITLE));
-        text(out, "text", first(thing, ItemScan.BODY));
-        for (Told told : thing) {
-            String[] people = told.row().getArrayOfStrings(ItemScan.PEOPLE);
-            if (people != null && people.length > 0) {
-                text(out, "person", people[0]);
-                break;
-            }
+        Optional<ZoneId> zone = best.wholeDay() ? Optional.empty() : zone(thing, whereabouts);
+        if (zone.isPresent()) {
+            out.writeStringField(
+                    "zone",
+                    zone.get().equals(ZoneOffset.UTC) ? "UTC" : zone.get().getId());
         }
-        String shape = first(thing, ItemScan.SHAPE);
-        if (shape.startsWith("{\"type\":\"Point\"")) {
+        text(out, "title", first(thing, told -> told.entry().title()));
+        text(out, "text", first(thing, told -> told.details().text()));
+        text(out, "person", first(thing, told -> told.details().person()));
+        String point = first(thing, told -> told.details().point());
+        if (!point.isEmpty()) {
             out.writeFieldName("at");
-            out.writeRawValue(shape.substring(shape.indexOf('['), shape.indexOf(']') + 1));
+            out.writeRawValue(point);
         }
         if (best.entry().kind() == ObservationKind.WORKOUT) {
             numbers(out, thing);
@@ -86,33 +86,40 @@ public final class EntriesAnswer {
         out.writeEndArray();
     }
 
-    private static String first(List<Told> thing, int column) {
-        for (Told told : thing) {
-            String text = told.row().getString(column);
-            if (text != null && !text.isBlank()) {
-                return text;
-            }
-        }
-        return "";
+    /** Where it happened: by the position of a photo or workout, else where the user was, else as it was recorded. */
+    private static Optional<ZoneId> zone(List<Told> thing, Whereabouts whereabouts) {
+        Entry entry = thing.getFirst().entry();
+        boolean isOnSite = entry.kind() == ObservationKind.MEDIA || entry.kind() == ObservationKind.WORKOUT;
+        return thing.stream()
+                .filter(_ -> isOnSite)
+                .flatMap(told -> told.details().zoneOfPoint().stream())
+                .findFirst()
+                .or(() -> whereabouts.at(entry.start()))
+                .or(() -> thing.stream()
+                        .flatMap(told -> told.details().recordedZone().stream())
+                        .findFirst());
+    }
+
+    private static String first(List<Told> thing, Function<Told, String> field) {
+        return thing.stream()
+                .map(field)
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     private static void text(JsonGenerator out, String name, String text) throws IOException {
         if (!text.isEmpty()) {
-            int length = text.offsetByCodePoints(0, Math.min(BRIEF, text.codePointCount(0, text.length())));
-            out.writeStringField(name, text.substring(0, length).strip());
+            out.writeStringField(name, text);
         }
     }
 
     private static void numbers(JsonGenerator out, List<Told> thing) throws IOException {
-        List<JsonObject> stated = thing.stream()
-                .map(told -> told.row().getString(ItemScan.ATTRIBUTES))
-                .filter(json -> json != null)
-                .map(JsonObject::new)
-                .toList();
-        for (String name : NUMBERS) {
-            for (JsonObject attributes : stated) {
-                if (attributes.getValue(name) instanceof Number number) {
-                    out.writeNumberField(name, number.doubleValue());
+        for (String name : Details.NUMBERS) {
+            for (Told told : thing) {
+                Double number = told.details().numbers().get(name);
+                if (number != null) {
+                    out.writeNumberField(name, number);
                     break;
                 }
             }

@@ -5,6 +5,7 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.EntryQuestions;
 import datapunk.lake.bus.store.Period;
+import datapunk.lake.model.ObservationKind;
 import datapunk.lake.store.query.json.JsonAnswer;
 import datapunk.lake.store.query.scan.ItemScan;
 import datapunk.lake.store.query.scan.LakeSnapshot;
@@ -25,37 +26,45 @@ public final class EntryAnswer {
         ItemScan.Cursor cursor = ItemScan.Cursor.parse(question.id());
         OffsetDateTime start = cursor.start();
         long at = start == null ? 0 : start.toInstant().toEpochMilli();
-        List<Told> thing = Things.in(snapshot, new Period(at, at + 1), ZoneId.of(question.zone())).stream()
+        var period = new Period(at, at + 1);
+        var whereabouts = new Whereabouts(snapshot, period, ZoneId.of(question.zone()));
+        List<Told> thing = Things.in(snapshot, period, whereabouts, new EntryBudget()).stream()
                 .filter(all -> all.stream().anyMatch(told -> told.entry().id().equals(cursor.id())))
                 .findFirst()
                 .orElseThrow(() -> Fault.missing(
                                 "entry-unknown", "There is no such entry any more; GET /api/entries lists them.")
                         .exception());
         return JsonAnswer.of(snapshot, 1 << 12, out -> {
-            EntriesAnswer.brief(out, thing);
+            EntriesAnswer.brief(out, thing, whereabouts);
             out.writeArrayFieldStart("statements");
             for (Told told : thing) {
-                out.writeStartObject();
-                statement(out, snapshot, told.row());
-                out.writeEndObject();
+                OffsetDateTime stored =
+                        told.stored().isPresent() ? ItemScan.time(told.stored().getAsLong()) : null;
+                for (Row row : snapshot.rows("entry_item", told.entry().id(), stored)) {
+                    out.writeStartObject();
+                    times(out, told, row, thing.getFirst().entry().start());
+                    statement(out, snapshot, row);
+                    out.writeEndObject();
+                }
             }
             out.writeEndArray();
         });
     }
 
+    /** The stored times, with wall-clock time converted. A file without a time has that of its entry. */
+    private static void times(JsonGenerator out, Told told, Row row, long entryStart) throws IOException {
+        boolean isConverted = told.details().isWallClock() && told.entry().kind() != ObservationKind.EVENT;
+        out.writeNumberField(
+                "start", isConverted ? told.entry().start() : told.stored().orElse(entryStart));
+        if (row.getOffsetDateTime(ItemScan.END) != null) {
+            out.writeNumberField("end", isConverted ? told.entry().end() : ItemScan.millis(row, ItemScan.END));
+        }
+    }
+
     private static void statement(JsonGenerator out, LakeSnapshot snapshot, Row row) throws IOException {
         out.writeStringField("source", row.getString(ItemScan.FEED));
-        out.writeNumberField("start", ItemScan.millis(row, ItemScan.START));
-        if (row.getOffsetDateTime(ItemScan.END) != null) {
-            out.writeNumberField("end", ItemScan.millis(row, ItemScan.END));
-        }
         text(out, "title", row.getString(ItemScan.TITLE));
-        if (row.getString(ItemScan.BODY) != null) {
-            for (Row whole :
-                    snapshot.rows("entry_text", row.getUUID(ItemScan.ID), row.getOffsetDateTime(ItemScan.START))) {
-                text(out, "text", whole.getString(0));
-            }
-        }
+        text(out, "text", row.getString(ItemScan.BODY));
         texts(out, "people", row.getArrayOfStrings(ItemScan.PEOPLE));
         texts(out, "links", row.getArrayOfStrings(ItemScan.LINKS));
         texts(out, "media", row.getArrayOfStrings(ItemScan.MEDIA));

@@ -3,61 +3,144 @@ package datapunk.lake.store.query.entry;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.store.query.scan.ItemScan;
+import datapunk.lake.store.query.scan.ItemScan.Cursor;
 import datapunk.lake.store.query.scan.ItemScan.Wanted;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.timeline.entry.Entry;
 import datapunk.lake.timeline.entry.EntryMerger;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
-import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What happened in some time, each thing with all that states it. */
 final class Things {
-    /** A photo may be stated so much earlier or later by a clock of another time zone, milliseconds. */
-    private static final long CONTEXT = 15 * 3_600_000;
-
-    /** Most rows that are read for one answer. */
-    private static final int MOST = 50_000;
+    /** A wall-clock time, or a time with an ambiguous zone, may be stored this much earlier or later, milliseconds. */
+    private static final long CONTEXT = 17 * 3_600_000L;
 
     private static final List<String> KINDS = ObservationKind.ENTRIES.stream()
-            .filter(kind -> kind != ObservationKind.EVENT)
+            .filter(kind -> kind != ObservationKind.EVENT && kind != ObservationKind.MEDIA)
             .map(ObservationKind::code)
             .toList();
 
+    private record Occurrence(UUID id, long start) {}
+
     private Things() {}
 
-    /** The things that overlap a period, the most telling statement first. @param viewer time zone of what has none */
-    static List<List<Told>> in(LakeSnapshot snapshot, Period period, ZoneId viewer) {
-        var wide = new Period(period.from() - CONTEXT, period.to() + CONTEXT);
-        Supplier<RowSet<Row>> rows = ItemScan.begin(snapshot, Wanted.brief(wide, KINDS, MOST));
-        List<Told> all = new ArrayList<>();
-        for (Row row : rows.get()) {
-            if (row.getOffsetDateTime(ItemScan.START) != null) {
-                all.add(Told.of(row));
-            }
-        }
+    /** The things that overlap a period in the order of their start, each with the most telling statement first. */
+    static List<List<Told>> in(LakeSnapshot snapshot, Period period, Whereabouts whereabouts, EntryBudget budget) {
+        List<Told> all = items(snapshot, period, whereabouts, budget);
         Set<String> ofOthers = snapshot.ofOthers(
                 all.stream().map(told -> told.entry().source()).toList());
         all.removeIf(told -> ofOthers.contains(told.entry().source()));
-        all.addAll(Appointments.in(snapshot, period, viewer));
+        removeAmbiguousCopies(all);
+        all.addAll(Appointments.in(snapshot, period, whereabouts, budget));
         Map<Entry, Told> byEntry = new HashMap<>();
         all.forEach(told -> byEntry.put(told.entry(), told));
-        return EntryMerger.merge(List.copyOf(byEntry.keySet())).stream()
+        Stream<List<Told>> things = EntryMerger.merge(List.copyOf(byEntry.keySet())).stream()
                 .filter(thing -> overlaps(thing.getFirst(), period))
                 .map(thing -> thing.stream()
                         .map(entry -> Objects.requireNonNull(byEntry.get(entry)))
-                        .toList())
+                        .toList());
+        return Stream.concat(things, photos(snapshot, period, whereabouts, budget).stream())
+                .sorted(Comparator.comparing(
+                        (List<Told> thing) -> thing.getFirst().entry(),
+                        Comparator.comparingLong(Entry::start)
+                                .thenComparing(Entry::source)
+                                .thenComparing(Entry::id)))
                 .toList();
     }
 
-    private static boolean overlaps(Entry entry, Period period) {
+    /** The photos and videos of a period, in no order. */
+    static List<List<Told>> photos(LakeSnapshot snapshot, Period period, Whereabouts whereabouts, EntryBudget budget) {
+        Period wide = widened(period);
+        List<List<Told>> photos = Photos.around(snapshot, wide, budget);
+        Set<String> ofOthers = snapshot.ofOthers(
+                photos.stream().map(photo -> photo.getFirst().entry().source()).toList());
+        return photos.stream()
+                .filter(photo -> !ofOthers.contains(photo.getFirst().entry().source()))
+                .filter(photo -> overlaps(photo.getFirst().entry(), wide))
+                .map(photo ->
+                        photo.stream().map(told -> told.converted(whereabouts)).toList())
+                .filter(photo -> overlaps(photo.getFirst().entry(), period))
+                .toList();
+    }
+
+    private static List<Told> items(LakeSnapshot snapshot, Period period, Whereabouts whereabouts, EntryBudget budget) {
+        List<Told> all = new ArrayList<>();
+        Optional<Cursor> after = Optional.empty();
+        RowSet<Row> page;
+        do {
+            page = ItemScan.begin(snapshot, Wanted.brief(widened(period), KINDS, after, EntryBudget.PAGE))
+                    .get();
+            for (Row row : page) {
+                after = Optional.of(Cursor.of(row));
+                if (row.getOffsetDateTime(ItemScan.START) != null) {
+                    Told told = Told.of(row).converted(whereabouts);
+                    budget.add(told.length());
+                    all.add(told);
+                }
+            }
+        } while (page.size() == EntryBudget.PAGE);
+        return all;
+    }
+
+    /**
+     * Drops the records whose zone was guessed if another export has them at an instant that they can also mean. One
+     * match among many may be chance, so a third of the records with that zone name must match.
+     */
+    private static void removeAmbiguousCopies(List<Told> all) {
+        Map<List<Long>, List<Told>> byZoneName = all.stream()
+                .filter(told -> !told.details().alternatives().isEmpty())
+                .collect(Collectors.groupingBy(Things::shifts));
+        if (byZoneName.isEmpty()) {
+            return;
+        }
+        Map<Occurrence, Told> others = new HashMap<>();
+        all.forEach(told ->
+                others.put(new Occurrence(told.entry().id(), told.entry().start()), told));
+        Set<Told> copies = new HashSet<>();
+        byZoneName.forEach((shifts, guessed) -> {
+            for (long shift : shifts) {
+                List<Told> matched = guessed.stream()
+                        .filter(told -> {
+                            Told twin = others.get(new Occurrence(
+                                    told.entry().id(), told.entry().start() + shift));
+                            return twin != null
+                                    && !shifts(twin).equals(shifts)
+                                    && !shifts(twin).contains(-shift);
+                        })
+                        .toList();
+                if (3 * matched.size() >= guessed.size()) {
+                    copies.addAll(matched);
+                }
+            }
+        });
+        all.removeIf(copies::contains);
+    }
+
+    /** How far the other meanings of its time are from the guess, milliseconds. */
+    private static List<Long> shifts(Told told) {
+        return told.details().alternatives().stream()
+                .map(other -> other - told.entry().start())
+                .toList();
+    }
+
+    private static Period widened(Period period) {
+        return new Period(period.from() - CONTEXT, period.to() + CONTEXT);
+    }
+
+    static boolean overlaps(Entry entry, Period period) {
         return entry.start() < period.to() && (entry.start() >= period.from() || entry.end() > period.from());
     }
 }

@@ -1,39 +1,60 @@
 package datapunk.lake.store.query.entry;
 
+import datapunk.lake.geo.WallClock;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.store.query.scan.ItemScan;
 import datapunk.lake.timeline.entry.Entry;
 import io.vertx.sqlclient.Row;
-import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.OptionalLong;
 
 /**
  * What a source states of something that happened.
  *
- * @param entry the same in brief, with the time of this occurrence
- * @param row columns of {@link ItemScan}
+ * @param entry the same in brief, with the time of this occurrence; 0 if it has none
+ * @param stored the start under which the item is stored; empty for a file that has a time only through its sidecar
  * @param wholeDay whether it has no time of day
  */
-record Told(Entry entry, Row row, boolean wholeDay) {
+record Told(Entry entry, OptionalLong stored, Details details, boolean wholeDay) {
 
-    /** A statement about one time. @param row it has a start */
+    /** The item in a row with the columns of {@link ItemScan}, at its stored time. */
     static Told of(Row row) {
-        OffsetDateTime end = row.getOffsetDateTime(ItemScan.END);
-        long start = ItemScan.millis(row, ItemScan.START);
-        return of(row, start, end == null ? start : end.toInstant().toEpochMilli(), false);
-    }
-
-    /** A statement about a time that it does not state itself, UTC milliseconds. */
-    static Told of(Row row, long start, long end, boolean wholeDay) {
-        String title = row.getString(ItemScan.TITLE);
         String[] links = row.getArrayOfStrings(ItemScan.LINKS);
+        OptionalLong stored = row.getOffsetDateTime(ItemScan.START) == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(ItemScan.millis(row, ItemScan.START));
+        ObservationKind kind = ObservationKind.of(row.getString(ItemScan.KIND)).orElseThrow();
         var entry = new Entry(
                 row.getUUID(ItemScan.ID),
-                row.getString(ItemScan.FEED),
-                ObservationKind.of(row.getString(ItemScan.KIND)).orElseThrow(),
-                start,
-                end,
-                title == null ? "" : title,
+                row.getString(ItemScan.FEED).intern(),
+                kind,
+                stored.orElse(0),
+                row.getOffsetDateTime(ItemScan.END) == null ? stored.orElse(0) : ItemScan.millis(row, ItemScan.END),
+                Details.brief(row.getString(ItemScan.TITLE)),
                 links == null || links.length == 0 ? "" : links[0]);
-        return new Told(entry, row, wholeDay);
+        return new Told(entry, stored, Details.of(row, kind), false);
+    }
+
+    /** The same at another time, UTC milliseconds. */
+    Told at(long start, long end, boolean isWholeDay) {
+        var moved = new Entry(entry.id(), entry.source(), entry.kind(), start, end, entry.title(), entry.link());
+        return new Told(moved, stored, details, isWholeDay);
+    }
+
+    /** The same with a wall-clock time converted. Only older readers left one that has a position unconverted. */
+    Told converted(Whereabouts whereabouts) {
+        if (!details.isWallClock() || stored.isEmpty()) {
+            return this;
+        }
+        ZoneId zone = details.zoneOfPoint().orElseGet(() -> whereabouts.zoneOf(entry.start()));
+        return at(WallClock.toInstant(entry.start(), zone), WallClock.toInstant(entry.end(), zone), wholeDay);
+    }
+
+    /** Number of characters in its texts. */
+    int length() {
+        return entry.title().length()
+                + entry.link().length()
+                + details.text().length()
+                + details.person().length();
     }
 }

@@ -66,9 +66,9 @@ public final class ItemScan {
             Optional<Cursor> after,
             int limit,
             boolean brief) {
-        /** Items of these kinds in a period, with the beginnings of their texts. */
-        public static Wanted brief(Period period, List<String> kinds, int limit) {
-            return new Wanted(period, null, kinds, false, Optional.empty(), limit, true);
+        /** A page of the items of these kinds in a period, with the beginnings of their texts. */
+        public static Wanted brief(Period period, List<String> kinds, Optional<Cursor> after, int limit) {
+            return new Wanted(period, null, kinds, false, after, limit, true);
         }
 
         /** All items of a period. */

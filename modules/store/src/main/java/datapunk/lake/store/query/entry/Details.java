@@ -1,0 +1,131 @@
+package datapunk.lake.store.query.entry;
+
+import datapunk.lake.geo.WallClock;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.store.query.scan.ItemScan;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.sqlclient.Row;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a list of entries needs of an item besides its title and time. Much smaller than the row it comes from.
+ *
+ * @param text the beginning of its text
+ * @param point longitude and latitude as a JSON array, or empty
+ * @param numbers those of {@link #NUMBERS} that a workout has
+ * @param isWallClock whether the stored time is what a clock showed, not UTC
+ * @param recordedZone the zone or offset that a photo or workout was recorded in, if the source has it
+ * @param alternatives other instants that its time can mean, because the name of its zone is ambiguous
+ */
+record Details(
+        String text,
+        String person,
+        String point,
+        Map<String, Double> numbers,
+        boolean isWallClock,
+        Optional<ZoneId> recordedZone,
+        List<Long> alternatives) {
+
+    /** Numbers of a workout, see the readers of sports formats. */
+    static final List<String> NUMBERS =
+            List.of("distanceMeters", "movingSeconds", "energyKcal", "averageHeartRate", "ascentMeters");
+
+    private static final int BRIEF = 300;
+    private static final JsonObject NONE = new JsonObject(Map.of());
+
+    /** The details of a row with the columns of {@link ItemScan}. */
+    static Details of(Row row, ObservationKind kind) {
+        String json = row.getString(ItemScan.ATTRIBUTES);
+        boolean isRecorded = kind == ObservationKind.WORKOUT || kind == ObservationKind.MEDIA;
+        boolean isNeeded = json != null
+                && (isRecorded
+                        || json.contains("\"utcAssumed\"")
+                        || json.contains("\"timeAlternatives\"")
+                        || json.contains("\"floating\""));
+        JsonObject attributes = isNeeded ? new JsonObject(json) : NONE;
+        String[] people = row.getArrayOfStrings(ItemScan.PEOPLE);
+        String shape = row.getString(ItemScan.SHAPE);
+        boolean isPoint = shape != null && shape.startsWith("{\"type\":\"Point\"");
+        return new Details(
+                brief(row.getString(ItemScan.BODY)),
+                people == null || people.length == 0 ? "" : brief(people[0]),
+                isPoint ? shape.substring(shape.indexOf('['), shape.indexOf(']') + 1) : "",
+                kind == ObservationKind.WORKOUT ? numbers(attributes) : Map.of(),
+                isSet(attributes, "utcAssumed") || isSet(attributes, "floating"),
+                isRecorded ? recordedZone(attributes) : Optional.empty(),
+                alternatives(attributes));
+    }
+
+    /** The beginning of a text. */
+    static String brief(@Nullable String text) {
+        if (text == null || text.isBlank()) {
+            return "";
+        }
+        int length = text.offsetByCodePoints(0, Math.min(BRIEF, text.codePointCount(0, text.length())));
+        return text.substring(0, length).strip();
+    }
+
+    /** The zone of its position, if it has one. */
+    Optional<ZoneId> zoneOfPoint() {
+        if (point.length() <= 2) {
+            return Optional.empty();
+        }
+        var degrees = new JsonArray(point);
+        return Optional.of(WallClock.zoneAt(degrees.getDouble(0), degrees.getDouble(1)));
+    }
+
+    private static boolean isSet(JsonObject attributes, String name) {
+        return attributes.getValue(name) instanceof Boolean value && value;
+    }
+
+    private static Map<String, Double> numbers(JsonObject attributes) {
+        var numbers = new HashMap<String, Double>();
+        for (String name : NUMBERS) {
+            if (attributes.getValue(name) instanceof Number number) {
+                numbers.put(name, number.doubleValue());
+            }
+        }
+        return Map.copyOf(numbers);
+    }
+
+    private static Optional<ZoneId> recordedZone(JsonObject attributes) {
+        try {
+            if (attributes.getValue("utcOffsetMinutes") instanceof Number minutes) {
+                return Optional.of(ZoneOffset.ofTotalSeconds(minutes.intValue() * 60));
+            }
+            if (attributes.getValue("MetadataEntry") instanceof JsonObject apple
+                    && apple.getValue("HKTimeZone") instanceof String zone) {
+                return Optional.of(ZoneId.of(zone));
+            }
+            for (String name : List.of("utcOffset", "time_offset")) {
+                if (attributes.getValue(name) instanceof String zone) {
+                    return Optional.of(ZoneId.of(zone).normalized());
+                }
+            }
+            return Optional.empty();
+        } catch (DateTimeException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static List<Long> alternatives(JsonObject attributes) {
+        try {
+            return attributes.getValue("timeAlternatives") instanceof JsonArray times
+                    ? times.stream()
+                            .map(time -> Instant.parse(String.valueOf(time)).toEpochMilli())
+                            .toList()
+                    : List.of();
+        } catch (DateTimeException | ArithmeticException e) {
+            return List.of();
+        }
+    }
+}

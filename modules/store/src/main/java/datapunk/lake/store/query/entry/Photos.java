@@ -1,0 +1,190 @@
+package datapunk.lake.store.query.entry;
+
+import datapunk.lake.bus.store.Period;
+import datapunk.lake.model.media.TakeoutName;
+import datapunk.lake.store.query.scan.ItemScan;
+import datapunk.lake.store.query.scan.LakeSnapshot;
+import datapunk.lake.timeline.entry.MediaItem;
+import datapunk.lake.timeline.entry.MediaItem.Location;
+import datapunk.lake.timeline.entry.PhotoMatcher;
+import io.vertx.core.json.JsonObject;
+import io.vertx.sqlclient.Row;
+import io.vertx.sqlclient.RowSet;
+import java.nio.charset.StandardCharsets;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
+
+/** Loads the photos and videos of a period, each with its sidecar and copies, which may be stored at any other time. */
+final class Photos {
+    private static final String SIDECARS = "google.photos";
+    private static final int STATED = 13;
+    private static final int PAYLOAD = 14;
+    /** A relative found by name may be in further folders, where it has further relatives. */
+    private static final int ROUNDS = 2;
+
+    private static final int NAMES_AT_ONCE = 1_000;
+
+    private record Key(UUID id, OptionalLong time) {}
+
+    private record Stem(String folder, String stem) {
+        /** The first name after all that have this stem: in a name it is followed by a dot, a hyphen or a bracket. */
+        String beyond() {
+            return stem
+                    + (stem.length() < TakeoutName.LONGEST_STEM ? "/" : Character.toString(Character.MAX_CODE_POINT));
+        }
+    }
+
+    /** An item with all its locations, and the one of its payloads that is shown. */
+    private static final class Found {
+        final List<Location> locations = new ArrayList<>(1);
+        final List<String> companions = new ArrayList<>(0);
+        Told shown;
+        String rank = "";
+
+        Found(Told shown) {
+            this.shown = shown;
+        }
+    }
+
+    private final LakeSnapshot snapshot;
+    private final Period period;
+    private final EntryBudget budget;
+    private final Map<Key, Found> found = new HashMap<>();
+    private final Set<Stem> known = new HashSet<>();
+    private final List<Stem> unsearched = new ArrayList<>();
+
+    private Photos(LakeSnapshot snapshot, Period period, EntryBudget budget) {
+        this.snapshot = snapshot;
+        this.period = period;
+        this.budget = budget;
+    }
+
+    /**
+     * The photos that have any item in a period, at their stored times. The item whose time counts is first; it may be
+     * outside the period.
+     */
+    static List<List<Told>> around(LakeSnapshot snapshot, Period period, EntryBudget budget) {
+        var photos = new Photos(snapshot, period, budget);
+        photos.loadPeriod();
+        for (int round = 0; round < ROUNDS; round++) {
+            photos.loadRelatives();
+        }
+        return photos.groups();
+    }
+
+    private void loadPeriod() {
+        OffsetDateTime from = ItemScan.time(period.from());
+        OffsetDateTime time = from.minusSeconds(1);
+        var id = new UUID(0, 0);
+        UUID payload = id;
+        RowSet<Row> page;
+        do {
+            page = snapshot.rows("entry_media", from, ItemScan.time(period.to()), time, id, payload, EntryBudget.PAGE);
+            for (Row row : page) {
+                add(row, locationOf(row));
+                time = row.getOffsetDateTime(ItemScan.START);
+                id = row.getUUID(ItemScan.ID);
+                payload = row.getUUID(PAYLOAD);
+            }
+        } while (page.size() == EntryBudget.PAGE);
+    }
+
+    private void loadRelatives() {
+        List<Stem> stems = List.copyOf(unsearched);
+        unsearched.clear();
+        for (int from = 0; from < stems.size(); from += NAMES_AT_ONCE) {
+            List<Stem> some = stems.subList(from, Math.min(stems.size(), from + NAMES_AT_ONCE));
+            int most = budget.rows();
+            RowSet<Row> rows = snapshot.rows(
+                    "entry_media_named",
+                    ItemScan.time(period.from()),
+                    ItemScan.time(period.to()),
+                    some.stream().map(Stem::folder).toArray(String[]::new),
+                    some.stream().map(Stem::stem).toArray(String[]::new),
+                    some.stream().map(Stem::beyond).toArray(String[]::new),
+                    most + 1);
+            if (rows.size() > most) {
+                throw EntryBudget.exceeded();
+            }
+            // A range also holds other names, such as IMG-20190602.jpg for the stem IMG.
+            Set<UUID> related = new HashSet<>();
+            for (Row row : rows) {
+                if (stems(locationOf(row)).stream().anyMatch(known::contains)) {
+                    related.add(row.getUUID(ItemScan.ID));
+                }
+            }
+            rows.stream()
+                    .filter(row -> related.contains(row.getUUID(ItemScan.ID)))
+                    .forEach(row -> add(row, locationOf(row)));
+        }
+    }
+
+    private static Location locationOf(Row row) {
+        var attributes = new JsonObject(Objects.requireNonNullElse(row.getString(ItemScan.ATTRIBUTES), "{}"));
+        String title = Objects.requireNonNullElse(row.getString(ItemScan.TITLE), "");
+        return new Location(
+                attributes.getValue("folder") instanceof String folder ? folder.intern() : "",
+                attributes.getValue("fileName") instanceof String name ? name : title);
+    }
+
+    private static List<Stem> stems(Location location) {
+        return PhotoMatcher.stems(location.name())
+                .filter(stem -> !stem.isEmpty())
+                .map(stem -> new Stem(location.folder(), stem))
+                .toList();
+    }
+
+    private void add(Row row, Location location) {
+        Told told = Told.of(row);
+        Found item = found.computeIfAbsent(new Key(told.entry().id(), told.stored()), _ -> {
+            budget.add(told.length() + 2 * location.name().length());
+            return new Found(told);
+        });
+        // The order of the database: the payload that says most, then the highest hash.
+        String rank =
+                (char) row.getShort(STATED).shortValue() + row.getUUID(PAYLOAD).toString();
+        if (rank.compareTo(item.rank) > 0) {
+            item.rank = rank;
+            item.shown = told;
+        }
+        if (!item.locations.contains(location)) {
+            item.locations.add(location);
+            stems(location).stream().filter(known::add).forEach(unsearched::add);
+        }
+        String[] files = row.getArrayOfStrings(ItemScan.MEDIA);
+        for (int i = 1; files != null && i < files.length; i++) {
+            item.companions.add(files[i]);
+        }
+    }
+
+    private List<List<Told>> groups() {
+        Map<MediaItem, Told> shown = new HashMap<>();
+        found.forEach((key, item) -> {
+            boolean isSidecar = item.shown.entry().source().equals(SIDECARS);
+            // Without a web address, a sidecar is identified by its title, which other photos may have too.
+            UUID id = isSidecar && item.shown.entry().link().isEmpty()
+                    ? UUID.nameUUIDFromBytes(key.toString().getBytes(StandardCharsets.UTF_8))
+                    : key.id();
+            shown.put(
+                    new MediaItem(
+                            id, isSidecar, key.time(), item.shown.entry().title(), item.locations, item.companions),
+                    item.shown);
+        });
+        found.clear();
+        known.clear();
+        return PhotoMatcher.match(List.copyOf(shown.keySet())).stream()
+                .filter(group -> group.getFirst().time().isPresent())
+                .map(group -> group.stream()
+                        .map(item -> Objects.requireNonNull(shown.get(item)))
+                        .toList())
+                .toList();
+    }
+}

@@ -1,0 +1,78 @@
+package datapunk.lake.store.query.entry;
+
+import datapunk.lake.bus.store.Period;
+import datapunk.lake.geo.WallClock;
+import datapunk.lake.model.Fix;
+import datapunk.lake.store.query.scan.LakeSnapshot;
+import datapunk.lake.store.query.scan.LifeScan;
+import datapunk.lake.timeline.entry.DayZones;
+import datapunk.lake.timeline.entry.DayZones.Presence;
+import java.time.ZoneId;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The time zones that the user was in around a period: by stays, or on days without one by fixes. Loads on demand. */
+final class Whereabouts {
+    private static final long CONTEXT = 3 * Fix.DAY;
+
+    private final LakeSnapshot snapshot;
+    private final Period period;
+    private final ZoneId viewer;
+    private @Nullable DayZones stays;
+    private @Nullable DayZones fixes;
+
+    /** The viewer's zone applies on days about which nothing is known. */
+    Whereabouts(LakeSnapshot snapshot, Period period, ZoneId viewer) {
+        this.snapshot = snapshot;
+        this.period = new Period(period.from() - CONTEXT, period.to() + CONTEXT);
+        this.viewer = viewer;
+    }
+
+    /** The zone of the request. */
+    ZoneId viewer() {
+        return viewer;
+    }
+
+    /** The instant of a wall-clock time that has no position. */
+    long instant(long wallClock) {
+        return WallClock.toInstant(wallClock, zoneOf(wallClock));
+    }
+
+    /** The zone of a wall-clock time that has no position. */
+    ZoneId zoneOf(long wallClock) {
+        return stays().ofWallClock(wallClock)
+                .or(() -> fixes().ofWallClock(wallClock))
+                .orElse(viewer);
+    }
+
+    /** The zone that the user was in at an instant, if it is known. */
+    Optional<ZoneId> at(long instant) {
+        return stays().at(instant).or(() -> fixes().at(instant));
+    }
+
+    private DayZones stays() {
+        if (stays == null) {
+            stays = new DayZones(LifeScan.stays(snapshot, period).stream()
+                    .map(stay -> presence(
+                            Math.max(stay.start(), period.from()),
+                            Math.min(stay.end(), period.to()),
+                            stay.lon(),
+                            stay.lat()))
+                    .toList());
+        }
+        return stays;
+    }
+
+    private DayZones fixes() {
+        if (fixes == null) {
+            fixes = new DayZones(snapshot.rows("entry_positions", period.firstDay(), period.endDay()).stream()
+                    .map(row -> presence(row.getLong(0), row.getLong(0), row.getInteger(1), row.getInteger(2)))
+                    .toList());
+        }
+        return fixes;
+    }
+
+    private static Presence presence(long start, long end, int lonE7, int latE7) {
+        return new Presence(start, end, WallClock.zoneAt(lonE7 / 1e7, latE7 / 1e7));
+    }
+}

@@ -1,0 +1,8 @@
+-- An item with its whole text. $2: id; $3: its start, if it has one. The columns are those of items.
+select i.id, s.kind, s.feed, coalesce(i.t_start, case when isfinite(i.t) then i.t end), i.t_end, i.parent, null, i.title,
+       i.body, i.people, i.links, i.media, i.attributes::text
+from stream s
+join item i on i.shard_key = $1 and i.stream = s.id and i.t in ($3::timestamptz, '-infinity') and i.id = $2::uuid
+where s.shard_key = $1
+order by i.t desc, i.t_start desc nulls last, i.stated desc, i.payload desc
+limit 1
