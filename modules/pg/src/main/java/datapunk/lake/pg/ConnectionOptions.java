@@ -139,7 +139,7 @@ public record ConnectionOptions(DatabaseTls tls, String channelBinding, int conn
     }
 
     private static Path path(String text) {
-        return Path.of(text.startsWith("~/") ? System.getProperty("user.home") + text.substring(1) : text)
-                .toAbsolutePath();
+        String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
+        return Path.of(text.startsWith("~/") ? home + text.substring(1) : text).toAbsolutePath();
     }
 }

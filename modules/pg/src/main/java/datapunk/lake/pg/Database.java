@@ -9,6 +9,7 @@ import io.vertx.pgclient.ChannelBinding;
 import io.vertx.pgclient.PgBuilder;
 import io.vertx.pgclient.PgConnectOptions;
 import io.vertx.pgclient.PgConnection;
+import io.vertx.pgclient.SslMode;
 import io.vertx.pgclient.pubsub.PgSubscriber;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.PoolOptions;
@@ -41,6 +42,12 @@ public final class Database {
     private final DatabaseAddress address;
     private final List<Pool> pools = new CopyOnWriteArrayList<>();
     private final List<WriteConnections> writers = new CopyOnWriteArrayList<>();
+
+    /**
+     * Whether the server declined TLS the last time, with sslmode=prefer. Then the reactive client does not ask,
+     * because it leaves the declined connection open.
+     */
+    private volatile boolean withoutTls;
 
     /** The database at this address. */
     public Database(DatabaseAddress address) {
@@ -99,7 +106,7 @@ public final class Database {
                 .setDatabase(address.database())
                 .setUser(address.user())
                 .setPassword(address.password())
-                .setSslMode(given.tls().mode())
+                .setSslMode(withoutTls ? SslMode.DISABLE : given.tls().mode())
                 .setSslOptions(given.tls().reactive())
                 .setChannelBinding(ChannelBinding.valueOf(given.channelBinding().toUpperCase(Locale.ROOT)))
                 .setCachePreparedStatements(true)
@@ -119,6 +126,36 @@ public final class Database {
 
     /** A JDBC connection outside the pools, with autocommit off. The caller closes it. Blocks. */
     public Connection open() throws SQLException {
+        Connection connection = address.options().tls().mode() == SslMode.PREFER
+                ? preferTls()
+                : connect(address.options().tls().mode());
+        try (var statement = connection.createStatement()) {
+            statement.execute(PLAN_EACH_TIME);
+            connection.setAutoCommit(false);
+            return connection;
+        } catch (SQLException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    private Connection preferTls() throws SQLException {
+        try {
+            Connection connection = connect(SslMode.REQUIRE);
+            withoutTls = false;
+            return connection;
+        } catch (SQLException e) {
+            boolean declined = "08004".equals(e.getSQLState());
+            if (!declined && !"28000".equals(e.getSQLState())) {
+                throw e;
+            }
+            Connection connection = connect(SslMode.PREFER);
+            withoutTls = declined;
+            return connection;
+        }
+    }
+
+    private Connection connect(SslMode mode) throws SQLException {
         var properties = new Properties();
         properties.setProperty("user", address.user());
         properties.setProperty("password", address.password());
@@ -128,18 +165,11 @@ public final class Database {
                 "connectTimeout", Integer.toString(address.options().connectSeconds()));
         properties.setProperty("channelBinding", address.options().channelBinding());
         JdbcTlsFactory.configure(properties, address.options().tls());
-        Connection connection = DriverManager.getConnection(
+        properties.setProperty("sslmode", mode.value);
+        return DriverManager.getConnection(
                 "jdbc:postgresql://" + address.host() + ":" + address.port() + "/"
                         + URLEncoder.encode(address.database(), StandardCharsets.UTF_8),
                 properties);
-        try (var statement = connection.createStatement()) {
-            statement.execute(PLAN_EACH_TIME);
-            connection.setAutoCommit(false);
-            return connection;
-        } catch (SQLException e) {
-            connection.close();
-            throw e;
-        }
     }
 
     /**

@@ -4,14 +4,17 @@ import datapunk.lake.bus.Fault;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.ClientSSLOptions;
 import io.vertx.core.net.PemKeyCertOptions;
-import io.vertx.core.net.PemTrustOptions;
+import io.vertx.core.net.TrustOptions;
 import io.vertx.pgclient.SslMode;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.Optional;
@@ -40,20 +43,16 @@ public record DatabaseTls(SslMode mode, Optional<Path> authorities, Optional<Pat
 
     /** The trusted certificates in PEM. */
     public String trustedPem() {
-        if (authorities.isPresent()) {
-            return new String(read("sslrootcert", authorities.get()), StandardCharsets.ISO_8859_1);
-        }
+        var text = new StringBuilder();
         try {
-            var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            factory.init((KeyStore) null);
-            var text = new StringBuilder();
-            for (X509Certificate issuer : ((X509TrustManager) factory.getTrustManagers()[0]).getAcceptedIssuers()) {
+            for (X509Certificate issuer :
+                    ((X509TrustManager) trustFactory().getTrustManagers()[0]).getAcceptedIssuers()) {
                 text.append(pem("CERTIFICATE", issuer.getEncoded()));
             }
-            return text.toString();
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Cannot read the certificate authorities of Java", e);
+        } catch (CertificateEncodingException e) {
+            throw new IllegalStateException("A certificate that was read cannot be written", e);
         }
+        return text.toString();
     }
 
     /** The options of the reactive client. */
@@ -62,7 +61,7 @@ public record DatabaseTls(SslMode mode, Optional<Path> authorities, Optional<Pat
                 .setHostnameVerificationAlgorithm(mode == SslMode.VERIFY_FULL ? "HTTPS" : "")
                 .setTrustAll(!verifies());
         if (verifies()) {
-            options.setTrustOptions(trust());
+            options.setTrustOptions(TrustOptions.wrap(trustFactory()));
         }
         identity().ifPresent(options::setKeyCertOptions);
         return options;
@@ -77,14 +76,32 @@ public record DatabaseTls(SslMode mode, Optional<Path> authorities, Optional<Pat
                         ? null
                         : identity.get().getKeyManagerFactory(null).getKeyManagers(),
                 verifies()
-                        ? trust().getTrustManagerFactory(null).getTrustManagers()
+                        ? trustFactory().getTrustManagers()
                         : new TrustManager[] {new NonValidatingFactory.NonValidatingTM()},
                 null);
         return context;
     }
 
-    private PemTrustOptions trust() {
-        return new PemTrustOptions().addCertValue(Buffer.buffer(trustedPem()));
+    private TrustManagerFactory trustFactory() {
+        try {
+            KeyStore trusted = null;
+            if (authorities.isPresent()) {
+                trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+                trusted.load(null, null);
+                var file = new ByteArrayInputStream(read("sslrootcert", authorities.get()));
+                for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(file)) {
+                    trusted.setCertificateEntry(Integer.toString(trusted.size()), each);
+                }
+            }
+            var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            factory.init(trusted);
+            return factory;
+        } catch (GeneralSecurityException | IOException e) {
+            throw Fault.outside(
+                            SqlFaults.TLS,
+                            "sslrootcert in lake.database.url must be PEM certificates (" + e.getMessage() + ").")
+                    .exception();
+        }
     }
 
     private Optional<PemKeyCertOptions> identity() {

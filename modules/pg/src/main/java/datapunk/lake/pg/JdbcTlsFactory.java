@@ -24,7 +24,6 @@ public final class JdbcTlsFactory extends WrappedFactory {
     /** Adds the properties that make the driver use this class. */
     static void configure(Properties properties, DatabaseTls tls) {
         properties.setProperty("sslfactory", JdbcTlsFactory.class.getName());
-        properties.setProperty("sslmode", tls.mode().value);
         tls.authorities().ifPresent(file -> properties.setProperty("sslrootcert", file.toString()));
         tls.certificate().ifPresent(file -> properties.setProperty("sslcert", file.toString()));
         tls.key().ifPresent(file -> properties.setProperty("sslkey", file.toString()));

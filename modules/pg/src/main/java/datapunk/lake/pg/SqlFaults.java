@@ -111,6 +111,7 @@ public final class SqlFaults {
                 || error instanceof TimeoutException
                 || text(error).contains("closed")
                 || text(error).contains("connection refused")
+                || text(error).contains("ssl ")
                 || text(error).contains("timeout");
     }
 
