@@ -1,10 +1,11 @@
 # Runs a process of the lake and starts it again when it crashes; read by ./lake, whose functions it uses.
 
+data=${data:-$LAKE_DATA}
 most_crashes=5
 within_seconds=600
 
 registered() { # whether the process with this id was serving and had not begun to stop: then its file is still there
-  grep -qsx "pid=$1" "$LAKE_DATA"/run/*.properties
+  grep -qsx "pid=$1" "$data"/run/*.properties
 }
 
 reason() { # what the exit code of a crash says
@@ -54,7 +55,7 @@ serve() { # serve COMMAND…: returns how it ended
     crashes=$recent
     if [ "$count" -ge "$most_crashes" ]; then
       say "the lake crashed $count times within $((within_seconds / 60)) minutes and is not started again." \
-        "The last time $(reason "$code"). The end of $LAKE_DATA/logs/lake.0.log may say more." \
+        "The last time $(reason "$code"). The end of $data/logs/lake.0.log may say more." \
         "To give it more memory: LAKE_HEAP=512m ./lake up. Its database runs on until: ./lake stop"
       return "$code"
     fi

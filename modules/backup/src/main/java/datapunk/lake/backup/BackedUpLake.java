@@ -1,7 +1,6 @@
 package datapunk.lake.backup;
 
 import datapunk.lake.pg.DatabaseAddress;
-import datapunk.lake.servers.PostgresClient;
 import java.nio.file.Path;
 
 /**
@@ -22,10 +21,5 @@ public record BackedUpLake(DatabaseAddress database, Path data, String folderId,
     /** Folder of the private PostgreSQL. */
     static Path servers(Path data) {
         return data.resolve("postgres");
-    }
-
-    /** How programs of PostgreSQL reach a database. */
-    static PostgresClient.Login login(DatabaseAddress a) {
-        return new PostgresClient.Login(a.host(), a.port(), a.database(), a.user(), a.password());
     }
 }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.logging.Logger;
@@ -29,13 +30,13 @@ public record BackupFolder(Path path) {
         return new Originals(folder.resolve("originals"));
     }
 
-    /** All complete backups, newest first. One whose manifest is damaged is left out. */
+    /** All complete backups, newest first. One whose manifest is damaged or of a newer format is left out. */
     public List<Backup> list() throws IOException {
         var found = new ArrayList<Backup>();
         for (Path folder : complete()) {
             try {
                 found.add(new Backup(folder, Manifest.read(folder)));
-            } catch (IOException e) {
+            } catch (IOException | BackupException e) {
                 LOG.warning(() -> "event=backup-damaged why=\"" + e + "\"");
             }
         }
@@ -93,6 +94,10 @@ public record BackupFolder(Path path) {
             if (inside.size() == 1) {
                 return inside.getFirst();
             }
+            List<Path> all = new BackupFolder(folder).complete();
+            if (all.size() == 1 && Files.exists(all.getFirst().resolve(Manifest.NAME))) { // says why it is left out
+                return new Backup(all.getFirst(), Manifest.read(all.getFirst()));
+            }
             throw new BackupException(
                     inside.isEmpty()
                             ? folder + " is not a backup: it has no " + Manifest.NAME + "."
@@ -102,17 +107,28 @@ public record BackupFolder(Path path) {
         return new Backup(folder, Manifest.read(folder));
     }
 
+    /** Why no backup can be written into it, if so. A folder inside the data folder is created when it is needed. */
+    public Optional<String> problem(Path data) {
+        return path.startsWith(data) && Files.notExists(path) ? Optional.empty() : problem();
+    }
+
+    private Optional<String> problem() {
+        if (!Files.isDirectory(path)) {
+            return Optional.of("There is no folder " + path + ". Connect its disk, or create it.");
+        }
+        return Files.isWritable(path)
+                ? Optional.empty()
+                : Optional.of("Nothing can be written into " + path + ". Look who owns it, or take another folder.");
+    }
+
     /**
      * Locks the folder for writing and deletes what earlier processes have left unfinished. An absent folder is not created,
      * because its disk may only not be connected.
      */
     FolderLock lock() throws IOException {
-        if (!Files.isDirectory(path)) {
-            throw new BackupException("There is no folder " + path + ". Connect its disk, or create it.");
-        }
-        if (!Files.isWritable(path)) {
-            throw new BackupException(
-                    "Nothing can be written into " + path + ". Look who owns it, or take another folder.");
+        Optional<String> problem = problem();
+        if (problem.isPresent()) {
+            throw new BackupException(problem.get());
         }
         FolderLock lock = FolderLock.tryAcquire(path)
                 .orElseThrow(() -> new BackupException(

@@ -2,10 +2,11 @@ package datapunk.lake.backup;
 
 import datapunk.lake.backup.Manifest.BackupFile;
 import datapunk.lake.backup.Manifest.Reason;
+import datapunk.lake.backup.dump.DumpScope;
+import datapunk.lake.backup.dump.PostgresClient;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.SqlFaults;
-import datapunk.lake.servers.PostgresClient;
 import datapunk.lake.store.schema.LakeContents;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -103,11 +104,18 @@ public final class BackupWriter {
             FreeSpace space = FreeSpace.of(folder.path(), lake.data());
             space.require((long) (databaseBytes * SHARE) + copiedBytes(originals), "a backup");
             int postgres = connection.getMetaData().getDatabaseMajorVersion();
-            PostgresClient.of(postgres, BackedUpLake.login(lake.database()))
-                    .dump(target.resolve(Backup.DATABASE), value(connection, "select pg_export_snapshot()"), () -> {
-                        space.look();
-                        progress.at("writing the database", DurableFiles.size(target.resolve(Backup.DATABASE)));
-                    });
+            DumpScope scope = DumpScope.find(connection)
+                    .orElseThrow(() -> new BackupException(
+                            "There is no lake in " + lake.database() + " yet. Start it once with: ./lake up"));
+            PostgresClient.of(connection, lake.database(), 0)
+                    .dump(
+                            target.resolve(Backup.DATABASE),
+                            scope,
+                            value(connection, "select pg_export_snapshot()"),
+                            () -> {
+                                space.look();
+                                progress.at("writing the database", DurableFiles.size(target.resolve(Backup.DATABASE)));
+                            });
             takeOriginals(originals, space);
             return new Manifest(
                     now,

@@ -1,9 +1,10 @@
 package datapunk.lake.backup;
 
+import datapunk.lake.backup.dump.DumpContents;
+import datapunk.lake.backup.dump.DumpScope;
+import datapunk.lake.backup.dump.PostgresClient;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.DatabaseAddress;
-import datapunk.lake.pg.SqlFaults;
-import datapunk.lake.servers.PostgresClient;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.ServerSettings;
 import datapunk.lake.store.schema.LakeContents;
@@ -18,13 +19,21 @@ import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.logging.Logger;
 
 /** Restores a backup into the data folder of a lake that is not running. */
 public final class LakeRestore {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmmss");
     /** A database that nobody uses yet can be filled by several connections. */
     private static final int JOBS = Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 8);
+
+    private static final Logger LOG = Logger.getLogger(LakeRestore.class.getName());
+
+    /** What the official PostGIS image adds to its database. */
+    private static final String IMAGE_EXTENSIONS = "postgis_topology|postgis_tiger_geocoder|fuzzystrmatch";
 
     private static final String ASIDE = "before-restore-";
 
@@ -83,7 +92,7 @@ public final class LakeRestore {
             FreeSpace.of(fresh, data).require(backup.manifest().databaseBytes() + copied, "the restored lake");
             progress.at("starting a database", 0);
             try (var server = PrivatePostgres.startIn(fresh, ServerSettings.forLake())) {
-                fill(backup, DatabaseAddress.parse(server.url()), JOBS, swap.work());
+                fill(backup, DatabaseAddress.parse(server.url()), JOBS);
             }
             List<String> missing = takeOriginals(backup);
             return new Restored(backup, exchange(swap, fresh), missing);
@@ -147,12 +156,12 @@ public final class LakeRestore {
             }
             connection.rollback();
             check(backup);
-            fill(backup, database, 1, data);
+            fill(backup, database, 1);
             return new Restored(backup, Optional.empty(), takeOriginals(backup));
         } catch (IOException e) {
             throw failed(data, e);
         } catch (SQLException e) {
-            throw SqlFaults.of(e);
+            throw new Database(database).explain(e);
         }
     }
 
@@ -162,7 +171,7 @@ public final class LakeRestore {
         unknown.removeAll(Schema.MIGRATIONS);
         if (!unknown.isEmpty()) {
             throw new BackupException("This backup was made by a newer version of the lake ("
-                    + backup.manifest().version() + "). Update the lake, then restore it.");
+                    + backup.manifest().version() + "). Nothing has been changed. Update the lake, then restore it.");
         }
         Optional<Path> damage = backup.damage();
         if (damage.isPresent()) {
@@ -171,29 +180,62 @@ public final class LakeRestore {
         }
     }
 
-    /** @param work folder for messages of `pg_restore` */
-    private void fill(Backup backup, DatabaseAddress database, int jobs, Path work) {
+    private void fill(Backup backup, DatabaseAddress address, int jobs) throws IOException {
         Manifest manifest = backup.manifest();
-        try (Connection connection = new Database(database).openChecked()) {
-            int major = Math.max(manifest.postgres(), connection.getMetaData().getDatabaseMajorVersion());
+        var database = new Database(address);
+        try (Connection connection = database.openChecked()) {
             connection.setAutoCommit(true);
-            PostgresClient.of(major, BackedUpLake.login(database))
-                    .restore(
-                            backup.database(),
-                            jobs,
-                            work.resolve("pg_restore.log"),
-                            () -> progress.at("restoring the database", size(connection)));
-            LakeContents contents = LakeContents.read(connection);
-            if (!contents.equals(manifest.contents())) {
+            int oldest = Math.max(manifest.postgres(), DumpContents.oldestClient(backup.database()));
+            PostgresClient client = PostgresClient.of(connection, address, oldest);
+            DumpContents dump = client.contents(backup.database());
+            prepare(connection, dump);
+            client.restore(
+                    backup.database(),
+                    dump.entries(),
+                    jobs,
+                    () -> progress.at("restoring the database", size(connection)));
+            if (!LakeContents.read(connection).equals(expected(manifest.contents(), dump))) {
                 throw new BackupException("The restored database does not hold what the backup says, so it is not used."
                         + " Restore another backup; ./lake backup --list names them.");
             }
             progress.at("preparing the database", 0);
-            Schema.prepare(new Database(database));
+            Schema.prepare(database);
             RestoredSchema.adopt(connection, manifest.folderId(), folderId);
         } catch (SQLException e) {
-            throw SqlFaults.of(e);
+            throw database.explain(e);
         }
+    }
+
+    /** Creates what the lake's schema needs, and what tables that the user has added to it may need. */
+    private static void prepare(Connection connection, DumpContents dump) throws SQLException {
+        Schema.requirePostgis(connection);
+        try (var statement = connection.createStatement();
+                var schemas = connection.prepareStatement("select from pg_namespace where nspname = ?")) {
+            schemas.setString(1, dump.schema());
+            try (var found = schemas.executeQuery()) {
+                if (!found.next()) { // "if not exists" would need the privilege in any case
+                    statement.execute("create schema " + DumpScope.quoted(dump.schema()));
+                }
+            }
+            for (String extension : dump.extensions()) {
+                try {
+                    if (!extension.matches(IMAGE_EXTENSIONS)) {
+                        statement.execute("create extension if not exists " + DumpScope.quoted(extension));
+                    }
+                } catch (SQLException e) {
+                    LOG.info(() -> "event=extension-skipped name=" + extension + " why=\"" + e.getMessage() + "\"");
+                }
+            }
+        }
+    }
+
+    /** What the manifest says, without the tables of other schemas that a backup of the first format counts. */
+    private static LakeContents expected(LakeContents all, DumpContents dump) {
+        Map<String, Long> tables = new TreeMap<>(all.tables());
+        tables.keySet()
+                .removeIf(name -> name.contains(".")
+                        || (!name.startsWith("\"") && !dump.tables().contains(name)));
+        return new LakeContents(all.migrations(), all.generations(), all.fixes(), tables);
     }
 
     private Originals originals() {

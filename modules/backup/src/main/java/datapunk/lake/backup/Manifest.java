@@ -38,6 +38,12 @@ public record Manifest(
         Map<String, Long> originals) {
     static final String NAME = "manifest.json";
 
+    /**
+     * The format that this version writes, and the newest that it reads. Format 1 has no number in its manifest and
+     * holds the whole database; format 2 holds the lake's schema. Older programs read the same fields from both.
+     */
+    static final int FORMAT = 2;
+
     private static final String ABOUT =
             "A backup of Datapunk Lake. Restore it with: ./lake restore FOLDER (the one that this file is in)";
 
@@ -87,6 +93,7 @@ public record Manifest(
                         path, new JsonObject().put("bytes", file.bytes()).put("sha256", file.sha256())));
         return new JsonObject()
                 .put("about", ABOUT)
+                .put("format", FORMAT)
                 .put("made", made.toString())
                 .put("reason", reason.name())
                 .put("version", version)
@@ -112,6 +119,7 @@ public record Manifest(
      * The manifest in the folder of a backup.
      *
      * @throws IOException when there is none or it cannot be understood
+     * @throws BackupException when its format is newer than this version
      */
     static Manifest read(Path folder) throws IOException {
         try {
@@ -126,6 +134,12 @@ public record Manifest(
     }
 
     private static Manifest of(JsonObject json) {
+        long format = json.getLong("format", 1L);
+        if (format > FORMAT) {
+            throw new BackupException("This backup was made by a newer version of the lake (" + json.getValue("version")
+                    + "): it has format " + format + ", and this version reads formats up to " + FORMAT
+                    + ". Nothing has been changed. Update the lake, then restore it.");
+        }
         return new Manifest(
                 Instant.parse(json.getString("made")),
                 Reason.valueOf(json.getString("reason")),

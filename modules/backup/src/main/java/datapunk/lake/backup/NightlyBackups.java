@@ -1,8 +1,10 @@
 package datapunk.lake.backup;
 
 import datapunk.lake.backup.Manifest.Reason;
+import datapunk.lake.backup.dump.DumpCheck;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.monitor.MonitorApi.Report;
+import datapunk.lake.pg.DatabaseTls;
 import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.servers.ServerException;
 import datapunk.lake.store.schema.LakeContents;
@@ -24,6 +26,7 @@ import java.util.logging.Logger;
 final class NightlyBackups implements Runnable {
     private static final Logger LOG = Logger.getLogger(NightlyBackups.class.getName());
     private static final FileTime NEVER = FileTime.fromMillis(0);
+    private static final Duration CHECK_EVERY = Duration.ofHours(1);
     private static final Duration RETRY = Duration.ofMinutes(10);
 
     private final BackedUpLake lake;
@@ -40,6 +43,11 @@ final class NightlyBackups implements Runnable {
     private Instant notBefore;
     /** Whether another process makes the nightly backups. */
     private boolean elsewhere;
+
+    /** Why {@code pg_dump} would fail, and when that is checked again. */
+    private Optional<String> programProblem = Optional.empty();
+
+    private Instant nextCheck = Instant.MIN;
 
     private FileTime read = NEVER;
     private long reported;
@@ -75,11 +83,29 @@ final class NightlyBackups implements Runnable {
                 : config.keep() == 0
                         ? "None are made at night, because lake.backup.keep is 0."
                         : "The next one is made at night, if something has changed.";
-        reports.accept(BackupReport.of(backups, plan, problem, ZoneId.systemDefault()));
+        Optional<String> obstacle =
+                programProblem.or(() -> folder.problem(lake.data())).map(why -> "No backup is possible. " + why);
+        if (config.keep() == 0 || elsewhere) {
+            plan += obstacle.map(why -> " " + why).orElse("");
+            obstacle = Optional.empty();
+        }
+        reports.accept(
+                BackupReport.of(backups, plan, obstacle.isPresent() ? obstacle : problem, ZoneId.systemDefault()));
+    }
+
+    /** Only with certificates can {@code pg_dump} fail to connect where the lake succeeds, so only then it is run. */
+    private void checkPrograms(Instant now) {
+        if (now.isAfter(nextCheck)) {
+            DatabaseTls tls = lake.database().options().tls();
+            programProblem = DumpCheck.programs(
+                    lake.database(), tls.verifies() || tls.key().isPresent());
+            nextCheck = now.plus(programProblem.isPresent() ? config.quiet() : CHECK_EVERY);
+        }
     }
 
     private void look() {
         Instant now = Instant.now();
+        checkPrograms(now);
         try {
             readFolder();
             if (config.keep() > 0 && now.isAfter(notBefore) && Nights.isDue(last(), now, ZoneId.systemDefault())) {

@@ -1,5 +1,6 @@
 package datapunk.lake.edge;
 
+import datapunk.lake.bus.cache.RedisUrl;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.redis.client.Command;
@@ -104,7 +105,10 @@ final class RedisBuckets {
 
     private Redis client() {
         if (client == null) {
-            var options = new RedisOptions().setConnectionString(url).setMaxPoolSize(1);
+            var options = new RedisOptions()
+                    .setConnectionString(url)
+                    .setNetClientOptions(new RedisUrl(url).network())
+                    .setMaxPoolSize(1);
             client = Redis.createClient(vertx, options.setPreferredProtocolVersion(ProtocolVersion.RESP2));
         }
         return client;

@@ -129,8 +129,8 @@ public final class IngestModule implements LakeModule {
                 .compose(_ -> deploy(new ImportVerticle(bus, jobs, resumer, rereadable)))
                 .compose(_ ->
                         deploy(new FolderVerticle(bus, config.readers(), config.temporaryFiles(), FOLDERS_INTERVAL)))
-                .compose(_ ->
-                        deploy(new LiveVerticle(bus, () -> new MessageStages(config.clock(), localityOfCell, metrics))))
+                .compose(_ -> deploy(new LiveVerticle(
+                        bus, () -> new MessageStages(config.clock(), localityOfCell, metrics, config.maskSecrets()))))
                 .onSuccess(_ -> reportTimer = vertx.setPeriodic(1, REPORT_MILLIS, _ -> report(jobs)));
     }
 

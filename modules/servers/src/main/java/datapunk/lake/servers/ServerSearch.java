@@ -57,6 +57,9 @@ public final class ServerSearch {
         }
     }
 
+    /** The folder of the client programs of a PostgreSQL, and their major version. */
+    public record Client(Path bin, int major) {}
+
     /** A Redis (or Valkey) server program and its version. */
     public record Redis(Path program, String version) {}
 
@@ -91,7 +94,7 @@ public final class ServerSearch {
     }
 
     /** The folder of `pg_dump` and `pg_restore` for a server of this major version: the same version, or the next newer. */
-    public Optional<Path> client(int major) {
+    public Optional<Client> client(int major) {
         String forced = environment.getOrDefault(PG_BIN, "");
         Map<Integer, Path> found = new TreeMap<>();
         for (Path bin : forced.isEmpty() ? bins() : List.of(Path.of(forced))) {
@@ -101,7 +104,7 @@ public final class ServerSearch {
         }
         return found.entrySet().stream()
                 .filter(entry -> entry.getKey() >= major)
-                .map(Map.Entry::getValue)
+                .map(entry -> new Client(entry.getValue(), entry.getKey()))
                 .findFirst();
     }
 

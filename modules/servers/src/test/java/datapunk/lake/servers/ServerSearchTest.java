@@ -39,8 +39,8 @@ class ServerSearchTest {
             program(bin.resolve("pg_dump"));
             program(bin.resolve("pg_restore"));
         }
-        assertTrue(search().client(16).orElseThrow().endsWith("16/bin"));
-        assertTrue(search().client(15).orElseThrow().endsWith("16/bin"));
+        assertTrue(search().client(16).orElseThrow().bin().endsWith("16/bin"));
+        assertTrue(search().client(15).orElseThrow().bin().endsWith("16/bin"));
         assertTrue(search().client(18).isEmpty());
     }
 

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
         description = "Back the lake up, whether it runs or not; --list names all backups.",
         footer = {
             "",
-            "A backup holds the whole database and the uploaded files. It does not hold settings, the cache, and files"
+            "A backup holds the lake's schema of the database and the uploaded files. It does not hold settings, the cache, and files"
                     + " that were imported from where they lie.",
             "The lake also makes one every night in which something has changed, and before an update. Of these it keeps"
                     + " as many as lake.backup.keep says."

@@ -29,8 +29,7 @@ public final class CommandErrorHandler implements IExecutionExceptionHandler {
             case ConfigException e -> e.getMessage();
             case BackupException e -> e.getMessage();
             case FaultException e -> e.fault().detail();
-            case ServerException e ->
-                e.mend().map(mend -> e.getMessage() + " " + mend).orElse(e.getMessage());
+            case ServerException e -> e.getMessage();
             case UncheckedIOException e when e.getCause() instanceof IOException cause -> disk(cause);
             case IOException e -> disk(e);
             case IllegalArgumentException e -> e.getMessage();

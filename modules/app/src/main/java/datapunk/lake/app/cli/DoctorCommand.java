@@ -2,11 +2,19 @@ package datapunk.lake.app.cli;
 
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.config.LakeConfig;
-import datapunk.lake.app.config.Setting;
+import datapunk.lake.app.config.ServerUrls;
+import datapunk.lake.backup.BackupFolder;
+import datapunk.lake.backup.dump.DumpCheck;
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.pg.Database;
+import datapunk.lake.pg.DatabaseAddress;
 import datapunk.lake.servers.ServerSearch;
 import datapunk.lake.servers.ServerSearch.Finding;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Checks whether the programs that the lake needs are installed. */
+/** Checks the programs that the lake needs, an external database, and whether a backup is possible. */
 @Command(name = "doctor", description = "Say what is missing on this machine and the command that mends it.")
 final class DoctorCommand implements Callable<Integer> {
     private static final String DATABASE = "postgresql";
@@ -41,12 +49,17 @@ final class DoctorCommand implements Callable<Integer> {
             return 0;
         }
         LakeConfig config = options.config();
+        ServerUrls.check(config, notice -> options.terminal().say("  Notice: " + notice));
         List<Finding> findings = new ArrayList<>();
         findings.add(new Finding("Java", true, "Java " + Runtime.version() + " runs this.", ""));
         for (Finding found : ServerSearch.ofThisMachine().findings()) {
             boolean database = found.what().equals(DATABASE);
             boolean given = (database ? config.databaseUrl() : config.redisUrl()).isPresent();
-            findings.add(given ? given(found.what()) : found);
+            findings.add(
+                    !given ? found : database ? database(config.databaseUrl().orElseThrow()) : redis());
+        }
+        if (findings.stream().allMatch(f -> f.fit() || f.what().equals(REDIS))) {
+            findings.add(backups(config));
         }
         boolean fit = true;
         var json = new JsonArray();
@@ -66,10 +79,34 @@ final class DoctorCommand implements Callable<Integer> {
         return fit ? 0 : 1;
     }
 
-    /** The result for a server that is configured by its address, so that nothing has to be installed here. */
-    private static Finding given(String what) {
-        String key = (what.equals(DATABASE) ? Setting.DATABASE_URL : Setting.REDIS_URL).key();
-        return new Finding(what, true, "The server that " + key + " names is used; `lake status` says how it is.", "");
+    private static Finding database(String url) {
+        Database database = Database.at(url);
+        try (Connection connection = database.openChecked()) {
+            String version = connection.getMetaData().getDatabaseProductVersion();
+            String mode = database.address().options().tls().mode().value;
+            return new Finding(
+                    DATABASE,
+                    true,
+                    "PostgreSQL " + version + " at " + database.address() + ", sslmode=" + mode + ".",
+                    "");
+        } catch (SQLException | FaultException e) {
+            return new Finding(DATABASE, false, database.explain(e).fault().detail(), "");
+        }
+    }
+
+    private static Finding redis() {
+        return new Finding(
+                REDIS, true, "The server that lake.redis.url names is used; `lake status` says how it is.", "");
+    }
+
+    private static Finding backups(LakeConfig config) {
+        Path folder = config.backup().folder();
+        return config.databaseUrl()
+                .map(url -> DumpCheck.programs(DatabaseAddress.parse(url), true))
+                .orElseGet(() -> DumpCheck.privatePrograms(config.data()))
+                .or(() -> new BackupFolder(folder).problem(config.data()))
+                .map(problem -> new Finding("backups", false, "No backup is possible. " + problem, ""))
+                .orElseGet(() -> new Finding("backups", true, "Backups can be written to " + folder + ".", ""));
     }
 
     private void say(Finding f) {

@@ -2,9 +2,11 @@ package datapunk.lake.app.config;
 
 import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.edge.Proxies;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.logging.Level;
 
 /**
@@ -22,6 +24,7 @@ import java.util.logging.Level;
  * @param cache settings of the cache by key, as they were given; the cache checks them and ignores invalid ones
  * @param uploadBytes largest upload
  * @param keepOriginals whether uploaded files stay after their import
+ * @param maskSecrets whether passwords, tokens and card numbers in imported text are masked
  * @param backup when and where the lake backs itself up
  * @param logLevel lowest level that is logged
  */
@@ -38,6 +41,7 @@ public record LakeConfig(
         Map<String, String> cache,
         long uploadBytes,
         boolean keepOriginals,
+        boolean maskSecrets,
         Backup backup,
         String logLevel) {
 
@@ -60,12 +64,25 @@ public record LakeConfig(
      * @throws ConfigException when a value is wrong
      */
     public static LakeConfig read(Map<String, String> environment) {
-        Settings settings = Settings.of(environment)
-                .with(Path.of(environment.getOrDefault("LAKE_CONFIG", "config/lake.properties")));
-        Path data = Path.of(settings.text(Setting.DATA).orElse("data"))
-                .toAbsolutePath()
-                .normalize();
-        return of(settings.with(data.resolve("lake.properties")), data);
+        return read(environment, _ -> {});
+    }
+
+    /** The same; {@code notices} gets a sentence for each setting or variable that has no effect. */
+    public static LakeConfig read(Map<String, String> environment, Consumer<String> notices) {
+        Path program = Path.of(System.getProperty("lake.home", "")).toAbsolutePath();
+        Settings variables = Settings.of(environment, notices);
+        Path usual = program.resolve("config/lake.properties");
+        String named = SettingValues.unquoted("LAKE_CONFIG", environment.getOrDefault("LAKE_CONFIG", ""));
+        Path file = named.isEmpty() ? usual : variables.path("LAKE_CONFIG", named, Path.of(""));
+        if (!file.equals(usual) && !Files.exists(file)) {
+            throw new ConfigException("LAKE_CONFIG names " + file + ", which does not exist.");
+        }
+        Settings main = variables.with(file);
+        Path data = main.data(program);
+        Settings all = main.with(data.resolve("lake.properties"));
+        all.checkData(data, program);
+        IgnoredSettings.combinations(all).forEach(notices);
+        return of(all, data);
     }
 
     private static LakeConfig of(Settings s, Path data) {
@@ -78,21 +95,21 @@ public record LakeConfig(
                 LiveConfig.of(s, data),
                 s.text(Setting.DATABASE_URL),
                 (int) s.number(Setting.DATABASE_POOL, 1, 100),
-                s.text(Setting.REDIS_URL),
+                ServerUrls.redis(s, data),
                 s.withPrefix(CACHE),
                 s.number(Setting.UPLOAD_BYTES, 1 << 20, 1L << 42),
                 s.flag(Setting.KEEP_ORIGINALS),
+                s.flag(Setting.MASK_SECRETS),
                 new Backup(
-                        data.resolve(s.text(Setting.BACKUP_FOLDER).orElse("backups"))
-                                .normalize(),
+                        s.path(Setting.BACKUP_FOLDER, data).orElse(data.resolve("backups")),
                         (int) s.number(Setting.BACKUP_KEEP, 0, 1000),
                         true),
                 s.text(Setting.LOG_LEVEL).orElse("INFO"));
     }
 
     private static EdgeConfig edge(Settings s, Path data) {
-        Optional<Path> certificate = s.text(Setting.TLS_CERTIFICATE).map(data::resolve);
-        Optional<Path> key = s.text(Setting.TLS_KEY).map(data::resolve);
+        Optional<Path> certificate = s.path(Setting.TLS_CERTIFICATE, data);
+        Optional<Path> key = s.path(Setting.TLS_KEY, data);
         if (certificate.isPresent() != key.isPresent()) {
             throw new ConfigException(
                     "Set both lake.tls.certificate and lake.tls.key, or neither; they may name one file.");
@@ -135,6 +152,7 @@ public record LakeConfig(
                 cache,
                 uploadBytes,
                 keepOriginals,
+                maskSecrets,
                 new Backup(backup.folder(), backup.keep(), false),
                 logLevel);
     }
@@ -154,6 +172,7 @@ public record LakeConfig(
                 cache,
                 uploadBytes,
                 keepOriginals,
+                maskSecrets,
                 backup,
                 logLevel);
     }
@@ -173,6 +192,7 @@ public record LakeConfig(
                 cache,
                 uploadBytes,
                 keepOriginals,
+                maskSecrets,
                 backup,
                 logLevel);
     }

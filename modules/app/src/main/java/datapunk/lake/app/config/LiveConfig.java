@@ -40,7 +40,7 @@ public record LiveConfig(MqttConfig mqtt, Optional<PubSubConfig> pubSub) {
                                 url,
                                 id,
                                 s.text(Setting.MQTT_CLIENT_TOPICS).orElse(""),
-                                s.text(Setting.MQTT_CLIENT_CA).map(data::resolve))),
+                                s.path(Setting.MQTT_CLIENT_CA, data))),
                 s.text(Setting.MQTT_OUT).map(prefix -> new OutTopics(prefix, s.text(Setting.MQTT_DISCOVERY), id)));
     }
 
@@ -48,7 +48,7 @@ public record LiveConfig(MqttConfig mqtt, Optional<PubSubConfig> pubSub) {
         return s.text(Setting.PUBSUB_SUBSCRIPTION)
                 .map(name -> new PubSubConfig(
                         name,
-                        s.text(Setting.PUBSUB_CREDENTIALS).map(data::resolve),
+                        s.path(Setting.PUBSUB_CREDENTIALS, data),
                         s.text(Setting.PUBSUB_ENDPOINT).orElse("")));
     }
 

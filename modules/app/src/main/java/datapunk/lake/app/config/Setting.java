@@ -36,10 +36,18 @@ public enum Setting {
     DATABASE_POOL("lake.database.pool", "8"),
     /** Redis to use instead of a private one. */
     REDIS_URL("lake.redis.url", ""),
+    /** PEM file of the certificate authority of that Redis; empty for those that Java trusts. */
+    REDIS_CA("lake.redis.ca", ""),
+    /** PEM file of the client certificate for that Redis. */
+    REDIS_CERTIFICATE("lake.redis.certificate", ""),
+    /** PEM file of its key. */
+    REDIS_KEY("lake.redis.key", ""),
     /** Largest upload, bytes. */
     UPLOAD_BYTES("lake.upload.bytes", "64g"),
     /** Whether uploaded files stay after their import, so that they can be read again. */
     KEEP_ORIGINALS("lake.originals.keep", "true"),
+    /** Whether passwords, tokens and card numbers in imported text are masked. */
+    MASK_SECRETS("lake.secrets.mask", "true"),
     /** Folder of backups; empty for {@code backups} in the data folder. */
     BACKUP_FOLDER("lake.backup.folder", ""),
     /** Number of nightly backups that are kept; 0 for none. */

@@ -1,8 +1,5 @@
 package datapunk.lake.app.config;
 
-import java.io.IOException;
-import java.io.Reader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,9 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 
 /**
  * Values of settings by key. The environment ({@code lake.database.url} is {@code LAKE_DATABASE_URL}) has precedence
@@ -23,16 +19,39 @@ public final class Settings {
     private static final String CACHE_PREFIX = "lake.cache.";
 
     private final Map<String, String> environment;
-    private final List<Properties> files;
+    private final List<Source> sources;
+    private final Consumer<String> notices;
 
-    private Settings(Map<String, String> environment, List<Properties> files) {
+    /** The values by key of the environment or of one file, which {@code name} describes. */
+    private record Source(String name, Map<String, String> values) {}
+
+    private Settings(Map<String, String> environment, List<Source> sources, Consumer<String> notices) {
         this.environment = environment;
-        this.files = files;
+        this.sources = sources;
+        this.notices = notices;
     }
 
     /** Settings from the environment only. */
     public static Settings of(Map<String, String> environment) {
-        return new Settings(Map.copyOf(environment), List.of());
+        return of(environment, _ -> {});
+    }
+
+    /** The same; {@code notices} gets a sentence for each value that has no effect. */
+    static Settings of(Map<String, String> environment, Consumer<String> notices) {
+        Map<String, String> values = new TreeMap<>();
+        environment.forEach((variable, value) -> {
+            String key = variable.toLowerCase(Locale.ROOT).replace('_', '.');
+            boolean unset = value.isBlank() && key.equals(Setting.DATA.key());
+            if (variable.matches("[A-Z0-9_]+") && isKnown(key) && !unset) {
+                values.put(key, SettingValues.unquoted(variable, value));
+            }
+        });
+        IgnoredSettings.variables(environment).forEach(notices);
+        return new Settings(Map.copyOf(environment), List.of(new Source("the environment", values)), notices);
+    }
+
+    private static boolean isKnown(String key) {
+        return Setting.of(key).isPresent() || key.startsWith(CACHE_PREFIX);
     }
 
     /**
@@ -44,48 +63,94 @@ public final class Settings {
         if (!Files.exists(file)) {
             return this;
         }
-        var properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
-            properties.load(reader);
-        } catch (IOException | IllegalArgumentException e) {
-            throw new ConfigException(file + " cannot be read: " + e.getMessage());
-        }
-        for (String key : properties.stringPropertyNames()) {
-            if (Setting.of(key).isEmpty() && !key.startsWith(CACHE_PREFIX)) {
+        Map<String, String> values = new TreeMap<>();
+        SettingsFile.read(file, notices).forEach((key, value) -> {
+            if (!isKnown(key)) {
                 throw new ConfigException("There is no setting " + key + " (in " + file + "). Known are: "
                         + String.join(", ", Setting.keys()) + ".");
             }
-        }
-        List<Properties> more = new ArrayList<>(files);
-        more.add(properties);
-        return new Settings(environment, more);
+            values.put(key, SettingValues.unquoted(key + " (in " + file + ")", value));
+        });
+        values.forEach((key, value) -> sourceOf(key)
+                .filter(first -> !key.equals(Setting.DATA.key())
+                        && !value.equals(first.values().get(key)))
+                .ifPresent(first -> notices.accept(
+                        key + " in " + file + " has no effect, because " + first.name() + " sets it too.")));
+        List<Source> more = new ArrayList<>(sources);
+        more.add(new Source(file.toString(), values));
+        return new Settings(environment, more, notices);
+    }
+
+    private Optional<Source> sourceOf(String key) {
+        return sources.stream()
+                .filter(source -> source.values().containsKey(key))
+                .findFirst();
     }
 
     /** All values whose key has this prefix, by key. */
     public Map<String, String> withPrefix(String prefix) {
         Map<String, String> found = new TreeMap<>();
-        for (Properties file : files.reversed()) {
-            file.stringPropertyNames().stream()
-                    .filter(key -> key.startsWith(prefix))
-                    .forEach(key -> found.put(key, file.getProperty(key)));
-        }
-        environment.forEach((variable, value) -> {
-            String key = variable.toLowerCase(Locale.ROOT).replace('_', '.');
-            if (key.startsWith(prefix) && variable.equals(variable.toUpperCase(Locale.ROOT))) {
-                found.put(key, value);
-            }
-        });
+        sources.reversed().forEach(source -> found.putAll(source.values()));
+        found.keySet().removeIf(key -> !key.startsWith(prefix));
         return found;
     }
 
     /** The value of a setting, or its default; an empty text counts as absent. */
     public Optional<String> text(Setting setting) {
-        @Nullable String value = environment.get(setting.variable());
-        for (Properties file : files) {
-            value = value == null ? file.getProperty(setting.key()) : value;
-        }
-        return Optional.ofNullable(value == null ? setting.defaultValue() : value.strip())
+        return Optional.of(sourceOf(setting.key())
+                        .map(source -> source.values().get(setting.key()))
+                        .orElse(setting.defaultValue()))
                 .filter(text -> !text.isEmpty());
+    }
+
+    /** The absolute path that a setting names; a relative one starts at {@code base}. */
+    Optional<Path> path(Setting setting, Path base) {
+        return text(setting).map(text -> path(setting.key(), text, base));
+    }
+
+    /** The same for any value, which {@code name} describes. */
+    Path path(String name, String text, Path base) {
+        Path path = SettingValues.path(
+                name, text, base, Path.of(environment.getOrDefault("HOME", System.getProperty("user.home"))));
+        Path literal = base.resolve(text).toAbsolutePath().normalize();
+        if (!literal.equals(path) && Files.exists(literal)) {
+            notices.accept(name + " means " + path + ". What is in " + literal + " is not used; move it there.");
+        }
+        return path;
+    }
+
+    /**
+     * The data folder. A relative path starts at the working directory if the environment gives it, and at the folder
+     * of the program if a file does.
+     */
+    Path data(Path program) {
+        return sources.stream()
+                .flatMap(source -> dataOf(source, program).stream())
+                .findFirst()
+                .orElse(program.resolve(Setting.DATA.defaultValue()));
+    }
+
+    /** Reports each file that names another data folder than the one in use. */
+    void checkData(Path data, Path program) {
+        for (Source source : sources) {
+            if (dataOf(source, program).filter(named -> !named.equals(data)).isPresent()) {
+                notices.accept("lake.data in " + source.name() + " has no effect: the data folder is " + data
+                        + ", as LAKE_DATA, the main configuration file or the default says.");
+            }
+        }
+        Path usual = program.resolve(Setting.DATA.defaultValue());
+        boolean byFile = dataOf(sources.getFirst(), program).isEmpty();
+        if (byFile && Files.notExists(data) && Files.isDirectory(usual.resolve("logs"))) {
+            notices.accept("lake.data names " + data + ", which does not exist yet. The lake in " + usual
+                    + " is not used; to keep it, stop the lake and move that folder there.");
+        }
+    }
+
+    private Optional<Path> dataOf(Source source, Path program) {
+        Path base = source.equals(sources.getFirst()) ? Path.of("") : program;
+        return Optional.ofNullable(source.values().get(Setting.DATA.key()))
+                .filter(text -> !text.isEmpty())
+                .map(text -> path(Setting.DATA.key(), text, base));
     }
 
     /**
@@ -105,7 +170,7 @@ public final class Settings {
         if (!digits.matches("[0-9]{1,12}")) {
             throw new ConfigException(setting.key() + " must be a whole number, not \"" + text + "\".");
         }
-        long value = Long.parseLong(digits) * unit;
+        long value = Math.min(Long.parseLong(digits), Long.MAX_VALUE / unit) * unit;
         if (value < min || value > max) {
             throw new ConfigException(
                     setting.key() + " must lie between " + min + " and " + max + ", not " + value + ".");
@@ -119,7 +184,7 @@ public final class Settings {
      * @throws ConfigException when it is neither true nor false
      */
     public boolean flag(Setting setting) {
-        String text = text(setting).orElse("false");
+        String text = text(setting).orElse(setting.defaultValue());
         if (!text.equals("true") && !text.equals("false")) {
             throw new ConfigException(setting.key() + " must be true or false, not \"" + text + "\".");
         }

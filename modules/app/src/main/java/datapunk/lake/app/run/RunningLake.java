@@ -1,10 +1,12 @@
 package datapunk.lake.app.run;
 
 import datapunk.lake.app.config.LakeConfig;
+import datapunk.lake.app.config.ServerUrls;
 import datapunk.lake.backup.BackedUpLake;
 import datapunk.lake.backup.BackupConfig;
 import datapunk.lake.backup.BackupModule;
 import datapunk.lake.backup.LakeRestore;
+import datapunk.lake.backup.dump.DumpCheck;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.LakeModule;
 import datapunk.lake.cache.CacheConfig;
@@ -70,6 +72,7 @@ public final class RunningLake implements AutoCloseable {
         Deque<AutoCloseable> closeables = new ArrayDeque<>();
         try {
             LakeConfig config = startMode == StartMode.JOINING ? FreePort.next(given) : given;
+            ServerUrls.check(config, notice -> notice(notice, steps));
             var sample = new SampleFile(config.data());
             Umask.ownerOnly();
             String key = AccessTokens.create();
@@ -92,8 +95,10 @@ public final class RunningLake implements AutoCloseable {
                     config.data(),
                     DataFolderId.of(config.data()),
                     version);
-            backedUp.database().options().notices().forEach(notice -> notice(notice, steps));
             SchemaUpdate.run(config.backup(), backedUp, steps);
+            config.databaseUrl()
+                    .flatMap(_ -> DumpCheck.programs(backedUp.database(), false))
+                    .ifPresent(problem -> notice("No backup is possible. " + problem, steps));
             Vertx vertx = Vertx.vertx(new VertxOptions().setPreferNativeTransport(true));
             closeables.push(() -> Futures.await(vertx.close()));
             Bus bus = Bus.of(vertx);
@@ -161,7 +166,7 @@ public final class RunningLake implements AutoCloseable {
                 new MonitorModule(vertx, bus),
                 new StoreModule(vertx, bus, store),
                 new CacheModule(vertx, bus, cache),
-                new IngestModule(vertx, bus, config.data().resolve("tmp"), backends::freeBytes),
+                new IngestModule(vertx, bus, config.data().resolve("tmp"), backends::freeBytes, config.maskSecrets()),
                 web);
     }
 

@@ -60,6 +60,7 @@ final class RestartableLake implements AutoCloseable {
                 Map.of(),
                 1L << 30,
                 true,
+                true,
                 new LakeConfig.Backup(data.toAbsolutePath().resolve("backups"), 0, true),
                 "WARNING");
     }

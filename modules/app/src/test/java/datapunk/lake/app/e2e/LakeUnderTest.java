@@ -49,6 +49,7 @@ final class LakeUnderTest implements AutoCloseable {
                 Map.of(),
                 1L << 32,
                 true,
+                true,
                 new LakeConfig.Backup(data.resolve("backups"), 0, true),
                 "WARNING");
         EmptySample.in(data);

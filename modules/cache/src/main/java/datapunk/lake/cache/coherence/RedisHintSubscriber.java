@@ -1,5 +1,6 @@
 package datapunk.lake.cache.coherence;
 
+import datapunk.lake.bus.cache.RedisUrl;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.redis.client.Command;
@@ -89,6 +90,7 @@ public final class RedisHintSubscriber {
                 vertx,
                 new RedisOptions()
                         .setConnectionString(url)
+                        .setNetClientOptions(new RedisUrl(url).network())
                         .setPreferredProtocolVersion(ProtocolVersion.RESP2)
                         .setMaxPoolSize(1));
         client = Optional.of(fresh);

@@ -1,5 +1,6 @@
 package datapunk.lake.cache.redis;
 
+import datapunk.lake.bus.cache.RedisUrl;
 import datapunk.lake.cache.redis.LookupResult.LeaseState;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -59,6 +60,7 @@ public final class RedisTier {
                 vertx,
                 new RedisOptions()
                         .setConnectionString(url)
+                        .setNetClientOptions(new RedisUrl(url).network())
                         .setPreferredProtocolVersion(ProtocolVersion.RESP2)
                         .setMaxPoolSize(CONNECTIONS)
                         .setMaxPoolWaiting(4_096)

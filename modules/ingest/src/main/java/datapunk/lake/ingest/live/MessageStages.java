@@ -47,13 +47,14 @@ public final class MessageStages {
     private static final UUID NO_IMPORT = new UUID(0, 0);
 
     private final MessageReader reader = new MessageReader();
-    private final Transformer transformer = new Transformer();
+    private final Transformer transformer;
     private final Validator validator;
     private final Enricher enricher;
     private final StageMetrics metrics;
 
     /** The stages with this gazetteer. @param clock tells which records lie in the future */
-    public MessageStages(Clock clock, LongFunction<Locality> gazetteer, StageMetrics metrics) {
+    public MessageStages(Clock clock, LongFunction<Locality> gazetteer, StageMetrics metrics, boolean maskSecrets) {
+        this.transformer = new Transformer(maskSecrets);
         this.validator = new Validator(clock);
         this.enricher = new Enricher(gazetteer, CELL_CACHE_BITS);
         this.metrics = metrics;

@@ -49,7 +49,8 @@ class ReceiverVerticleTest {
                             onWorker.set(Context.isOnWorkerThread());
                             return Locality.UNKNOWN;
                         },
-                        new StageMetrics()));
+                        new StageMetrics(),
+                        true));
         var phone = new Device(
                 new Owner(1),
                 "a",

@@ -58,7 +58,8 @@ public final class Schema {
         }
     }
 
-    private static void requirePostgis(Connection connection) throws SQLException {
+    /** Enables PostGIS unless it is enabled. The connection must have autocommit on. */
+    public static void requirePostgis(Connection connection) throws SQLException {
         try (var s = connection.createStatement()) {
             if (isInstalled(s)) {
                 return;

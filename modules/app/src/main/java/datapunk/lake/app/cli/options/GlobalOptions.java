@@ -6,18 +6,26 @@ import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.app.run.RunningProcess;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import picocli.CommandLine.Option;
 
 /** Options of every command. */
 public final class GlobalOptions {
+    private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
+
     @Option(
             names = "--json",
             description = "Answer in JSON on standard output; everything else goes to standard error.")
     public boolean json;
 
-    /** The configuration. */
+    /** The configuration. Settings that have no effect are reported on standard error, once each. */
     public LakeConfig config() {
-        return LakeConfig.read(System.getenv());
+        return LakeConfig.read(System.getenv(), notice -> {
+            if (REPORTED.add(notice)) {
+                System.err.println("lake: " + notice);
+            }
+        });
     }
 
     /** Prints for people: to standard error when standard output is for a program. */

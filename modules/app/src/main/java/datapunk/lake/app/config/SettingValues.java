@@ -1,0 +1,57 @@
+package datapunk.lake.app.config;
+
+import java.io.File;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads values as people write them: in quotes, and paths with a tilde. */
+final class SettingValues {
+    private static final Pattern QUOTED = Pattern.compile("\"(.*)\"|'(.*)'|[“„](.*)[”“]|‘(.*)’");
+    private static final Pattern HOME = Pattern.compile("(?:~|\\$HOME|\\$\\{HOME})(?:/+(.*))?");
+    private static final Pattern WINDOWS = Pattern.compile("([A-Za-z]:[\\\\/]|[~.]{0,2}\\\\|%\\w+%).*");
+
+    private SettingValues() {}
+
+    /** The value without the quotes around it. */
+    static String unquoted(String name, String value) {
+        String text = value.strip();
+        if (QUOTED.matcher(text).matches()) {
+            return text.substring(1, text.length() - 1);
+        }
+        if (text.matches(".*\\s#(\\s.*)?")) {
+            throw new ConfigException(
+                    name + " has a comment after its value. Put it on a line of its own, or the value in quotes.");
+        }
+        if (text.matches("[\"'“„‘].*")) {
+            throw new ConfigException(name + " begins with a quote and does not end with one.");
+        }
+        return text;
+    }
+
+    /**
+     * The absolute path that a value names.
+     *
+     * @param base where a relative path starts
+     * @param home the user's home folder
+     */
+    static Path path(String name, String value, Path base, Path home) {
+        if (File.separatorChar == '/' && WINDOWS.matcher(value).matches()) {
+            throw new ConfigException(name + " is a Windows path, " + value + ". Use a path of this system, with /.");
+        }
+        Matcher inHome = HOME.matcher(value);
+        if (!inHome.matches() && (value.matches("(~|file:/).*") || value.matches("(.*/)?\\$[{A-Za-z].*"))) {
+            throw new ConfigException(name + " is " + value + ", but only ~ and $HOME at the beginning of a path are"
+                    + " replaced. Write the full path.");
+        }
+        try {
+            Path path = inHome.matches()
+                    ? home.resolve(inHome.group(1) == null ? "" : inHome.group(1))
+                    : base.resolve(value);
+            return path.toAbsolutePath().normalize();
+        } catch (InvalidPathException e) {
+            throw new ConfigException(name + " is not a valid path: " + e.getReason() + ".");
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package datapunk.lake.bus.cache;
+
+import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.PemTrustOptions;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** The URL of Redis with its TLS options, read in the same way for every client. */
+public final class RedisUrl {
+    /** Option for the PEM file of the trusted certificates. The three names are those of redis-py. */
+    public static final String CA = "ssl_ca_certs";
+
+    /** Option for the PEM file of the client certificate. */
+    public static final String CERTIFICATE = "ssl_certfile";
+
+    /** Option for the PEM file of its key. */
+    public static final String KEY = "ssl_keyfile";
+
+    private static final Set<String> READ_BY_CLIENT = Set.of("user", "password", "db");
+    private static final Pattern SECURITY = Pattern.compile("ssl|tls|cert|^ca|key|auth|pass|user|secur|verif|trust");
+
+    private final String url;
+    private final Map<String, String> files = new HashMap<>();
+    private final List<String> notices = new ArrayList<>();
+
+    /**
+     * Reads {@code redis://} or {@code rediss://}.
+     *
+     * @throws IllegalArgumentException when it is not such a URL or has a security option that cannot be honoured
+     */
+    public RedisUrl(String url) {
+        this.url = url;
+        String query = uri(url).getRawQuery();
+        for (String pair : query == null ? new String[0] : query.split("&", -1)) {
+            String[] parts = pair.split("=", 2);
+            if (!pair.isEmpty()) {
+                option(parts[0], parts.length > 1 ? parts[1] : "");
+            }
+        }
+        if (!files.isEmpty() && !isTls()) {
+            throw new IllegalArgumentException(
+                    "Certificates for Redis need a lake.redis.url that begins with rediss://");
+        }
+        if (files.containsKey(CERTIFICATE) != files.containsKey(KEY)) {
+            throw new IllegalArgumentException("Set both lake.redis.certificate and lake.redis.key, or neither");
+        }
+    }
+
+    private void option(String name, String value) {
+        if (!name.matches("[\\w.-]+")) {
+            throw unreadable();
+        } else if (Set.of(CA, CERTIFICATE, KEY).contains(name)) {
+            if (files.put(name, URLDecoder.decode(value.replace("+", "%2B"), StandardCharsets.UTF_8)) != null) {
+                throw new IllegalArgumentException(name + " for Redis is given twice, in the URL or as a setting");
+            }
+        } else if (!READ_BY_CLIENT.contains(name)) {
+            if (SECURITY.matcher(name.toLowerCase(Locale.ROOT)).find()) {
+                throw new IllegalArgumentException("lake.redis.url has the security option \"" + name
+                        + "\", which the lake does not support. For TLS use rediss:// and lake.redis.ca");
+            }
+            notices.add("The option \"" + name + "\" in lake.redis.url is not supported and has no effect.");
+        }
+    }
+
+    private static URI uri(String url) {
+        try {
+            var uri = new URI(url);
+            if (url.matches("rediss?://.*") && uri.getRawFragment() == null) {
+                return uri;
+            }
+        } catch (URISyntaxException _) {
+            throw unreadable(); // without the cause, whose message has the password
+        }
+        throw unreadable();
+    }
+
+    private static IllegalArgumentException unreadable() {
+        return new IllegalArgumentException(
+                "lake.redis.url must look like redis://:password@host:6379, or rediss:// for TLS");
+    }
+
+    private boolean isTls() {
+        return url.startsWith("rediss://");
+    }
+
+    /** The certificate files that it names. */
+    public List<String> files() {
+        return List.copyOf(files.values());
+    }
+
+    /** One sentence for each option that has no effect. */
+    public List<String> notices() {
+        return List.copyOf(notices);
+    }
+
+    /** The network options of a client. With TLS, the certificate and the host name are always verified. */
+    public NetClientOptions network() {
+        var options = new NetClientOptions().setTcpKeepAlive(true).setTcpNoDelay(true);
+        if (isTls()) {
+            options.setSsl(true).setHostnameVerificationAlgorithm("HTTPS");
+        }
+        if (files.containsKey(CA)) {
+            options.setTrustOptions(new PemTrustOptions().addCertPath(files.get(CA)));
+        }
+        if (files.containsKey(KEY)) {
+            options.setKeyCertOptions(
+                    new PemKeyCertOptions().setCertPath(files.get(CERTIFICATE)).setKeyPath(files.get(KEY)));
+        }
+        return options;
+    }
+}
