@@ -79,6 +79,12 @@ export interface LedgerFile extends Balance {
   readAgain: ImportId | null
   /** What a newer reading found less of, so that it was not taken. */
   fewer: Fewer[]
+  /** Number of masked secrets; null if they were not counted. */
+  masked?: number | null
+  /** Fixes with the same time and position as the one before, which count as one point. */
+  repeatedFixes?: number
+  /** The read options that apply to its format, each with its value or `auto`. */
+  options?: Record<string, string>
 }
 
 export interface Fewer {
