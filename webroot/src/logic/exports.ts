@@ -13,28 +13,19 @@ export const MEDIA_TYPES: Record<Format, string> = {
   csv: 'text/csv', geojson: 'application/geo+json', gpx: 'application/gpx+xml', kml: 'application/vnd.google-earth.kml+xml',
 }
 
-/** Beginning and end of a file, which each page has and the whole needs once. Between them is what the page tells. */
-const FRAMES: Record<Format, RegExp> = {
-  csv: /^([^\n]*\n)([^]*?)()$/,
-  geojson: /^([^[]*\[)([^]*)(\]\s*\})\s*$/,
-  gpx: /^([^]*?<gpx[^>]*>\n?)([^]*)(<\/gpx>\s*)$/,
-  kml: /^([^]*?<\/name>\n?)([^]*)(<\/Document><\/kml>\s*)$/,
+/** A CSV cell. Text that a spreadsheet would evaluate gets a leading apostrophe. */
+function cell(value: string | number | null): string {
+  if (typeof value !== 'string') return String(value ?? '')
+  const text = /^([\t\r\n]|\s*[=+\-@＝＋－＠])/.test(value) ? `'${value}` : value
+  return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
 }
 
-/** Makes one file of many pages: a function that takes them one after the other, and one that ends the file. */
-export function joiner(format: Format): { add(page: string): string; end(): string } {
-  let [begun, wrote, last] = [false, false, '']
-  return {
-    add(page) {
-      const [, head = '', body = page, tail = ''] = FRAMES[format].exec(page) ?? []
-      const text = (begun ? '' : head) + (format === 'geojson' && wrote && body ? ',' : '') + body
-      ;[begun, wrote, last] = [true, wrote || !!body, tail]
-      return text
-    },
-    end: () => last,
-  }
-}
-
-/** Rows of the table of points as lines of a spreadsheet. The first column is the time, in milliseconds since 1970. */
-export const pointLines = (rows: (string | number | null)[][]): string =>
-  rows.map(([time, ...rest]) => `${new Date(Number(time)).toISOString()},${rest.map((v) => v ?? '').join(',')}\r\n`).join('')
+/**
+ * Rows of the table of points as CSV lines, each followed by the name of its device.
+ *
+ * @param rows the first column is the time, in milliseconds since 1970
+ * @param device the column with the id of the device
+ * @param names device names by id
+ */
+export const pointLines = (rows: (string | number | null)[][], device: number, names: Map<string, string>): string =>
+  rows.map((row) => `${[new Date(Number(row[0])).toISOString(), ...row.slice(1), names.get(String(row[device])) ?? null].map(cell).join(',')}\r\n`).join('')

@@ -2071,7 +2071,9 @@ components:
     Format:
       name: format
       in: query
-      description: How the answer is written. The others have the same elements, but no `next`.
+      description: |
+        The format of the response. A format other than JSON has the whole list, unless `limit` is given: then it has one
+        page, and a `Link` header with `rel="next"` if there are more.
       schema: {type: string, enum: [json, csv, geojson, gpx, kml], default: json}
     Limit:
       name: limit
@@ -2554,6 +2556,16 @@ components:
         why: {type: string, description: 'Why it is shown, for people.'}
         sources: {type: array, description: The sources that tell of it., items: {type: string}}
         recorded_by: {$ref: '#/components/schemas/Recorder'}
+        duration_s: {type: integer, description: 'Only in `/api/moves`, like `from` and `to`.'}
+        from: {$ref: '#/components/schemas/MoveEnd'}
+        to: {$ref: '#/components/schemas/MoveEnd'}
+    MoveEnd:
+      type: object
+      required: [name, lon, lat]
+      properties:
+        name: {type: string, description: 'The place of the adjoining stay, else the town.'}
+        lon: {type: number}
+        lat: {type: number}
     Recorder:
       type: object
       description: |
@@ -3384,6 +3396,7 @@ components:
         partial: {type: boolean}
         message: {type: [string, 'null'], description: 'Why the file failed or is partial, and what its reader assumed.'}
         bytes: {type: integer}
+        repeatedFixes: {type: integer, description: 'Fixes with the same time, position and device as the one before. They count as one point.'}
         masked:
           type: [integer, 'null']
           description: Number of secrets that were masked; null if they were not counted.

@@ -186,7 +186,14 @@ public final class LakeClient implements AutoCloseable {
      * @param to the day after the last
      */
     public JsonObject life(String part, LocalDate from, LocalDate to) {
-        return send("GET", "/api/" + part + "?from=" + from + "&to=" + to, null);
+        String path = "/api/" + part + "?from=" + from + "&to=" + to;
+        JsonObject all = send("GET", path, null);
+        for (Object next = all.remove("next"); next != null; ) {
+            JsonObject page = send("GET", path + "&after=" + encoded(next.toString()), null);
+            all.getJsonArray(part).addAll(page.getJsonArray(part));
+            next = page.getValue("next");
+        }
+        return all;
     }
 
     /** Deletes for good where the person was in some time. @return {@code observations} and {@code originals} */

@@ -216,8 +216,7 @@ public interface Question extends BusMessage {
      * @param limit at most this many, 1 to 10,000
      * @param after cursor of the previous page
      */
-    record Life(Owner owner, LifePart part, Period period, int limit, Optional<String> after, LifeFormat format)
-            implements Question {
+    record Life(Owner owner, LifePart part, Period period, int limit, Optional<String> after) implements Question {
         @Override
         public Scope scope() {
             return part.scope();

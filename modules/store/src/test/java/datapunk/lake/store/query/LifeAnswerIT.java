@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.FaultException;
-import datapunk.lake.bus.store.LifeFormat;
 import datapunk.lake.bus.store.LifePart;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
@@ -22,6 +21,7 @@ import datapunk.lake.model.Texts;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,7 +101,7 @@ class LifeAnswerIT {
     }
 
     private static JsonObject ask(LifePart part, Period period, int limit, Optional<String> after) {
-        return lake.json(new Question.Life(OWNER, part, period, limit, after, LifeFormat.JSON));
+        return lake.json(new Question.Life(OWNER, part, period, limit, after));
     }
 
     private static JsonArray ask(LifePart part, Period period) {
@@ -150,29 +150,16 @@ class LifeAnswerIT {
         assertEquals("The Bakery", work.getJsonObject("place").getString("name"), "one visit names the place for all");
     }
 
-    private static String text(LifePart part, LifeFormat format) {
-        return lake.ask(new Question.Life(OWNER, part, Period.ALWAYS, 3, Optional.empty(), format))
-                .body()
-                .buffer()
-                .toString();
-    }
-
     @Test
-    void otherProgramsCanReadIt() {
-        String csv = text(LifePart.STAYS, LifeFormat.CSV);
-        assertTrue(
-                csv.startsWith("start,end,lon,lat,place.id,place.name,town,country,country_code,hue,zone,points,why,"
-                        + "sources,recorded_by.source,recorded_by.device\r\n"),
-                csv);
-        assertTrue(csv.contains(",The Bakery,"), csv);
-        var features = new JsonObject(text(LifePart.MOVES, LifeFormat.GEOJSON)).getJsonArray("features");
+    void aMoveSaysWhereItBeganAndEnded() {
+        JsonObject move = ask(LifePart.MOVES, day("2019-05-15", "2019-05-16")).getJsonObject(0);
+        assertTrue(move.getJsonObject("from").getString("name").startsWith("Home in "), move::encode);
+        assertEquals(55.6867, move.getJsonObject("from").getDouble("lat"));
+        assertEquals("The Bakery", move.getJsonObject("to").getString("name"));
         assertEquals(
-                "LineString",
-                features.getJsonObject(0).getJsonObject("geometry").getString("type"));
-        assertTrue(text(LifePart.MOVES, LifeFormat.GPX).contains("<trkpt lat=\"55.6867\""));
-        assertTrue(text(LifePart.PLACES, LifeFormat.KML).contains("<name>The Bakery</name>"));
-        var error = assertThrows(FaultException.class, () -> text(LifePart.YEARS, LifeFormat.GPX));
-        assertEquals("no-positions", error.fault().code());
+                Duration.between(move.getInstant("start"), move.getInstant("end"))
+                        .toSeconds(),
+                move.getLong("duration_s"));
     }
 
     /** Elsewhere different pages showed different local times (dawarich#1824). */

@@ -3,7 +3,6 @@ package datapunk.lake.store.query;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import datapunk.lake.bus.store.Ledger;
-import datapunk.lake.bus.store.LifeFormat;
 import datapunk.lake.bus.store.LifePart;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
@@ -63,7 +62,7 @@ class TwoDevicesIT {
     /** Who recorded Saturday's stays and moves, in order of time. */
     private static List<String> saturday(KnownLake lake, LifePart part) {
         Period day = new Period(MONDAY + 5 * Fix.DAY + Fix.DAY / 4, MONDAY + 6 * Fix.DAY - Fix.DAY / 4);
-        JsonArray found = lake.json(new Question.Life(OWNER, part, day, 100, Optional.empty(), LifeFormat.JSON))
+        JsonArray found = lake.json(new Question.Life(OWNER, part, day, 100, Optional.empty()))
                 .getJsonArray(part.code());
         return found.stream()
                 .map(JsonObject.class::cast)

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.Ledger;
-import datapunk.lake.bus.store.LifeFormat;
 import datapunk.lake.bus.store.LifePart;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
@@ -112,7 +111,7 @@ class WaysIT {
 
     private static String place(int lon) {
         return lake
-                .json(new Question.Life(OWNER, LifePart.PLACES, Period.ALWAYS, 10, Optional.empty(), LifeFormat.JSON))
+                .json(new Question.Life(OWNER, LifePart.PLACES, Period.ALWAYS, 10, Optional.empty()))
                 .getJsonArray("places")
                 .stream()
                 .map(JsonObject.class::cast)

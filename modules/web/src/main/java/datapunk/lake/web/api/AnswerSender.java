@@ -8,6 +8,8 @@ import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.auth.Caller;
+import datapunk.lake.web.export.Export;
+import io.netty.handler.codec.http.QueryStringEncoder;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -16,7 +18,9 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,13 +46,54 @@ public final class AnswerSender {
 
     /** Answers a request with one question. */
     public void answer(RoutingContext ctx, BiFunction<Owner, Params, Question> asked) {
-        Question question = asked.apply(Caller.of(ctx).owner(), new Params(ctx.pathParams(), ctx.queryParams()));
-        bus.ask(CacheApi.ANSWER, new AskSince(question, GenerationHeader.read(ctx)))
-                .compose(served -> send(ctx, question, served))
+        var params = new Params(ctx.pathParams(), ctx.queryParams());
+        Question question = asked.apply(Caller.of(ctx).owner(), params);
+        String format = params.text("format").orElse("json");
+        if (question instanceof Question.Life list && !format.equalsIgnoreCase("json")) {
+            export(ctx, list, format, params.text("limit").isEmpty());
+            return;
+        }
+        ask(ctx, question)
+                .compose(served -> send(ctx, question.key(), served, answer -> sendBody(ctx, answer)))
                 .onFailure(ctx::fail);
     }
 
-    private Future<Void> send(RoutingContext ctx, Question question, ServedAnswer served) {
+    private Future<ServedAnswer> ask(RoutingContext ctx, Question question) {
+        return bus.ask(CacheApi.ANSWER, new AskSince(question, GenerationHeader.read(ctx)));
+    }
+
+    /** Sends a list as a file: all of it, or one page with a link to the next. */
+    private void export(RoutingContext ctx, Question.Life list, String format, boolean whole) {
+        Function<String, Future<Answer>> pageAfter = cursor -> ask(
+                        ctx,
+                        new Question.Life(list.owner(), list.part(), list.period(), list.limit(), Optional.of(cursor)))
+                .map(ServedAnswer::answer);
+        Export export = Export.of(vertx, format, list.part().code(), pageAfter)
+                .orElseThrow(() -> Params.malformed("format", "must be json, csv, geojson, gpx or kml."));
+        ask(ctx, list)
+                .compose(served -> send(
+                        ctx,
+                        list.key() + format + whole,
+                        served,
+                        answer -> whole
+                                ? export.sendAll(ctx.response(), answer)
+                                : export.sendPage(ctx.response(), answer, next -> linkTo(ctx, next))))
+                .onFailure(ctx::fail);
+    }
+
+    private static void linkTo(RoutingContext ctx, String cursor) {
+        var next = new QueryStringEncoder(ctx.normalizedPath());
+        ctx.queryParams().forEach((name, value) -> {
+            if (!name.equalsIgnoreCase("after")) {
+                next.addParam(name, value);
+            }
+        });
+        next.addParam("after", cursor);
+        ctx.response().putHeader("Link", "<" + next + ">; rel=\"next\"");
+    }
+
+    private Future<Void> send(
+            RoutingContext ctx, String key, ServedAnswer served, Function<Answer, Future<Void>> body) {
         HttpServerResponse response = ctx.response();
         Answer answer = served.answer();
         GenerationHeader.write(response, served.generation());
@@ -63,13 +108,18 @@ public final class AnswerSender {
                                     .toString())
                     .putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
         } else {
-            String tag = etag(question, answer);
+            String tag = etag(Caller.of(ctx).owner(), key, answer);
             response.putHeader(HttpHeaders.ETAG, tag)
                     .putHeader(HttpHeaders.CACHE_CONTROL, "private, max-age=0, must-revalidate");
             if (matches(ctx.request().getHeader(HttpHeaders.IF_NONE_MATCH), tag)) {
                 return response.setStatusCode(304).end();
             }
         }
+        return body.apply(answer);
+    }
+
+    private Future<Void> sendBody(RoutingContext ctx, Answer answer) {
+        HttpServerResponse response = ctx.response();
         if (answer.body().size() == 0) {
             return response.setStatusCode(204).end();
         }
@@ -78,9 +128,9 @@ public final class AnswerSender {
     }
 
     /** Includes the question, because the map uses one tile for another with the same tag, whatever their filters. */
-    private String etag(Question question, Answer answer) {
-        String asked = Integer.toHexString(question.key().hashCode());
-        return "W/\"" + question.owner().shard() + "." + answer.generation() + "." + asked + "." + startId + "\"";
+    private String etag(Owner owner, String key, Answer answer) {
+        String asked = Integer.toHexString(key.hashCode());
+        return "W/\"" + owner.shard() + "." + answer.generation() + "." + asked + "." + startId + "\"";
     }
 
     private Future<Buffer> encoded(RoutingContext ctx, Answer answer) {

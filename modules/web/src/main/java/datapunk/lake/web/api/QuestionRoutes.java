@@ -2,7 +2,6 @@ package datapunk.lake.web.api;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.EntryQuestions;
-import datapunk.lake.bus.store.LifeFormat;
 import datapunk.lake.bus.store.LifePart;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.Question.Series.Step;
@@ -196,16 +195,8 @@ public final class QuestionRoutes {
     private static Route life(LifePart part) {
         return new Route(
                 "/api/" + part.code(),
-                (owner, params) -> new Question.Life(
-                        owner, part, PeriodParser.of(params), limit(params), after(params), format(params)));
-    }
-
-    private static LifeFormat format(Params params) {
-        String format = params.text("format").orElse("json");
-        return Arrays.stream(LifeFormat.values())
-                .filter(known -> known.name().equalsIgnoreCase(format))
-                .findAny()
-                .orElseThrow(() -> Params.malformed("format", "must be json, csv, geojson, gpx or kml."));
+                (owner, params) ->
+                        new Question.Life(owner, part, PeriodParser.of(params), limit(params), after(params)));
     }
 
     private static int limit(Params params) {

@@ -1,8 +1,6 @@
 package datapunk.lake.store.query.life;
 
-import datapunk.lake.bus.Body;
 import datapunk.lake.bus.store.Answer;
-import datapunk.lake.bus.store.LifeFormat;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.model.Fix;
@@ -20,7 +18,6 @@ import datapunk.lake.timeline.stay.Stay;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Row;
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,30 +35,16 @@ public final class LifeAnswer {
 
     /** The page that was asked for. */
     public static Answer of(LakeSnapshot snapshot, Question.Life question) {
-        Answer answer = json(snapshot, question);
-        if (question.format() == LifeFormat.JSON) {
-            return answer;
-        }
-        String name = question.part().code();
-        List<JsonObject> elements = answer.body().buffer().toJsonObject().getJsonArray(name).stream()
-                .map(JsonObject.class::cast)
-                .toList();
-        String text = LifeWriter.write(question.format(), name, elements);
-        return new Answer(
-                Body.wrap(text.getBytes(StandardCharsets.UTF_8)),
-                question.format().mediaType(),
-                false,
-                answer.generation());
-    }
-
-    private static Answer json(LakeSnapshot snapshot, Question.Life question) {
         var towns = new Towns(snapshot);
         return switch (question.part()) {
             case STAYS ->
                 new Page<>(stays(snapshot, question), LifeScan::cursor)
                         .answer(snapshot, question, (out, row) -> LifeJson.stay(out, row, towns));
             case MOVES ->
-                new Page<>(moves(snapshot, question), LifeScan::cursor).answer(snapshot, question, LifeJson::move);
+                new Page<>(moves(snapshot, question), LifeScan::cursor).answer(snapshot, question, (out, row) -> {
+                    LifeJson.move(out, row);
+                    LifeJson.ends(out, row, towns);
+                });
             case DIARY -> diary(snapshot, question, towns);
             case NIGHTS -> nights(snapshot, question, towns.localities());
             case TRIPS -> trips(snapshot, question, towns.localities());
@@ -85,7 +68,7 @@ public final class LifeAnswer {
 
     private static List<Row> moves(LakeSnapshot snapshot, Question.Life question) {
         return LifeScan.rows(
-                snapshot, "move", LifeJson.MOVE_COLUMNS, question.period(), question.limit(), question.after());
+                snapshot, "move", LifeJson.MOVE_AND_END_COLUMNS, question.period(), question.limit(), question.after());
     }
 
     /** Days on which something is known. Those of the page are found first, and then what happened on them. */

@@ -37,6 +37,9 @@ final class LifeJson {
     static final String MOVE_COLUMNS =
             SOURCES + "s.mode, s.metres, s.fixes, s.corrected, s.path, s.seconds" + RECORDED_BY;
 
+    /** The same, and those that {@link #ends} writes. */
+    static final String MOVE_AND_END_COLUMNS = MOVE_COLUMNS + ", " + Sql.of(LifeJson.class, "move_ends");
+
     private static final int FEEDS = LifeScan.OWN;
     private static final int LON = LifeScan.OWN + 1;
     private static final int LAT = LifeScan.OWN + 2;
@@ -52,6 +55,8 @@ final class LifeJson {
     private static final int PATH = LifeScan.OWN + 5;
     private static final int SECONDS = LifeScan.OWN + 6;
     private static final int MOVE_RECORDER = LifeScan.OWN + 7;
+    private static final int FROM_NAME = LifeScan.OWN + 8;
+    private static final int TO_NAME = LifeScan.OWN + 9;
 
     private LifeJson() {}
 
@@ -97,6 +102,25 @@ final class LifeJson {
                 row.getInteger(MOVE_FIXES),
                 row.getArrayOfStrings(MOVE_RECORDER),
                 List.of());
+    }
+
+    /** Writes the duration of a move and where it began and ended. */
+    static void ends(JsonGenerator out, Row row, Towns towns) throws IOException {
+        out.writeNumberField("duration_s", (millis(row, LifeScan.END) - millis(row, LifeScan.START)) / 1000);
+        Integer[] path = row.getArrayOfIntegers(PATH);
+        if (path.length >= 2) {
+            end(out, "from", row.getString(FROM_NAME), path[0], path[1], towns);
+            end(out, "to", row.getString(TO_NAME), path[path.length - 2], path[path.length - 1], towns);
+        }
+    }
+
+    private static void end(JsonGenerator out, String field, @Nullable String place, int lon, int lat, Towns towns)
+            throws IOException {
+        out.writeObjectFieldStart(field);
+        out.writeStringField(
+                "name", place == null ? towns.localities().at(lon, lat).town() : place);
+        position(out, lon, lat);
+        out.writeEndObject();
     }
 
     /** The rows that overlap a day. @param rows in order of time, none of which overlap each other */

@@ -1,0 +1,5 @@
+/** Lists of stays, moves and places as files for other programs. */
+@NullMarked
+package datapunk.lake.web.export;
+
+import org.jspecify.annotations.NullMarked;
