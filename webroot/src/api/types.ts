@@ -292,6 +292,8 @@ export interface Entry {
   end?: number
   /** Whether it has no time of day. */
   wholeDay?: boolean
+  /** Where it happened, if known: an IANA name, or an offset such as `+02:00`. */
+  zone?: string
   title?: string
   text?: string
   person?: string

@@ -432,12 +432,14 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
-        - {name: zone, in: query, description: Time zone of appointments without one., schema: {type: string, default: UTC}}
+        - {name: zone, in: query, description: 'Time zone of whole days, and of times without a zone on days when your own is unknown.', schema: {type: string, default: UTC}}
         - {$ref: '#/components/parameters/IfNoneMatch'}
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
         '200':
-          description: Entries that overlap the period of at most 32 days, the earliest first.
+          description: >-
+            All entries that overlap the period of at most 32 days, the earliest first. If they do not fit into memory,
+            the request is refused with `too-many-entries`.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
@@ -888,11 +890,12 @@ paths:
       operationId: entryDays
       summary: On which days there are entries.
       parameters:
+        - {name: zone, in: query, description: Time zone of the days., schema: {type: string, default: UTC}}
         - {$ref: '#/components/parameters/IfNoneMatch'}
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
         '200':
-          description: The UTC days, the latest first. An entry counts for each source that states it.
+          description: The days, the latest first. A photo counts once, any other entry once for each source that has it.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
@@ -2402,6 +2405,7 @@ components:
         day: {type: string, format: date}
         fixes: {$ref: '#/components/schemas/Rows'}
         features: {type: array, items: {$ref: '#/components/schemas/Feature'}}
+        features_next: {type: string, description: 'Present after 100,000 features: the `after` with which `/api/shapes` continues for this day.'}
     Days:
       type: object
       examples:
@@ -2479,6 +2483,7 @@ components:
         start: {type: integer, format: int64, description: 'UTC, milliseconds since 1970.'}
         end: {type: integer, format: int64, description: Missing for an instant.}
         wholeDay: {type: boolean, description: Whether it has no time of day.}
+        zone: {type: string, description: 'The time zone it happened in, if known: an IANA name, or an offset such as `+02:00`.'}
         title: {type: string}
         text: {type: string, description: Its first 300 characters.}
         person: {type: string, description: 'Who wrote it, or the first who takes part.'}
@@ -3298,7 +3303,7 @@ components:
     DataKind:
       type: string
       description: A kind of data as people call it; `GET /api/kinds` says what belongs to it.
-      enum: [places, health, photos, mail, calendar, web, documents, devices]
+      enum: [places, health, photos, mail, calendar, contacts, web, documents, devices]
     KindsRemoved:
       type: object
       required: [removed, imports]
