@@ -204,8 +204,6 @@ export const de: Words = {
     doHide: 'Ausblenden',
     hidden: (name) => `${name} ist an diesem Tag ausgeblendet`,
     deleteTitle: (length) => `${length} endgültig löschen?`,
-    deleteText: (from, to) =>
-      `Alles, was sagt, wo du von ${from} bis ${to} warst, verlässt den See, auch hochgeladene Dateien, in denen es steht. Spätere Importe lassen es aus. Das lässt sich nicht zurücknehmen.`,
     deleted: (name) => `${name} ist gelöscht`,
   },
 

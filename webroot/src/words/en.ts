@@ -200,8 +200,6 @@ export const en = {
     doHide: 'Hide',
     hidden: (name: string) => `${name} is hidden on this day`,
     deleteTitle: (length: string) => `Delete ${length} for good?`,
-    deleteText: (from: string, to: string) =>
-      `Everything that says where you were from ${from} to ${to} leaves the lake, and uploaded files that hold it too. Later imports leave it out. This cannot be taken back.`,
     deleted: (name: string) => `${name} is deleted`,
   },
 

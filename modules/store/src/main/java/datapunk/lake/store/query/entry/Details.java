@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param text the beginning of its text
  * @param point longitude and latitude as a JSON array, or empty
  * @param numbers those of {@link #NUMBERS} that a workout has
+ * @param isPositionDeleted whether the user has deleted its position
  * @param isWallClock whether the stored time is what a clock showed, not UTC
  * @param recordedZone the zone or offset that a photo or workout was recorded in, if the source has it
  * @param alternatives other instants that its time can mean, because the name of its zone is ambiguous
@@ -31,6 +32,7 @@ record Details(
         String person,
         String point,
         Map<String, Double> numbers,
+        boolean isPositionDeleted,
         boolean isWallClock,
         Optional<ZoneId> recordedZone,
         List<Long> alternatives) {
@@ -60,6 +62,7 @@ record Details(
                 people == null || people.length == 0 ? "" : brief(people[0]),
                 isPoint ? shape.substring(shape.indexOf('['), shape.indexOf(']') + 1) : "",
                 kind == ObservationKind.WORKOUT ? numbers(attributes) : Map.of(),
+                json != null && json.contains("\"positionDeleted\": true"),
                 isSet(attributes, "utcAssumed") || isSet(attributes, "floating"),
                 isRecorded ? recordedZone(attributes) : Optional.empty(),
                 alternatives(attributes));

@@ -70,7 +70,7 @@ public final class EntriesAnswer {
         text(out, "text", first(thing, told -> told.details().text()));
         text(out, "person", first(thing, told -> told.details().person()));
         String point = first(thing, told -> told.details().point());
-        if (!point.isEmpty()) {
+        if (!point.isEmpty() && !isPositionDeleted(thing)) {
             out.writeFieldName("at");
             out.writeRawValue(point);
         }
@@ -91,13 +91,18 @@ public final class EntriesAnswer {
         Entry entry = thing.getFirst().entry();
         boolean isOnSite = entry.kind() == ObservationKind.MEDIA || entry.kind() == ObservationKind.WORKOUT;
         return thing.stream()
-                .filter(_ -> isOnSite)
+                .filter(_ -> isOnSite && !isPositionDeleted(thing))
                 .flatMap(told -> told.details().zoneOfPoint().stream())
                 .findFirst()
                 .or(() -> whereabouts.at(entry.start()))
                 .or(() -> thing.stream()
                         .flatMap(told -> told.details().recordedZone().stream())
                         .findFirst());
+    }
+
+    /** A deleted position must not come back through another source, which may be stored at another time. */
+    private static boolean isPositionDeleted(List<Told> thing) {
+        return thing.stream().anyMatch(told -> told.details().isPositionDeleted());
     }
 
     private static String first(List<Told> thing, Function<Told, String> field) {
