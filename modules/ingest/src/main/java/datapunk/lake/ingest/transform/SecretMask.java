@@ -55,7 +55,10 @@ final class SecretMask {
     /** The same for a text with a title. A single word below "Wifi password" is one. */
     static String body(String title, String body) {
         Secret secret = SecretNames.after(title, title.length());
-        if (secret == null || !isWord(body) || !isSecret(body, secret, 0, body.length())) {
+        if (secret == null
+                || !isWord(body)
+                || OrdinaryText.isCommon(body)
+                || !isSecret(body, secret, 0, body.length())) {
             return text(body);
         }
         var masks = new Masks();
@@ -203,6 +206,11 @@ final class SecretMask {
             to = endOfQuoted(from, quotes);
         } else {
             to = endOfValue(secret, from);
+            if (in.charAt(sign) == ':'
+                    && isSecret(in, secret, from, to)
+                    && new OrdinaryText(in, begin, end).followsColon(secret, name, from, to)) {
+                return sign;
+            }
         }
         return isSecret(in, secret, from, to) ? masks.add(from, to) : sign;
     }
@@ -274,6 +282,8 @@ final class SecretMask {
     private int card(int from) {
         boolean part = from > begin && "./=_-+#&%@".indexOf(in.charAt(from - 1)) >= 0;
         int to = part ? from : CardNumber.end(in, from);
-        return to == from || to > end ? from : masks.add(from, to);
+        return to == from || to > end || new OrdinaryText(in, begin, end).isOtherNumber(from)
+                ? from
+                : masks.add(from, to);
     }
 }

@@ -80,7 +80,12 @@ final class SecretSentence {
         if (value == from || to - value < 4 || digits == 0 && !quoted) {
             return name;
         }
-        return isCode(in, value, to) && isNamed(in, begin, name) || isPassword(in, begin, name, value, to, digits)
+        var ordinary = new OrdinaryText(in, begin, end);
+        boolean code = isCode(in, value, to)
+                && isNamed(in, begin, name)
+                && !ordinary.isAboutCode(sentenceBefore(in, begin, name), value, to);
+        boolean found = code || isPassword(in, begin, name, value, to, digits);
+        return found && !ordinary.isFigure(value, to) && !ordinary.isPostalCode(value, to)
                 ? masks.add(value, to)
                 : name;
     }
@@ -111,7 +116,8 @@ final class SecretSentence {
         }
         boolean number = digits == to - from;
         boolean found = secret == Secret.DIGITS ? number && digits >= 4 && digits <= 8 : to - from >= 6;
-        return found ? masks.add(from, to) : from;
+        var ordinary = new OrdinaryText(in, begin, end);
+        return found && !ordinary.isFigure(from, to) && !ordinary.isPostalCode(from, to) ? masks.add(from, to) : from;
     }
 
     private static boolean isDigit(char c) {

@@ -1,5 +1,6 @@
 package datapunk.lake.ingest.transform;
 
+import datapunk.lake.model.Measurement;
 import datapunk.lake.bus.store.Observations;
 import datapunk.lake.ingest.batch.ObservationBatch;
 import datapunk.lake.ingest.batch.ValidBatch;
@@ -43,7 +44,7 @@ public final class Transformer {
                     tag = position.device();
                 }
                 case MeasurementRecord measurement -> {
-                    observations.add(MeasurementMapper.toMeasurement(measurement, deviceIds));
+                    observations.add(toMeasurement(measurement));
                     tag = measurement.device();
                 }
                 case ItemRecord item -> observations.add(itemMapper.toItem(secrets.without(item)));
@@ -61,5 +62,12 @@ public final class Transformer {
                 devices,
                 secrets.without(batch.rejects()),
                 secrets.takeCount());
+    }
+
+    private Measurement toMeasurement(MeasurementRecord r) {
+        long start = r.span().start().orElseThrow();
+        int interval = (int) (r.span().end().orElse(start) - start);
+        double value = r.value() == 0 ? 0 : r.value();
+        return new Measurement(r.feed(), r.kind(), start, interval, value, deviceIds.of(r.device()), r.position());
     }
 }
