@@ -1,7 +1,7 @@
 package datapunk.lake.ingest.transform;
 
 import datapunk.lake.model.Fix;
-import datapunk.lake.model.hash.Hash64;
+import datapunk.lake.model.hash.KnownDevice;
 import org.jspecify.annotations.Nullable;
 
 /** The ids of devices by their tags. The last one is remembered, because neighbours mostly share it. */
@@ -16,7 +16,7 @@ final class DeviceIds {
         }
         if (!tag.equals(lastTag)) {
             lastTag = tag;
-            last = Hash64.of(tag);
+            last = KnownDevice.id(tag);
         }
         return last;
     }

@@ -9,6 +9,7 @@ import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.MeasurementRecord;
 import datapunk.lake.model.PositionRecord;
 import datapunk.lake.model.SourceRecord;
+import datapunk.lake.model.hash.KnownDevice;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,7 @@ public final class Transformer {
             }
             if (tag != null && deviceIds.of(tag) != lastDevice && deviceIds.of(tag) != Fix.NO_DEVICE) {
                 lastDevice = deviceIds.of(tag);
-                devices.put(lastDevice, tag);
+                devices.put(lastDevice, KnownDevice.label(tag));
             }
         }
         return new ObservationBatch(
