@@ -242,9 +242,14 @@ final class ContentDispatcher {
     }
 
     private void reportUnread(String path, long size, ContentHead head, ArchiveLevel level) {
-        var info = new ContentInfo(path, "unknown", 0, true, size, Optional.empty(), Optional.of(head));
+        Optional<String> refusal = readers.all().stream()
+                .flatMap(reader -> reader.whatIsMissing(head).stream())
+                .findFirst()
+                .map(missing -> UnreadContent.describe(head, missing));
+        var info = new ContentInfo(path, "unknown", 0, true, size, refusal, Optional.of(head));
         visitor.enter(info);
-        visitor.leave(info, level.depth() == 0 ? new Outcome.Failed(UnreadContent.describe(head)) : SKIPPED);
+        visitor.leave(
+                info, level.depth() == 0 ? new Outcome.Failed(info.message().orElseThrow()) : SKIPPED);
     }
 
     private void tooDeep(String path, long size, ArchiveLevel level) {

@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ public final class ContentHead {
     private static final int BYTE_ORDER_MARK = 0xef;
 
     private final Supplier<byte[]> more;
+    private IntFunction<byte[]> beyond = _ -> whole();
     private byte[] bytes;
     private boolean whole;
     private @Nullable String text;
@@ -33,6 +35,20 @@ public final class ContentHead {
     ContentHead(byte[] first, Supplier<byte[]> more) {
         this.bytes = first;
         this.more = more;
+    }
+
+    /** The same. @param beyond see {@link #upTo} */
+    ContentHead(byte[] first, Supplier<byte[]> more, IntFunction<byte[]> beyond) {
+        this(first, more);
+        this.beyond = beyond;
+    }
+
+    /**
+     * The first bytes of the content, also beyond the head, for formats that only their end identifies. They are held in
+     * memory until the content is read, and must not be changed. A head that was stored has no more than itself.
+     */
+    public byte[] upTo(int max) {
+        return beyond.apply(max);
     }
 
     /** A head that {@link #latin1} wrote. */

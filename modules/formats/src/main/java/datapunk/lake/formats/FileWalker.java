@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 
 /**
  * Reads a file of any kind: a plain file, or an archive with archives inside. The format of a content follows from its
- * bytes, never from its name. Nothing is unpacked to disk, and no content is held in memory as a whole.
+ * bytes, never from its name. Archives are not unpacked to disk, and only workbooks are held in memory as a whole.
  */
 public final class FileWalker {
     private static final String NO_DIRECTORY =

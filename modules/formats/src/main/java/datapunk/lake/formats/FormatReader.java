@@ -1,6 +1,7 @@
 package datapunk.lake.formats;
 
 import java.io.IOException;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -83,6 +84,11 @@ public interface FormatReader {
      * @return 0 (certainly not) to {@link #CERTAIN}
      */
     int certainty(ContentHead head);
+
+    /** For a content that no reader accepts: a sentence that says what it lacks, if it resembles this format. */
+    default Optional<String> whatIsMissing(ContentHead head) {
+        return Optional.empty();
+    }
 
     /**
      * Reads to the end and sends everything to the sink. The sink blocks when it is full; a reader needs no other

@@ -24,6 +24,7 @@ final class PeekableInputStream extends InputStream {
     private long bytesRead;
     private boolean headComplete;
     private boolean wholeContent;
+    private boolean closed;
 
     private PeekableInputStream(InputStream in) {
         this.in = in;
@@ -59,7 +60,7 @@ final class PeekableInputStream extends InputStream {
             }
             damage = e;
         }
-        headComplete |= n < length || length == ContentHead.LENGTH;
+        headComplete |= n < length || length >= ContentHead.LENGTH;
         head = n == length ? longer : Arrays.copyOf(longer, n);
     }
 
@@ -68,12 +69,25 @@ final class PeekableInputStream extends InputStream {
         for (byte b : head) {
             control += b >= 0 && b < 9 || b > 13 && b < ' ' ? 1 : 0;
         }
-        return control < head.length / 50;
+        return control < head.length / 50
+                || Utf16ToUtf8InputStream.encodingOf(i -> i < head.length ? head[i] & 0xff : -1)
+                        .isPresent();
     }
 
     /** Its head. For text more of it is read when it is asked for, until {@link #closeHead}. */
     ContentHead head() {
-        return new ContentHead(head, this::wholeHead);
+        return new ContentHead(head, this::wholeHead, this::upTo);
+    }
+
+    private byte[] upTo(int max) {
+        try {
+            while (bytesRead == 0 && !closed && !wholeContent && damage == null && head.length < max) {
+                readAhead((int) Math.min(max, Math.max(4L * head.length, BUFFER)));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("the first bytes are there already", e);
+        }
+        return head;
     }
 
     private byte[] wholeHead() {
@@ -87,11 +101,12 @@ final class PeekableInputStream extends InputStream {
                 throw new UncheckedIOException("the first bytes are there already", e);
             }
         }
-        return head;
+        return head.length > ContentHead.LENGTH ? Arrays.copyOf(head, ContentHead.LENGTH) : head;
     }
 
     /** Must be called when the content is left without having been read: its head gets no longer from then on. */
     void closeHead() {
+        closed = true;
         headComplete = true;
     }
 

@@ -13,6 +13,12 @@ public final class UnreadContent {
     /** Somebody who wants to keep a text may do so, while most single ones are handed in by mistake. */
     private static final String KEEP = " To keep it as a document, put it into a folder or a zip, and hand that in.";
 
+    /** Names with which the zip of an office document or a program may begin; their order is not fixed. */
+    private static final Pattern OFFICE_PART =
+            Pattern.compile("\\[Content_Types]\\.xml$|mimetype$|META-INF/|_rels/|docProps/"
+                    + "|customXml/|docMetadata/|word/document\\.xml$|xl/([A-Za-z]+\\.(xml|bin)$|(_rels|worksheets|theme|drawings|charts"
+                    + "|tables|media|comments|persons|printerSettings|externalLinks|pivotTables|pivotCache)/)");
+
     private record MagicNumber(int offset, String bytes, String type, String description) {
         boolean matches(ContentHead head) {
             for (int i = 0; i < bytes.length(); i++) {
@@ -92,14 +98,31 @@ public final class UnreadContent {
     private UnreadContent() {}
 
     /** Whether a zip is not an archive of files but an office document or a program, which use the same format. */
-    static boolean isOfficeDocument(ContentHead head) {
-        int length = head.byteAt(26) | head.byteAt(27) << 8;
-        var name = new StringBuilder();
-        for (int i = 0; i < length && i < 64; i++) {
-            name.append((char) head.byteAt(30 + i));
+    public static boolean isOfficeDocument(ContentHead head) {
+        int at = 0;
+        while (head.byteAt(at) == 'P' && head.byteAt(at + 29) >= 0) {
+            int length = twoBytes(head, at + 26);
+            var name = new StringBuilder();
+            for (int i = 0; i < length && i < 64; i++) {
+                name.append((char) head.byteAt(at + 30 + i));
+            }
+            if (OFFICE_PART.matcher(name).lookingAt()) {
+                return true;
+            }
+            if (!name.toString().equals("xl/")) {
+                return false;
+            }
+            // A folder of this name may be anything; the entry after it decides.
+            at += 30 + length + twoBytes(head, at + 28);
+            while (head.byteAt(at) >= 0 && (head.byteAt(at) != 'P' || head.byteAt(at + 2) != 3)) {
+                at++;
+            }
         }
-        String first = name.toString();
-        return first.equals("[Content_Types].xml") || first.equals("mimetype") || first.startsWith("META-INF/");
+        return false;
+    }
+
+    private static int twoBytes(ContentHead head, int at) {
+        return Math.max(0, head.byteAt(at) | head.byteAt(at + 1) << 8);
     }
 
     /** The MIME type that the first bytes tell; empty for text and for what is not known. */
@@ -113,6 +136,15 @@ public final class UnreadContent {
     /** One or more sentences about the content. */
     static String describe(ContentHead head) {
         return identify(head) + EXPECTED;
+    }
+
+    /** The same with a sentence of a reader that says what the content lacks. */
+    static String describe(ContentHead head, String missing) {
+        String what = identify(head);
+        if (isOfficeDocument(head)) {
+            return missing + KEEP;
+        }
+        return what.endsWith(KEEP) ? what.replace(KEEP, " " + missing + KEEP) + EXPECTED : describe(head);
     }
 
     private static String identify(ContentHead head) {

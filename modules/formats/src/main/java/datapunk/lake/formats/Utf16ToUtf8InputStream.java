@@ -3,7 +3,10 @@ package datapunk.lake.formats;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 
 /** Converts UTF-16 with a byte order mark to UTF-8. Byte offsets refer to the UTF-8 text. */
 public final class Utf16ToUtf8InputStream extends InputStream {
@@ -14,12 +17,32 @@ public final class Utf16ToUtf8InputStream extends InputStream {
 
     /** Converts this stream, which begins with the byte order mark. */
     public Utf16ToUtf8InputStream(InputStream in) {
-        this.in = new InputStreamReader(in, StandardCharsets.UTF_16);
+        this(in, StandardCharsets.UTF_16);
+    }
+
+    /** Converts a stream in any other encoding. */
+    public Utf16ToUtf8InputStream(InputStream in, Charset encoding) {
+        this.in = new InputStreamReader(in, encoding);
     }
 
     /** Whether a content with these first two bytes has a byte order mark of UTF-16. */
     public static boolean isUtf16(int first, int second) {
         return first == 0xff && second == 0xfe || first == 0xfe && second == 0xff;
+    }
+
+    /** The encoding of a text that begins with a byte order mark of UTF-16, or with ASCII characters in UTF-16. */
+    public static Optional<Charset> encodingOf(IntUnaryOperator byteAt) {
+        if (isUtf16(byteAt.applyAsInt(0), byteAt.applyAsInt(1))) {
+            return Optional.of(StandardCharsets.UTF_16);
+        }
+        int zero = byteAt.applyAsInt(0) == 0 ? 0 : 1;
+        for (int i = 0; i < 16; i += 2) {
+            int character = byteAt.applyAsInt(i + 1 - zero);
+            if (byteAt.applyAsInt(i + zero) != 0 || character < '\t' || character > '~') {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(zero == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE);
     }
 
     @Override

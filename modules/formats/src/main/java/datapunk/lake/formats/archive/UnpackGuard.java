@@ -134,7 +134,8 @@ public final class UnpackGuard {
     }
 
     /** A step of unpacking. */
-    interface Step<T> {
+    public interface Step<T> {
+        /** Runs it. */
         T run() throws IOException;
     }
 
@@ -142,7 +143,7 @@ public final class UnpackGuard {
      * Runs a step of a library. On damaged bytes a library may throw any exception; here all of them become an {@link
      * IOException}.
      */
-    static <T> T wrapFailures(Step<T> step) throws IOException {
+    public static <T> T wrapFailures(Step<T> step) throws IOException {
         try {
             return step.run();
         } catch (RuntimeException e) {

@@ -1,6 +1,5 @@
 package datapunk.lake.formats.csv;
 
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -16,20 +15,20 @@ public final class CsvCell {
     private byte[] bytes = {};
     private int from;
     private int to;
-    private Charset charset = StandardCharsets.UTF_8;
+    private CsvEncoding encoding = CsvEncoding.UTF_8;
 
     /** A cell with this text. */
     public static CsvCell of(String text) {
         var cell = new CsvCell();
         byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
-        cell.show(utf8, 0, utf8.length, StandardCharsets.UTF_8);
+        cell.show(utf8, 0, utf8.length, CsvEncoding.UTF_8);
         return cell;
     }
 
     /** Shows these bytes without the blanks and quotation marks around them. */
-    void show(byte[] source, int first, int end, Charset encoding) {
+    void show(byte[] source, int first, int end, CsvEncoding decoder) {
         bytes = source;
-        charset = encoding;
+        encoding = decoder;
         from = first;
         to = end;
         strip();
@@ -95,7 +94,7 @@ public final class CsvCell {
 
     /** The text; empty when there is none. */
     public String text() {
-        return from == to ? "" : new String(bytes, from, to - from, charset);
+        return from == to ? "" : encoding.decode(bytes, from, to - from);
     }
 
     /** The number, or NaN when it is none. The decimal mark may be a point or a comma, and a percent sign may follow. */

@@ -1,41 +1,30 @@
 package datapunk.lake.formats.csv;
 
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
-/**
- * How a table is written.
- *
- * @param separator character between two cells
- * @param charset encoding of its texts, an extension of ASCII
- * @param byteOrderMark whether it begins with the mark of UTF-8
- */
-record CsvDialect(char separator, Charset charset, boolean byteOrderMark) {
-    private static final String SEPARATORS = ",;\t|";
-    private static final int ROWS = 10;
-    private static final Charset WINDOWS = Charset.forName("windows-1252");
+/** Finds the character that separates the cells of a table. */
+final class CsvDialect {
+    /** The comma is last, so that it loses a tie: it may be a decimal mark. */
+    private static final String SEPARATORS = ";\t|,";
 
-    /** The dialect of a content that begins like this. */
-    static CsvDialect of(byte[] head) {
-        boolean mark = head.length > 2 && head[0] == (byte) 0xef && head[1] == (byte) 0xbb && head[2] == (byte) 0xbf;
-        return new CsvDialect(separator(head), isUtf8(head) ? StandardCharsets.UTF_8 : WINDOWS, mark);
+    private static final int ROWS = 40;
+
+    private CsvDialect() {}
+
+    /** The length of a first line such as {@code sep=;}, which is meant for Excel; 0 if there is none. */
+    static int hintLength(byte[] head) {
+        String start = new String(head, 0, Math.min(head.length, 6), StandardCharsets.ISO_8859_1);
+        return start.startsWith("sep=") && (start.endsWith("\n") || start.endsWith("\r")) ? start.length() : 0;
     }
 
-    private static boolean isUtf8(byte[] head) {
-        var result = StandardCharsets.UTF_8
-                .newDecoder()
-                .decode(ByteBuffer.wrap(head), CharBuffer.allocate(head.length), false);
-        return !result.isError();
-    }
-
-    /** The separator that gives the first rows the same number of cells, at least two; of several the one that gives most. */
-    private static char separator(byte[] head) {
-        char best = ',';
+    /** The separator that gives most of the first rows the same number of cells; title rows may have fewer. */
+    static byte separator(byte[] head) {
+        byte best = ',';
         double bestScore = 0;
-        for (char candidate : SEPARATORS.toCharArray()) {
-            double score = score(head, (byte) candidate);
+        for (int i = 0; i < SEPARATORS.length(); i++) {
+            byte candidate = (byte) SEPARATORS.charAt(i);
+            double score = score(counts(head, candidate));
             if (score > bestScore) {
                 best = candidate;
                 bestScore = score;
@@ -44,29 +33,36 @@ record CsvDialect(char separator, Charset charset, boolean byteOrderMark) {
         return best;
     }
 
-    /** Separators in the second row (the first one, if it is the only one), and more for each row with as many. */
-    private static double score(byte[] head, byte separator) {
+    /** Rows with the most frequent number of separators; those that follow each other count twice. */
+    private static double score(int[] counts) {
+        double best = 0;
+        for (int usual : counts) {
+            int alike = 0;
+            for (int i = 0; usual > 0 && i < counts.length; i++) {
+                alike += counts[i] != usual ? 0 : i > 0 && counts[i - 1] == usual ? 2 : 1;
+            }
+            best = Math.max(best, alike + usual / 1000.0);
+        }
+        return best;
+    }
+
+    /** The number of separators outside of quotes in each of the first rows. */
+    private static int[] counts(byte[] head, byte separator) {
         int[] counts = new int[ROWS];
         int rows = 0;
         boolean quoted = false;
         boolean any = false;
         for (int i = 0; i < head.length && rows < ROWS; i++) {
             byte b = head[i];
-            quoted ^= b == '"';
-            if (b == '\n' && !quoted) {
+            quoted ^= b == '"' && (quoted || i == 0 || head[i - 1] < 0 || !Character.isLetterOrDigit(head[i - 1]));
+            if ((b == '\n' || b == '\r') && !quoted) {
                 rows += any ? 1 : 0;
                 any = false;
             } else {
-                any |= b > ' ';
+                any |= b > ' ' || b < 0 || b == separator;
                 counts[rows] += b == separator && !quoted ? 1 : 0;
             }
         }
-        rows += rows < ROWS && any ? 1 : 0;
-        int usual = rows == 0 ? 0 : counts[Math.min(1, rows - 1)];
-        int alike = 0;
-        for (int i = 0; i < rows; i++) {
-            alike += counts[i] == usual ? 1 : 0;
-        }
-        return usual == 0 ? 0 : alike + usual / 1000.0;
+        return Arrays.copyOf(counts, rows < ROWS && any ? rows + 1 : rows);
     }
 }

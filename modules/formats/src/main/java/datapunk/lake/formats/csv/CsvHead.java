@@ -24,7 +24,7 @@ public record CsvHead(List<List<String>> rows) {
 
     /** Whether the first line has control characters. Later ones may: some loggers fill their cells with U+0000. */
     private static boolean isBinary(ContentHead head) {
-        if (Utf16ToUtf8InputStream.isUtf16(head.byteAt(0), head.byteAt(1))) {
+        if (Utf16ToUtf8InputStream.encodingOf(head::byteAt).isPresent()) {
             return false;
         }
         for (int i = 0; i < MOST_TESTED; i++) {

@@ -1,37 +1,46 @@
 package datapunk.lake.formats.csv;
 
+import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
+import datapunk.lake.formats.ReadOptions;
+import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.Utf16ToUtf8InputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a table of text row by row, as RFC 4180 describes it and as programs really write it: with any separator, in
- * UTF-8, UTF-16 or Windows-1252, and with quotation marks that are never closed, which then are part of the text. A row
+ * any encoding, and with quotation marks that are never closed, which then are part of the text. A row
  * is read where it lies, so its cells must be taken before the next one.
  */
 public final class CsvTable {
-    /** Most bytes of one row; what is longer is cut there and continues as another row. */
+    /** Most bytes of one row; a longer one is rejected. */
     static final int MAX_ROW = 1 << 20;
 
     private static final int MAX_COLUMNS = 10_000;
     /** After so many quotation marks without an end, they are ordinary characters everywhere. */
     private static final int MAX_OPEN_QUOTES = 32;
 
+    private static final int FRAGMENT = 300;
     private static final int HEAD = 16 * 1024;
 
     private final InputStream in;
     private final byte separator;
-    private final Charset charset;
+    private final CsvEncoding encoding;
+    private final @Nullable Sink sink;
+    private @Nullable IOException damage;
     private byte[] buffer = new byte[HEAD];
     /** Offset in the content of the first byte in the buffer. */
     private long offset;
@@ -42,6 +51,11 @@ public final class CsvTable {
     private int filled;
     private boolean ended;
     private int openQuotes;
+    private boolean tooLong;
+    /** Bytes of a row that is too long which are no longer in the buffer. */
+    private long dropped;
+    /** Number of cells in the previous row. */
+    private int width;
 
     private int[] cellEnds = new int[32];
     private int cells;
@@ -52,26 +66,48 @@ public final class CsvTable {
 
     private final CsvCell shown = new CsvCell();
 
-    private CsvTable(InputStream in, CsvDialect dialect) {
+    /** @param head the first bytes of {@code in} @param isUtf8 false if the encoding may have to be guessed */
+    private CsvTable(InputStream in, byte[] head, boolean isUtf8, @Nullable Sink sink) {
         this.in = in;
-        this.separator = (byte) dialect.separator();
-        this.charset = dialect.charset();
+        this.sink = sink;
+        this.separator = CsvDialect.separator(head);
+        this.encoding =
+                isUtf8 ? CsvEncoding.UTF_8 : new CsvEncoding(this::sample, sink == null ? _ -> {} : sink::assumed);
     }
 
-    /** The table of a content, from its first byte on. */
+    /** The table of a content, from its first byte on. Rows that are too long are skipped without a report. */
     public static CsvTable of(InputStream in) throws IOException {
-        byte[] start = in.readNBytes(2);
-        InputStream whole = new SequenceInputStream(new ByteArrayInputStream(start), in);
-        if (start.length == 2 && Utf16ToUtf8InputStream.isUtf16(start[0] & 0xff, start[1] & 0xff)) {
-            whole = new Utf16ToUtf8InputStream(whole);
+        return of(in, ReadOptions.NONE, null);
+    }
+
+    /** The table of a content. @param sink is told of a guessed encoding and of rows that are too long */
+    public static CsvTable of(Content content, Sink sink) throws IOException {
+        return of(content.bytes(), content.options(), sink);
+    }
+
+    /** The same for a stream. A byte order mark wins over the encoding of the options. */
+    public static CsvTable of(InputStream in, ReadOptions options, @Nullable Sink sink) throws IOException {
+        byte[] start = in.readNBytes(16);
+        boolean marked = new String(start, StandardCharsets.UTF_8).startsWith("\ufeff");
+        int skipped = marked ? 3 : 0;
+        InputStream whole = new SequenceInputStream(new ByteArrayInputStream(start, skipped, start.length), in);
+        Optional<Charset> known = marked
+                ? Optional.empty()
+                : Utf16ToUtf8InputStream.encodingOf(i -> i < start.length ? start[i] & 0xff : -1)
+                        .or(options::encoding);
+        if (sink != null
+                && options.encoding().isPresent()
+                && !options.encoding().equals(known)) {
+            sink.assumed("--encoding had no effect: the file is " + (marked ? "marked as UTF-8." : "UTF-16."));
+        }
+        if (known.isPresent()) {
+            whole = new Utf16ToUtf8InputStream(whole, known.get());
         }
         byte[] head = whole.readNBytes(HEAD);
-        CsvDialect dialect = CsvDialect.of(head);
-        var table = new CsvTable(new SequenceInputStream(new ByteArrayInputStream(head), whole), dialect);
-        if (dialect.byteOrderMark()) {
-            table.in.skipNBytes(3);
-            table.offset = 3;
-        }
+        int hint = CsvDialect.hintLength(head);
+        var rest = new SequenceInputStream(new ByteArrayInputStream(head, hint, head.length), whole);
+        var table = new CsvTable(rest, head, known.isPresent(), sink);
+        table.offset = skipped + hint;
         return table;
     }
 
@@ -111,9 +147,11 @@ public final class CsvTable {
         return found.computeIfAbsent(List.of(names), wanted -> CsvHead.find(columns, names));
     }
 
-    /** Goes to the next row that is not empty. @return false at the end */
+    /** Goes to the next row that has more than separators. @return false at the end */
     public boolean next() throws IOException {
         do {
+            offset += dropped;
+            dropped = 0;
             if (next > buffer.length / 2) {
                 System.arraycopy(buffer, next, buffer, 0, filled - next);
                 offset += next;
@@ -124,7 +162,11 @@ public final class CsvTable {
             if (!readRow()) {
                 return false;
             }
-        } while (cells == 1 && rowEnd == rowStart);
+            if (tooLong && sink != null) {
+                sink.reject("value-too-long", "", position(), fragment());
+            }
+        } while (tooLong || rowEnd - rowStart < cells);
+        width = cells;
         return true;
     }
 
@@ -151,9 +193,9 @@ public final class CsvTable {
      */
     public CsvCell read(int column, CsvCell cell) {
         if (column < 0 || column >= cells) {
-            cell.show(buffer, 0, 0, charset);
+            cell.show(buffer, 0, 0, encoding);
         } else {
-            cell.show(buffer, column == 0 ? rowStart : cellEnds[column - 1] + 1, cellEnds[column], charset);
+            cell.show(buffer, column == 0 ? rowStart : cellEnds[column - 1] + 1, cellEnds[column], encoding);
         }
         return cell;
     }
@@ -177,15 +219,20 @@ public final class CsvTable {
         if (hasSecrets) {
             return "";
         }
-        return new String(buffer, rowStart, Math.min(rowEnd - rowStart, 300), charset).replace("\0", "");
+        int length = Math.min(rowEnd - rowStart, FRAGMENT);
+        return encoding.excerpt(buffer, rowStart, length).replace("\0", "");
     }
 
     /** Finds the cells of the row at {@link #rowStart}. @return false when the content has ended */
     private boolean readRow() throws IOException {
         cells = 0;
+        tooLong = false;
         int at = rowStart;
         boolean atCellStart = true;
         while (true) {
+            if (at - rowStart >= MAX_ROW) {
+                return skipRow(at, false, atCellStart);
+            }
             if (at == filled && !more()) {
                 rowEnd = filled;
                 next = filled;
@@ -194,7 +241,11 @@ public final class CsvTable {
             }
             byte b = buffer[at];
             if (b == '"' && atCellStart && openQuotes < MAX_OPEN_QUOTES) {
-                at = endOfQuoted(at + 1);
+                int first = at + 1;
+                at = endOfQuoted(first);
+                if (at < 0) {
+                    return skipRow(first, true, false);
+                }
                 atCellStart = false;
             } else if (b == separator) {
                 endCell(at++);
@@ -211,41 +262,76 @@ public final class CsvTable {
         }
     }
 
-    private void endCell(int at) {
-        if (cells == cellEnds.length) {
-            if (cells >= MAX_COLUMNS) {
-                return;
+    /** Reads past a row that is too long. Only its beginning stays in the buffer. */
+    private boolean skipRow(int from, boolean quoted, boolean atCellStart) throws IOException {
+        tooLong = true;
+        rowEnd = rowStart + FRAGMENT;
+        var row = new LongRow(separator, quoted, atCellStart);
+        for (next = row.end(buffer, from, filled); next < 0; next = row.end(buffer, rowEnd, filled)) {
+            dropped += filled - rowEnd;
+            filled = rowEnd;
+            if (!more()) {
+                next = filled;
+                break;
             }
+        }
+        return true;
+    }
+
+    private void endCell(int at) {
+        if (cells == MAX_COLUMNS) {
+            tooLong = true;
+            return;
+        }
+        if (cells == cellEnds.length) {
             cellEnds = Arrays.copyOf(cellEnds, 2 * cells);
         }
         cellEnds[cells++] = at;
     }
 
-    /** Index after the quotation mark that ends a cell; the index of its first character when there is no such mark. */
+    /**
+     * Index after the quotation mark that ends a cell; the index of its first character when there is no such mark; -1
+     * when the cell is too long.
+     */
     private int endOfQuoted(int first) throws IOException {
         int at = first;
-        while (at < filled || more()) {
+        while (at - rowStart < MAX_ROW && (at < filled || more())) {
             if (buffer[at] != '"') {
                 at++;
-            } else if (at + 1 == filled && !more() || buffer[at + 1] != '"') {
+            } else if ((at + 1 == filled && !more()) || buffer[at + 1] != '"') {
                 return at + 1;
             } else {
                 at += 2;
             }
         }
+        if (at - rowStart >= MAX_ROW && !LongRow.holdsRows(buffer, first, at, separator, width)) {
+            return -1;
+        }
         openQuotes++;
         return first;
     }
 
-    /** Reads more bytes. @return false when the content has ended or the row is too long */
+    /** The bytes from this row on, however the stream portions them. */
+    private byte[] sample() {
+        try {
+            while (filled < rowEnd + HEAD && more()) {
+                // Reads ahead.
+            }
+        } catch (IOException e) {
+            damage = e;
+        }
+        return Arrays.copyOfRange(buffer, rowStart, Math.min(filled, rowEnd + HEAD));
+    }
+
+    /** Reads more bytes. @return false when the content has ended */
     private boolean more() throws IOException {
-        if (ended || filled - rowStart >= MAX_ROW) {
-            return false;
+        if (damage != null) {
+            throw damage;
         }
         if (filled == buffer.length) {
             buffer = Arrays.copyOf(buffer, 2 * buffer.length);
         }
-        int n = in.read(buffer, filled, buffer.length - filled);
+        int n = ended ? -1 : in.read(buffer, filled, buffer.length - filled);
         ended = n < 0;
         filled += Math.max(n, 0);
         return n > 0;

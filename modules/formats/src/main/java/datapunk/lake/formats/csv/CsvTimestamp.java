@@ -1,14 +1,11 @@
 package datapunk.lake.formats.csv;
 
 import datapunk.lake.formats.TimestampParser;
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.Month;
 import java.time.Year;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Optional;
 
 /**
  * Parses the dates and times of tables: what {@link TimestampParser} knows, and what people and small devices write, such
@@ -17,31 +14,6 @@ import java.util.Map;
  * can be reused for many cells. Not thread-safe.
  */
 public final class CsvTimestamp {
-    /** Names of the months and their short forms in languages of Western Europe, from January on. */
-    private static final List<String> MONTHS = List.of(
-            "jan january januar jänner janv janvier ene enero gen gennaio janeiro januari",
-            "feb february februar févr fév février febrero febbraio fev fevereiro februari",
-            "mar march mär märz mrz mars marzo março mrt maart",
-            "apr april avr avril abr abril aprile",
-            "may mai mayo mag maggio maio mei maj",
-            "jun june juni juin junio giu giugno junho",
-            "jul july juli juil juillet julio lug luglio julho",
-            "aug august août aout ago agosto augustus augusti",
-            "sep sept september septembre septiembre set settembre setembro",
-            "oct october okt oktober octobre octubre ott ottobre out outubro",
-            "nov november novembre noviembre novembro",
-            "dec december dez dezember déc décembre dic diciembre dicembre dezembro");
-
-    private static final Map<String, Integer> MONTH_OF = new HashMap<>();
-
-    static {
-        for (int i = 0; i < MONTHS.size(); i++) {
-            for (String name : MONTHS.get(i).split(" ")) {
-                MONTH_OF.put(name, i + 1);
-            }
-        }
-    }
-
     /** Order of the numbers in a date. A year of four digits shows itself, whatever the order is. */
     public enum Order {
         /** Where the year comes last, the month is before the day only if the time has AM or PM. */
@@ -67,6 +39,10 @@ public final class CsvTimestamp {
     private int offsetMinutes;
     private boolean wrong;
     private long instant;
+    private String zoneName = "";
+    private byte dateSeparator;
+    private int firstDigits;
+    private boolean scanned;
 
     /** A parser for a column in which dates have this order. */
     public CsvTimestamp(Order order) {
@@ -80,6 +56,8 @@ public final class CsvTimestamp {
         int digits = dashed ? 0 : leadingDigits(cell);
         boolean epoch = digits >= 9 && digits != 14;
         if ((dashed || epoch) && standard.parse(cell.bytes(), cell.from(), cell.to())) {
+            scanned = false;
+            zoneName = "";
             instant = standard.millis();
             zoned = standard.hasZone();
             clocks = dashed && length == 10 ? 0 : 3;
@@ -87,21 +65,24 @@ public final class CsvTimestamp {
         }
         begin();
         scan(cell);
-        return finish();
+        return finish(order);
     }
 
     /** Reads a date and a time of day from two cells. @return whether they hold them */
     public boolean parse(CsvCell day, CsvCell time) {
         begin();
         scan(day);
+        // Spreadsheets add 00:00 to a date.
+        clocks = at(0) + at(1) + at(2) == 0 && !zoned ? 0 : clocks;
         int given = clocks;
         int digits = leadingDigits(time);
-        if (digits >= 3 && digits <= 6) {
+        if (digits >= 3 && digits <= 6 && given == 0) {
             compactTime(time, digits);
         } else {
             scan(time);
         }
-        return clocks > given && finish();
+        wrong |= clocks == given;
+        return finish(order);
     }
 
     /** UTC milliseconds since the epoch of the last timestamp. */
@@ -117,6 +98,23 @@ public final class CsvTimestamp {
     /** Whether the last timestamp had a time zone; without one, UTC is assumed. */
     public boolean hasZone() {
         return zoned;
+    }
+
+    /** The name of a zone after the last timestamp, which is not applied; empty if there was none, or an offset. */
+    public String zoneName() {
+        return zoned ? "" : zoneName;
+    }
+
+    /** How the date of the last cell is written, valid or not; empty if its meaning does not depend on the order. */
+    public Optional<NumericDate> numericDate() {
+        return scanned && !wrong && dates == 3 && month == 0 && yearIndex != 0
+                ? Optional.of(new NumericDate((char) dateSeparator, yearIndex < 0 && firstDigits >= 2, hoursAdded >= 0))
+                : Optional.empty();
+    }
+
+    /** Interprets a {@link #numericDate} in another order. @return whether it is valid in that order */
+    public boolean reorder(Order other) {
+        return finish(other);
     }
 
     private static int leadingDigits(CsvCell cell) {
@@ -138,6 +136,10 @@ public final class CsvTimestamp {
         zoned = false;
         offsetMinutes = 0;
         wrong = false;
+        scanned = true;
+        zoneName = "";
+        dateSeparator = 0;
+        firstDigits = 2;
     }
 
     /** A time such as {@code 132020} or {@code 93005}, perhaps with a fraction. */
@@ -166,12 +168,19 @@ public final class CsvTimestamp {
                 at = number(text, at, cell);
             } else if (isLetter(b)) {
                 at = word(text, at, cell.to());
-            } else if ((b == '+' || b == '-') && clocks >= 2 && hasWholeDate()) {
+            } else if ((b == '+' || b == '-') && clocks >= 2 && isOffset(text, at, cell.to())) {
                 at = zone(text, at, cell.to());
             } else {
                 at++;
             }
         }
+    }
+
+    /** Whether a sign after the time of day begins an offset; the year may still follow it. */
+    private boolean isOffset(byte[] text, int sign, int to) {
+        return sign + 1 < to
+                && isDigit(text[sign + 1])
+                && (hasWholeDate() || (dates == 1 && month > 0 && !isLetter(text[sign - 1])));
     }
 
     private int number(byte[] text, int from, CsvCell cell) {
@@ -193,6 +202,10 @@ public final class CsvTimestamp {
         } else if (dates == 0 && at - from >= 6) {
             compactDate(value, at - from);
         } else {
+            if (dates == 0) {
+                dateSeparator = at < cell.to() ? text[at] : 0;
+                firstDigits = at - from;
+            }
             yearIndex = at - from == 4 ? dates : yearIndex;
             date[dates++] = (int) Math.min(value, 99_999);
         }
@@ -252,17 +265,21 @@ public final class CsvTimestamp {
         while (at < to && isLetter(text[at])) {
             at++;
         }
-        String word = new String(text, from, at - from, StandardCharsets.UTF_8)
-                .replace('\u202f', ' ')
-                .replace('\u00a0', ' ')
-                .strip()
-                .toLowerCase(Locale.ROOT);
+        String word = TimeWords.text(text, from, at);
+        String lower = word.toLowerCase(Locale.ROOT);
         boolean dotted = at < to && text[at] == '.';
-        switch (dotted && word.length() == 1 ? word + "m" : word) {
+        switch (dotted && lower.length() == 1 ? lower + "m" : lower) {
             case "am", "上午", "午前", "오전" -> hoursAdded = 0;
             case "pm", "下午", "午後", "오후" -> hoursAdded = 12;
             case "z", "utc", "gmt" -> zoned = true;
-            default -> month = month == 0 ? MONTH_OF.getOrDefault(word, 0) : month;
+            default -> {
+                if (month == 0 && !hasWholeDate() && TimeWords.month(lower) > 0) {
+                    month = TimeWords.month(lower);
+                } else if (clocks >= 2 && TimeWords.mayNameZone(word, hasWholeDate())) {
+                    at = TimeWords.endOfZone(text, from, to);
+                    zoneName = TimeWords.text(text, from, at);
+                }
+            }
         }
         return at;
     }
@@ -271,7 +288,7 @@ public final class CsvTimestamp {
         return dates + (month > 0 ? 1 : 0) == 3;
     }
 
-    private boolean finish() {
+    private boolean finish(Order order) {
         if (wrong || !hasWholeDate()) {
             return false;
         }
@@ -280,7 +297,7 @@ public final class CsvTimestamp {
         if (month > 0) {
             return assemble(date[year], month, date[1 - year]);
         }
-        boolean american = order == Order.MONTH_DAY_YEAR || order == Order.YEAR_MONTH_DAY && hoursAdded >= 0;
+        boolean american = order == Order.MONTH_DAY_YEAR || (order == Order.YEAR_MONTH_DAY && hoursAdded >= 0);
         int day = year == 0 ? 2 : american ? 1 : 0;
         return year != 1 && assemble(date[year], date[3 - year - day], date[day]);
     }

@@ -4,15 +4,20 @@ import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.csv.CsvHead;
 import datapunk.lake.formats.csv.CsvTable;
+import datapunk.lake.formats.csv.RewindableInput;
 import datapunk.lake.model.Feed;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Reads tables (CSV) of positions, whoever wrote them: the names of the columns and the first rows tell what they mean
@@ -39,15 +44,30 @@ public final class CsvTrackReader implements FormatReader {
     }
 
     @Override
+    public int version() {
+        return 2;
+    }
+
+    /** Version 1 made paths and places of rows whose time it did not recognise. */
+    @Override
+    public int oldestCorrectVersion() {
+        return 2;
+    }
+
+    @Override
+    public Set<ReadOptions.Option> options() {
+        return EnumSet.allOf(ReadOptions.Option.class);
+    }
+
+    @Override
     public int certainty(ContentHead head) {
-        boolean promising = CsvHead.of(head).rows().stream()
-                .anyMatch(names -> TrackColumns.of(names).havePositions());
-        if (!promising) {
+        if (CsvHead.of(head).rows().isEmpty()) {
             return 0;
         }
         try {
-            Optional<TrackLayout> layout = TrackLayout.of(head.stream().readAllBytes());
-            return layout.map(CsvTrackReader::certainty).orElse(0);
+            return TrackLayout.of(head.stream().readAllBytes(), ReadOptions.NONE)
+                    .map(CsvTrackReader::certainty)
+                    .orElse(0);
         } catch (IOException e) {
             throw new IllegalStateException("an array cannot fail", e);
         }
@@ -55,21 +75,80 @@ public final class CsvTrackReader implements FormatReader {
 
     /** Rows before the names are rather the mark of another format. */
     private static int certainty(TrackLayout layout) {
-        return layout.preamble() > 0 ? 30 : layout.isTimed() ? 70 : 50;
+        return layout.rows().preamble() > 0 ? 30 : layout.columns().isTimed() ? 70 : 50;
+    }
+
+    @Override
+    public Optional<String> whatIsMissing(ContentHead head) {
+        List<List<String>> rows = CsvHead.of(head).rows();
+        int width = rows.stream().mapToInt(List::size).max().orElse(0);
+        if (width < 2 || rows.stream().filter(row -> row.size() == width).count() < 2) {
+            return Optional.empty();
+        }
+        TrackColumns columns = rows.stream()
+                .map(TrackColumns::of)
+                .filter(found -> found.has(Role.LATITUDE) || found.has(Role.LONGITUDE) || found.hasOnlyXy())
+                .findFirst()
+                .orElseGet(() -> TrackColumns.of(List.of()));
+        return Optional.of(missing(columns));
+    }
+
+    private static String missing(TrackColumns columns) {
+        if (columns.has(Role.LATITUDE) && columns.has(Role.LONGITUDE)) {
+            return "Its latitude and longitude columns hold no valid coordinates in degrees.";
+        }
+        if (columns.hasOnlyXy()) {
+            return "It has no latitude and longitude columns, and X and Y are not a track in degrees with a time."
+                    + " If they are degrees, rename them to \"longitude\" and \"latitude\".";
+        }
+        String missing = columns.has(Role.LATITUDE)
+                ? "longitude column"
+                : columns.has(Role.LONGITUDE) ? "latitude column" : "latitude and longitude columns";
+        return "Found no " + missing
+                + ". To import positions, name the columns \"latitude\", \"longitude\" and \"time\".";
     }
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        InputStream in = content.bytes();
-        byte[] start = in.readNBytes(START);
-        Optional<TrackLayout> layout = TrackLayout.of(start);
-        if (layout.isEmpty()) {
-            sink.partial("The table has no columns with positions.");
+        ReadOptions options = content.options();
+        byte[] start = content.bytes().readNBytes(START);
+        Optional<TrackLayout> found = TrackLayout.of(start, options);
+        if (found.isEmpty()) {
+            sink.partial("Found no latitude and longitude columns."
+                    + (options.encoding().isPresent() ? " Check the encoding, or use --encoding auto." : ""));
             return;
         }
-        CsvTable table = CsvTable.of(new SequenceInputStream(new ByteArrayInputStream(start), in));
-        FirstRows.skipToNames(table, layout.get().preamble());
+        TrackLayout layout = found.get();
+        layout.assumptions().forEach(sink::assumed);
+        InputStream all = new SequenceInputStream(new ByteArrayInputStream(start), content.bytes());
+        DateOrder dates = layout.firstDates();
+        if (!dates.matters() || start.length < START || dates.chosen(options).isPresent()) {
+            read(all, layout.with(dates.decide(options, sink)), options, sink);
+            return;
+        }
+        var twice = new RewindableInput(all);
+        try {
+            DateOrder whole = scan(twice, layout, options);
+            twice.rewind();
+            read(twice, layout.with(whole.decide(options, sink)), options, sink);
+        } finally {
+            twice.release();
+        }
+    }
+
+    private static DateOrder scan(InputStream in, TrackLayout layout, ReadOptions options) {
+        var dates = new DateOrder(layout);
+        try {
+            dates.scan(layout.rows().atNames(CsvTable.of(in, options, null)));
+        } catch (IOException _) {
+            // The rows before the damage decide; the second pass reports it.
+        }
+        return dates;
+    }
+
+    private static void read(InputStream in, TrackLayout layout, ReadOptions options, Sink sink) throws IOException {
+        CsvTable table = layout.rows().atNames(CsvTable.of(in, options, sink));
         sink.count("columns", table.columns().size());
-        new TrackRows(layout.get(), sink).read(table);
+        new TrackRows(layout, options, sink).read(table);
     }
 }

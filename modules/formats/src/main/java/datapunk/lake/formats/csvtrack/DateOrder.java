@@ -1,41 +1,170 @@
 package datapunk.lake.formats.csvtrack;
 
+import datapunk.lake.formats.ReadOptions;
+import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.csv.CsvTable;
 import datapunk.lake.formats.csv.CsvTimestamp;
+import datapunk.lake.formats.csv.CsvTimestamp.Order;
+import datapunk.lake.formats.csv.NumericDate;
+import datapunk.lake.geo.Gazetteer;
+import datapunk.lake.geo.ZOrder;
 import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out which number of a date is the month. It is the order in which the most dates are possible, and of several the
- * one in which they lie closest together: a track takes days, not one day of every month.
+ * Finds out which number of a date is the month. It is the order in which the most dates of the table are valid. Of several
+ * such orders dotted dates are day-first; otherwise the one wins that keeps the track continuous, and then the custom of the
+ * country.
  */
 final class DateOrder {
-    private DateOrder() {}
+    /** Once an order has this many more valid dates than any other, further rows are not looked at. */
+    private static final int DECISIVE_LEAD = 10_000;
 
-    /** The order in these rows. */
-    static CsvTimestamp.Order of(TrackColumns columns, FirstRows rows) throws IOException {
-        CsvTimestamp.Order best = CsvTimestamp.Order.YEAR_MONTH_DAY;
-        int most = -1;
-        long shortest = 0;
-        for (CsvTimestamp.Order order : CsvTimestamp.Order.values()) {
-            RowTime time =
-                    columns.hasSpan() ? new RowTime(columns.of(Role.START), -1, order) : new RowTime(columns, order);
-            CsvTable table = rows.table();
-            int valid = 0;
-            long first = Long.MAX_VALUE;
-            long last = Long.MIN_VALUE;
-            for (int row = 0; row < FirstRows.MOST && table.next(); row++) {
-                if (time.read(table)) {
-                    valid++;
-                    first = Math.min(first, time.millis());
-                    last = Math.max(last, time.millis());
-                }
+    private static final Set<String> MONTH_FIRST_COUNTRIES = Set.of("US", "PR", "GU", "VI", "AS", "PH");
+
+    private final TrackLayout layout;
+    private final List<Candidate> candidates =
+            Stream.of(Order.values()).map(Candidate::new).toList();
+    private @Nullable NumericDate first;
+
+    private static final class Candidate {
+        private final Order order;
+        private long valid;
+        private long previous;
+        /** Sum of the steps between consecutive times, in milliseconds. */
+        private double steps;
+        /** Differs between two orders unless they mean the same dates. */
+        private long checksum;
+
+        Candidate(Order order) {
+            this.order = order;
+        }
+
+        void add(long millis) {
+            steps += valid++ == 0 ? 0 : (double) Math.abs(millis - previous);
+            previous = millis;
+            checksum = 31 * checksum + millis;
+        }
+    }
+
+    DateOrder(TrackLayout layout) {
+        this.layout = layout;
+    }
+
+    /** Looks at the rows of a table until the order is certain. @return this */
+    DateOrder scan(CsvTable table) throws IOException {
+        TrackColumns columns = layout.columns();
+        List<RowTime> times = (columns.hasSpan() ? Stream.of(Role.START, Role.END) : Stream.of(Role.TIME))
+                .map(role -> new RowTime(layout, role))
+                .toList();
+        for (long rows = 1; table.next(); rows++) {
+            for (RowTime time : times) {
+                time.read(table);
+                add(time.isMissing() ? Optional.empty() : time.parser().numericDate(), time.parser());
             }
-            if (valid > most || valid == most && last - first < shortest) {
-                best = order;
-                most = valid;
-                shortest = last - first;
+            if (rows % DECISIVE_LEAD == 0 && nearlyBest(DECISIVE_LEAD).size() == 1) {
+                break;
             }
         }
-        return best;
+        return this;
+    }
+
+    private void add(Optional<NumericDate> date, CsvTimestamp parser) {
+        if (date.isEmpty()) {
+            return;
+        }
+        first = first == null ? date.get() : first;
+        for (Candidate candidate : candidates) {
+            boolean possible =
+                    candidate.order != Order.YEAR_MONTH_DAY || date.get().yearMayBeFirst();
+            if (possible && parser.reorder(candidate.order)) {
+                candidate.add(parser.millis());
+            }
+        }
+    }
+
+    /** The orders that have fewer valid dates than the best one by less than this. */
+    private List<Candidate> nearlyBest(long margin) {
+        long most = candidates.stream().mapToLong(c -> c.valid).max().orElse(0);
+        return candidates.stream().filter(c -> most - c.valid < margin).toList();
+    }
+
+    /** Whether any date so far depends on the order. */
+    boolean matters() {
+        return first != null;
+    }
+
+    /** The order of the rows so far. */
+    Order best() {
+        NumericDate date = first;
+        if (date == null) {
+            return Order.DAY_MONTH_YEAR;
+        }
+        List<Candidate> valid = nearlyBest(1);
+        if (date.separator() == '.' && valid.stream().anyMatch(c -> c.order == Order.DAY_MONTH_YEAR)) {
+            return Order.DAY_MONTH_YEAR;
+        }
+        double shortest = valid.stream().mapToDouble(c -> c.steps).min().orElse(0);
+        List<Order> orders = valid.stream()
+                .filter(c -> c.steps <= shortest)
+                .map(c -> c.order)
+                .toList();
+        return orders.size() == 1
+                ? orders.getFirst()
+                : orders.stream()
+                        .min(Comparator.comparing(customary(date)::indexOf))
+                        .orElseThrow();
+    }
+
+    private List<Order> customary(NumericDate date) {
+        if (date.separator() == 0) {
+            return List.of(Order.YEAR_MONTH_DAY, Order.DAY_MONTH_YEAR, Order.MONTH_DAY_YEAR);
+        }
+        long cell = ZOrder.parent(
+                ZOrder.code(
+                        ZOrder.x(layout.origin().lon()),
+                        ZOrder.y(layout.origin().lat())),
+                Gazetteer.LEVEL);
+        return date.twelveHourClock()
+                        || MONTH_FIRST_COUNTRIES.contains(Gazetteer.load().countryOfCell(cell))
+                ? List.of(Order.MONTH_DAY_YEAR, Order.DAY_MONTH_YEAR, Order.YEAR_MONTH_DAY)
+                : List.of(Order.DAY_MONTH_YEAR, Order.MONTH_DAY_YEAR, Order.YEAR_MONTH_DAY);
+    }
+
+    /** The order that the user asked for, if the dates can have it. */
+    Optional<Order> chosen(ReadOptions options) {
+        return options.dateOrder()
+                .map(order -> switch (order) {
+                    case DMY -> Order.DAY_MONTH_YEAR;
+                    case MDY -> Order.MONTH_DAY_YEAR;
+                    case YMD -> Order.YEAR_MONTH_DAY;
+                })
+                .filter(order -> order != Order.YEAR_MONTH_DAY || first == null || first.yearMayBeFirst());
+    }
+
+    /** The order to read the table in. Tells the sink if that is a guess, or not what the user asked for. */
+    Order decide(ReadOptions options, Sink sink) {
+        Optional<Order> chosen = chosen(options);
+        if (options.dateOrder().isPresent() && (chosen.isEmpty() || !matters())) {
+            sink.assumed(
+                    "--date-order had no effect: the dates " + (matters() ? "end with the year." : "are unambiguous."));
+        }
+        Order best = best();
+        if (chosen.isEmpty()
+                && nearlyBest(1).stream().mapToLong(c -> c.checksum).distinct().count() > 1) {
+            sink.assumed("The date order is ambiguous; assumed "
+                    + switch (best) {
+                        case DAY_MONTH_YEAR -> "day first (dmy). Use --date-order mdy or ymd";
+                        case MONTH_DAY_YEAR -> "month first (mdy). Use --date-order dmy or ymd";
+                        case YEAR_MONTH_DAY -> "year first (ymd). Use --date-order dmy or mdy";
+                    }
+                    + " to change it.");
+        }
+        return chosen.orElse(best);
     }
 }

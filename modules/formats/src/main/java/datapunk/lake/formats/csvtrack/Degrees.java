@@ -23,9 +23,13 @@ final class Degrees {
 
     /** The number in these bytes in units of 1e-9, or {@link #NONE}. */
     static long parse(byte[] text, int from, int to) {
+        if (to - from > 3 && isUnicodeMinus(text, from)) {
+            long value = parse(text, from + 3, to);
+            return value == NONE ? NONE : -value;
+        }
         int at = from;
         boolean negative = at < to && text[at] == '-';
-        at += negative ? 1 : 0;
+        at += negative || (at < to && text[at] == '+') ? 1 : 0;
         long value = 0;
         int decimals = -1;
         int digits = 0;
@@ -44,7 +48,7 @@ final class Degrees {
             } else if ((b == '.' || b == ',') && decimals < 0 && value < MOST) {
                 decimals = 0;
             } else {
-                return isScientific(text, at, to) ? scientific(text, from, to) : written(text, from, to);
+                return digits > 0 && isScientific(text, at, to) ? scientific(text, from, to) : written(text, from, to);
             }
             if (decimals < 0 && value >= MOST) {
                 return NONE;
@@ -57,13 +61,22 @@ final class Degrees {
         return digits == 0 ? NONE : negative ? -value : value;
     }
 
+    /** Whether a minus sign (U+2212) or an en dash (U+2013) begins here, in UTF-8. */
+    private static boolean isUnicodeMinus(byte[] text, int at) {
+        int code = (text[at] & 0xff) << 16 | (text[at + 1] & 0xff) << 8 | (text[at + 2] & 0xff);
+        return code == 0xe28892 || code == 0xe28093;
+    }
+
     private static boolean isScientific(byte[] text, int e, int to) {
-        return (text[e] | ' ') == 'e' && e + 1 < to && (text[e + 1] == '-' || text[e + 1] >= '0' && text[e + 1] <= '9');
+        return (text[e] | ' ') == 'e'
+                && e + 1 < to
+                && (text[e + 1] == '-' || text[e + 1] == '+' || Character.isDigit(text[e + 1]));
     }
 
     private static long scientific(byte[] text, int from, int to) {
         try {
-            double value = Double.parseDouble(new String(text, from, to - from, StandardCharsets.ISO_8859_1));
+            double value = Double.parseDouble(
+                    new String(text, from, to - from, StandardCharsets.ISO_8859_1).replace(',', '.'));
             return Math.abs(value) < MOST ? Math.round(value * 1e9) : NONE;
         } catch (NumberFormatException e) {
             return NONE;

@@ -10,6 +10,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.PositionRecord;
 import datapunk.lake.model.RecordFlags;
 import datapunk.lake.model.Span;
+import java.io.IOException;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -42,7 +43,9 @@ final class FixRows {
             new Measured(Role.POWER, ObservationKind.POWER),
             new Measured(Role.TEMPERATURE, ObservationKind.TEMPERATURE));
 
-    private final TrackLayout layout;
+    private final RowNumbers numbers;
+    private final double speedFactor;
+    private final double batteryFactor;
     private final TrackColumns columns;
     private final CsvAttributes attributes;
     private final List<Measured> measured;
@@ -50,9 +53,12 @@ final class FixRows {
     private final RepeatedText method = new RepeatedText();
     private final CsvCell cell = new CsvCell();
 
-    FixRows(TrackLayout layout) {
-        this.layout = layout;
+    FixRows(TrackLayout layout, RowNumbers numbers) throws IOException {
+        this.numbers = numbers;
         this.columns = layout.columns();
+        this.speedFactor = SpeedUnit.factor(
+                columns, layout.rows(), new RowPosition(columns, layout.notation()), new RowTime(layout, Role.TIME));
+        this.batteryFactor = layout.batteryFactor();
         this.measured = MEASURED.stream().filter(m -> columns.has(m.role)).toList();
         Set<Role> understood = EnumSet.copyOf(UNDERSTOOD);
         MEASURED.forEach(m -> understood.add(m.role));
@@ -79,7 +85,7 @@ final class FixRows {
                         positive(length(row, Role.ACCURACY)),
                         positive(length(row, Role.VERTICAL_ACCURACY)),
                         length(row, Role.ALTITUDE),
-                        positive(number(row, Role.SPEED) * layout.speedFactor()),
+                        positive(number(row, Role.SPEED) * speedFactor),
                         positive(number(row, Role.COURSE))),
                 method.of(row.read(columns.of(Role.METHOD), cell)),
                 device(row),
@@ -94,7 +100,7 @@ final class FixRows {
     int emitMeasurements(CsvTable row, RowTime time, Sink sink) {
         int stated = 0;
         for (Measured each : measured) {
-            double value = number(row, each.role) * (each.role == Role.BATTERY ? layout.batteryFactor() : 1);
+            double value = number(row, each.role) * (each.role == Role.BATTERY ? batteryFactor : 1);
             if (value >= 0 || each.role == Role.TEMPERATURE && !Double.isNaN(value)) {
                 Span when = Span.at(time.millis());
                 sink.record(new MeasurementRecord(
@@ -110,7 +116,7 @@ final class FixRows {
     }
 
     private double number(CsvTable row, Role role) {
-        return row.read(columns.of(role), cell).number();
+        return numbers.of(row, role);
     }
 
     /** Metres. */

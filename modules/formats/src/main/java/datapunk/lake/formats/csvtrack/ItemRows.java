@@ -26,7 +26,9 @@ final class ItemRows {
             Role.TIME,
             Role.DATE,
             Role.START,
+            Role.START_DATE,
             Role.END,
+            Role.END_DATE,
             Role.NAME,
             Role.DESCRIPTION);
     /** Types of a row that mean staying somewhere; any other means moving. */
@@ -37,14 +39,16 @@ final class ItemRows {
     private final RowPosition end;
     private final RowTime from;
     private final RowTime until;
+    private final RowZone.Rules zones;
     private final CsvCell cell = new CsvCell();
 
-    ItemRows(TrackLayout layout) {
+    ItemRows(TrackLayout layout, RowZone.Rules zones) {
         this.columns = layout.columns();
         this.attributes = new CsvAttributes(columns.names(), FixRows.columnsOf(columns, UNDERSTOOD));
         this.end = new RowPosition(columns, layout.notation(), Role.END_LATITUDE, Role.END_LONGITUDE);
-        this.from = new RowTime(columns.of(Role.START), -1, layout.order());
-        this.until = new RowTime(columns.of(Role.END), -1, layout.order());
+        this.zones = zones;
+        this.from = new RowTime(layout, Role.START).in(zones);
+        this.until = new RowTime(layout, Role.END).in(zones);
     }
 
     /** Whether the row has a name. */
@@ -55,12 +59,16 @@ final class ItemRows {
     /** Emits a row with a beginning and an end. */
     void interval(CsvTable row, RowPosition position, Sink sink) {
         boolean begins = from.read(row);
-        if (!begins || !until.read(row) && !until.isMissing()) {
+        boolean arrives = columns.has(Role.END_LATITUDE) && end.read(row);
+        if (arrives) {
+            zones.moveTo(end.lon(), end.lat());
+        }
+        if (!begins || (!until.read(row) && !until.isMissing())) {
             String reason = !begins && from.isMissing() ? "time-missing" : "time-invalid";
             sink.reject(reason, columns.name(begins ? Role.END : Role.START), row.position(), row.fragment());
             return;
         }
-        boolean moves = position.isLine() || columns.has(Role.END_LATITUDE) && end.read(row);
+        boolean moves = position.isLine() || arrives;
         String type = row.get(columns.of(Role.TYPE)).toLowerCase(Locale.ROOT);
         boolean stays = !moves && STAYS.contains(type);
         Shape shape = position.isLine() || !moves

@@ -62,7 +62,8 @@ final class RowPosition {
     }
 
     private boolean check() {
-        rejectReason = "";
+        rejectReason = numbers > MOST_NUMBERS ? "value-too-long" : "";
+        rejectField = "";
         check(latitude, latCell, lat, NINETY_DEGREES);
         check(longitude, lonCell, lon, 2 * NINETY_DEGREES);
         return rejectReason.isEmpty();
@@ -136,16 +137,21 @@ final class RowPosition {
         return b >= '0' && b <= '9' || b == '-' || b == '.';
     }
 
+    private static boolean isOfExponent(byte[] text, int at, int to) {
+        boolean letter = (text[at] | ' ') == 'e' && at + 1 < to && (text[at + 1] == '+' || isOfNumber(text[at + 1]));
+        return letter || (text[at] == '+' && (text[at - 1] | ' ') == 'e');
+    }
+
     private static int endOfNumber(byte[] text, int from, int to) {
         int end = from + 1;
-        while (end < to && isOfNumber(text[end])) {
+        while (end < to && (isOfNumber(text[end]) || isOfExponent(text, end, to))) {
             end++;
         }
         return end;
     }
 
     private void add(long value) {
-        if (numbers < MOST_NUMBERS && value != Degrees.NONE) {
+        if (numbers <= MOST_NUMBERS && value != Degrees.NONE) {
             if (numbers == line.length) {
                 line = Arrays.copyOf(line, 2 * numbers);
             }

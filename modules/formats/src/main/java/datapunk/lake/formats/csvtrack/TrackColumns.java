@@ -1,13 +1,18 @@
 package datapunk.lake.formats.csvtrack;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** Which column of a table says what, as far as their names tell. */
 final class TrackColumns {
     private static final int NONE = -1;
+    private static final int LONGEST_NAME = 60;
+    /** Added to the rank of a column with local times, so that any other time column wins. */
+    private static final int LOCAL = 1000;
 
     private record Alias(Role role, int rank) {}
 
@@ -28,6 +33,10 @@ final class TrackColumns {
             new Unit("mps", 1, true),
             new Unit("ms", 1, true),
             new Unit("metersperssecond", 1, true),
+            new Unit("кмч", 1 / 3.6, true),
+            new Unit("м", 1, false),
+            new Unit("meter", 1, false),
+            new Unit("km", 1000, false),
             new Unit("feet", 0.3048, false),
             new Unit("ft", 0.3048, false),
             new Unit("meters", 1, false),
@@ -41,7 +50,7 @@ final class TrackColumns {
         for (Role role : Role.values()) {
             String[] names = role.names();
             for (int i = 0; i < names.length; i++) {
-                ALIASES.put(names[i], new Alias(role, i));
+                ALIASES.put(ColumnName.simplified(names[i]), new Alias(role, i));
             }
         }
     }
@@ -61,31 +70,80 @@ final class TrackColumns {
     static TrackColumns of(List<String> names) {
         var columns = new TrackColumns(names);
         for (int i = 0; i < names.size(); i++) {
-            columns.add(i, simplified(names.get(i)));
+            columns.add(i, names.get(i));
         }
-        if (!columns.has(Role.TIME) && !columns.has(Role.DATE) && !columns.hasSpan()) {
-            columns.columns[Role.TIME.ordinal()] = columns.of(columns.has(Role.START) ? Role.START : Role.STORED);
+        if (columns.has(Role.LATITUDE) != columns.has(Role.LONGITUDE) || !columns.havePositions()) {
+            columns.findByWord(Role.LATITUDE, "latitude", "lat");
+            columns.findByWord(Role.LONGITUDE, "longitude", "lon", "lng");
+        }
+        columns.useIfMissing(Role.START, Role.START_DATE);
+        columns.useIfMissing(Role.END, Role.END_DATE);
+        if (!columns.has(Role.TIME) && !columns.hasSpan() && columns.has(Role.START)) {
+            columns.set(Role.TIME, columns.of(Role.START));
+            columns.useIfMissing(Role.DATE, Role.START_DATE);
+        }
+        if (!columns.has(Role.DATE) && !columns.hasSpan()) {
+            columns.useIfMissing(Role.TIME, Role.STORED);
         }
         return columns;
     }
 
-    /** Letters and digits only, in small letters. */
-    static String simplified(String name) {
-        var simple = new StringBuilder(name.length());
-        name.chars()
-                .filter(Character::isLetterOrDigit)
-                .map(Character::toLowerCase)
-                .forEach(c -> simple.append((char) c));
-        return simple.toString();
+    /** Gives a role to a column, or to none (-1). */
+    void set(Role role, int column) {
+        columns[role.ordinal()] = column;
     }
 
-    private void add(int column, String name) {
-        if (name.isEmpty() || assign(column, name, 0)) {
+    private void useIfMissing(Role role, Role other) {
+        if (!has(role)) {
+            set(role, of(other));
+        }
+    }
+
+    /** Gives a role to the only column that has one of these words in its name, such as {@code pickup_latitude}. */
+    private void findByWord(Role role, String... words) {
+        int[] found = IntStream.range(0, names.size())
+                .filter(i -> i != of(Role.END_LATITUDE) && i != of(Role.END_LONGITUDE) && isName(names.get(i)))
+                .filter(i -> {
+                    var name = new ColumnName(names.get(i));
+                    return name.words().size() <= 3
+                            && !Collections.disjoint(name.words(), List.of(words))
+                            && !name.excludesDegrees();
+                })
+                .toArray();
+        if (!has(role) && found.length == 1) {
+            set(role, found[0]);
+        }
+    }
+
+    private static boolean isName(String text) {
+        return !text.isEmpty() && text.length() <= LONGEST_NAME && !Character.isDigit(text.charAt(0));
+    }
+
+    private void add(int column, String text) {
+        if (!isName(text)) {
+            return;
+        }
+        String simple = ColumnName.simplified(text);
+        var name = new ColumnName(text);
+        Alias alias = ALIASES.get(simple);
+        int clock = alias != null && (alias.role == Role.TIME || alias.role == Role.DATE) && name.isLocal() ? LOCAL : 0;
+        if (assign(column, simple, clock)) {
             return;
         }
         for (String prefix : PREFIXES) {
-            if (name.startsWith(prefix) && assign(column, name.substring(prefix.length()), 100)) {
+            if (simple.startsWith(prefix) && assign(column, simple.substring(prefix.length()), 100)) {
                 return;
+            }
+        }
+        String bare = name.bare();
+        for (String prefix : PREFIXES) {
+            alias = alias == null && bare.startsWith(prefix) ? ALIASES.get(bare.substring(prefix.length())) : alias;
+        }
+        alias = ALIASES.getOrDefault(bare, alias);
+        if (alias != null && (alias.role.isPlaceOrTime() || alias.role == Role.COURSE)) {
+            boolean coordinate = alias.role.compareTo(Role.START) < 0;
+            if (!coordinate || !name.excludesDegrees()) {
+                put(column, alias.role, alias.rank + (name.isLocal() ? LOCAL : 50), Double.NaN);
             }
         }
     }
@@ -153,7 +211,7 @@ final class TrackColumns {
     /** Whether there is a column with one of these simplified names. */
     boolean hasName(String... wanted) {
         List<String> all = List.of(wanted);
-        return names.stream().map(TrackColumns::simplified).anyMatch(all::contains);
+        return names.stream().map(ColumnName::simplified).anyMatch(all::contains);
     }
 
     /** Whether each row has a beginning and an end. */
@@ -164,6 +222,16 @@ final class TrackColumns {
     /** Whether the names promise positions. */
     boolean havePositions() {
         return has(Role.LATITUDE) && has(Role.LONGITUDE) || hasJoinedPosition();
+    }
+
+    /** Whether the only candidates for a position are columns named X and Y. */
+    boolean hasOnlyXy() {
+        return !havePositions() && has(Role.X) && has(Role.Y);
+    }
+
+    /** Whether the rows have a time. */
+    boolean isTimed() {
+        return has(Role.TIME) || has(Role.DATE) || hasSpan();
     }
 
     /** Whether latitude and longitude are in one cell. */

@@ -1,5 +1,6 @@
 package datapunk.lake.formats.csvtrack;
 
+import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.csv.CsvTable;
 import datapunk.lake.formats.xml.PathBuilder;
@@ -15,15 +16,19 @@ final class TrackRows {
     private final RowTime time;
     private final FixRows fixes;
     private final ItemRows items;
+    private final RowZone.Rules zones;
+    private final RowNumbers numbers;
     private final PathBuilder path = new PathBuilder(CsvTrackReader.FEED);
 
-    TrackRows(TrackLayout layout, Sink sink) {
+    TrackRows(TrackLayout layout, ReadOptions options, Sink sink) throws IOException {
         this.sink = sink;
         this.layout = layout;
         this.position = new RowPosition(layout.columns(), layout.notation());
-        this.time = new RowTime(layout.columns(), layout.order());
-        this.fixes = new FixRows(layout);
-        this.items = new ItemRows(layout);
+        this.zones = new RowZone.Rules(layout, options.zone(), sink);
+        this.numbers = new RowNumbers(layout.columns(), layout.rows());
+        this.time = new RowTime(layout, Role.TIME).in(zones);
+        this.fixes = new FixRows(layout, numbers);
+        this.items = new ItemRows(layout, zones);
     }
 
     /** Reads all rows after the one with the names. */
@@ -37,6 +42,8 @@ final class TrackRows {
         }
         finishPath();
         sink.count("data_rows", rows);
+        zones.finish();
+        numbers.problems().forEach(sink::assumed);
     }
 
     private void row(CsvTable row) {
@@ -45,7 +52,10 @@ final class TrackRows {
             if (!indoors || fixes.emitMeasurements(row, time, sink) == 0) {
                 sink.reject(position.rejectReason(), position.rejectField(), row.position(), row.fragment());
             }
-        } else if (layout.columns().hasSpan()) {
+            return;
+        }
+        zones.moveTo(position.lon(), position.lat());
+        if (layout.columns().hasSpan()) {
             items.interval(row, position, sink);
         } else if (!time.read(row)) {
             timeless(row);
@@ -65,7 +75,7 @@ final class TrackRows {
             items.path(row, position, Span.TIMELESS, sink);
         } else if (items.isNamed(row)) {
             items.place(row, position, Span.TIMELESS, sink);
-        } else if (layout.isTimed()) {
+        } else if (layout.columns().isTimed()) {
             sink.reject("time-missing", layout.columns().timeName(), row.position(), row.fragment());
         } else {
             path.add(position.lon(), position.lat(), items.attributes(row));

@@ -1,0 +1,113 @@
+package datapunk.lake.formats.csvtrack;
+
+import datapunk.lake.formats.csv.CsvCell;
+import datapunk.lake.formats.csv.CsvTable;
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * Reads the measured values of a table, which may have thousands separators. Whether {@code 5,280} is five or five thousand
+ * follows from the other values of its column, or else from the decimal mark of the coordinates.
+ */
+final class RowNumbers {
+    private static final Pattern POINT_GROUPS = Pattern.compile("[+-]?[1-9]\\d{0,2}(\\.\\d{3})+(,\\d*)?");
+    private static final Pattern COMMA_GROUPS = Pattern.compile("[+-]?[1-9]\\d{0,2}(,\\d{2})*(,\\d{3})+(\\.\\d*)?");
+    private static final Pattern GAPS = Pattern.compile("(?<=\\d)[ \u00a0\u202f\u2009'\u2019](?=\\d{3}(\\D|$))");
+    private static final List<Role> MEASURED = List.of(
+            Role.ALTITUDE,
+            Role.ACCURACY,
+            Role.VERTICAL_ACCURACY,
+            Role.SPEED,
+            Role.COURSE,
+            Role.BATTERY,
+            Role.HEART_RATE,
+            Role.CADENCE,
+            Role.POWER,
+            Role.TEMPERATURE);
+
+    private final TrackColumns columns;
+    /** By role, the character that separates thousands; 0 where neither point nor comma does. */
+    private final byte[] grouping = new byte[Role.values().length];
+
+    private final Map<Role, String> unreadable = new EnumMap<>(Role.class);
+    private final CsvCell cell = new CsvCell();
+
+    RowNumbers(TrackColumns columns, FirstRows rows) throws IOException {
+        this.columns = columns;
+        byte[] decimal = new byte[grouping.length];
+        byte ofTable = 0;
+        CsvTable table = rows.table();
+        for (int i = 0; i < FirstRows.MOST && table.next(); i++) {
+            if (ofTable == 0) {
+                String latitude = table.get(columns.of(Role.LATITUDE));
+                ofTable = (byte)
+                        (columns.hasJoinedPosition() || latitude.contains(".")
+                                ? '.'
+                                : latitude.contains(",") ? ',' : 0);
+            }
+            for (Role role : MEASURED) {
+                if (decimal[role.ordinal()] == 0 && columns.has(role)) {
+                    decimal[role.ordinal()] = decimalMark(table.get(columns.of(role)));
+                }
+            }
+        }
+        for (Role role : MEASURED) {
+            byte mark = decimal[role.ordinal()] == 0 ? ofTable : decimal[role.ordinal()];
+            grouping[role.ordinal()] = (byte) (mark == 0 ? 0 : mark == '.' ? ',' : '.');
+        }
+    }
+
+    /** The decimal mark that a value proves, or 0. */
+    private static byte decimalMark(String text) {
+        int point = text.lastIndexOf('.');
+        int comma = text.lastIndexOf(',');
+        if (point >= 0 && comma >= 0) {
+            return (byte) (point > comma ? '.' : ',');
+        }
+        boolean grouped = POINT_GROUPS.matcher(text).matches()
+                || COMMA_GROUPS.matcher(text).matches();
+        return (byte)
+                (grouped || point == comma || Double.isNaN(CsvCell.of(text).number()) ? 0 : point >= 0 ? '.' : ',');
+    }
+
+    /** The value of a row, or NaN if there is none. */
+    double of(CsvTable row, Role role) {
+        row.read(columns.of(role), cell);
+        if (cell.isEmpty()) {
+            return Double.NaN;
+        }
+        double plain = cell.number();
+        boolean grouped = cell.length() > 4 && cell.bytes()[cell.to() - 4] == grouping[role.ordinal()];
+        if (!grouped && !Double.isNaN(plain)) {
+            return plain;
+        }
+        String text = GAPS.matcher(cell.text().replace('\u2212', '-')).replaceAll("");
+        if (COMMA_GROUPS.matcher(text).matches() && !isDecimal(text, ',', role)) {
+            text = text.replace(",", "");
+        } else if (POINT_GROUPS.matcher(text).matches() && !isDecimal(text, '.', role)) {
+            text = text.replace(".", "");
+        }
+        double value = CsvCell.of(text).number();
+        if (Double.isNaN(value) && text.chars().anyMatch(Character::isDigit)) {
+            unreadable.putIfAbsent(role, text.substring(0, Math.min(text.length(), 20)));
+        }
+        return value;
+    }
+
+    /** Whether the only mark in a text is this column's decimal mark. */
+    private boolean isDecimal(String text, char mark, Role role) {
+        return grouping[role.ordinal()] != mark
+                && text.chars().filter(c -> c == '.' || c == ',').count() == 1;
+    }
+
+    /** A sentence for each column in which a value was no number. */
+    List<String> problems() {
+        return unreadable.entrySet().stream()
+                .map(found -> "Values of the column \"" + columns.name(found.getKey())
+                        + "\" that are not numbers, such as \"" + found.getValue() + "\", were not stored.")
+                .toList();
+    }
+}
