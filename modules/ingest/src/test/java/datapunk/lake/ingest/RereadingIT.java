@@ -10,16 +10,21 @@ import datapunk.lake.bus.store.Ledger.Counts;
 import datapunk.lake.bus.store.Ledger.FileLine;
 import datapunk.lake.bus.store.Ledger.Status;
 import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.formats.ContentVisitor.ContentInfo;
 import datapunk.lake.formats.FileWalker;
 import datapunk.lake.formats.FormatReaders;
+import datapunk.lake.ingest.source.WalkFunction;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
+import java.io.IOError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
@@ -283,6 +288,22 @@ class RereadingIT {
         }
     }
 
+    @Test
+    void aDriveThatFailsBeforeTheFirstCommitSaysThatNothingWasStored() throws Exception {
+        Path file = diary("diary.txt", 10, LINES);
+        FormatReaders readers = DiaryReader.readers(2);
+        WalkFunction failing = (_, name, visitor) -> {
+            var info = new ContentInfo(name, "gpx", 100, Optional.empty());
+            visitor.enter(info).orElseThrow().reject("time-missing", "", 0, "");
+            throw new IOError(new IOException("Input/output error"));
+        };
+        try (var lake = new RealLake(database, readers, Clock.systemUTC(), failing)) {
+            Ledger.FileLine line = lake.load(file).files().getFirst();
+            assertEquals(Counts.ZERO, line.counts());
+            assertTrue(line.message().orElseThrow().contains("None of its records were stored"));
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aFileOnADriveThatFailsIsNotDamagedAndGoesOnWhereItStood(boolean packed) throws Exception {
@@ -297,6 +318,9 @@ class RereadingIT {
                     broken.message().orElseThrow().contains("drive"),
                     broken.message().get());
             assertTrue(before > 0 && before < lines, "some was kept: " + before);
+            String message = broken.files().getLast().message().orElseThrow();
+            assertTrue(
+                    message.contains(String.format(Locale.ROOT, "The first %,d records were kept", before)), message);
         }
         try (var lake = lake(database, 2)) {
             Ledger whole = lake.load(file);

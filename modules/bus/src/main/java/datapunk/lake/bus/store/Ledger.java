@@ -45,6 +45,12 @@ public record Ledger(
         files = List.copyOf(files);
     }
 
+    /**
+     * A key of {@link FileLine#elements} that is not the source's own: the number of fixes with the same time, position and
+     * device as the one before. The lake shows such fixes as one point.
+     */
+    public static final String REPEATED_FIXES = "#repeated-fixes";
+
     /** Status of an import or of a file. */
     public enum Status {
         QUEUED,

@@ -21,10 +21,12 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Receives the records of one content and divides them into batches and chunks. Where a chunk ends depends only on the
@@ -49,6 +51,7 @@ final class ContentSink implements Sink {
     private final ObservationCounter skippedObservations = new ObservationCounter();
     private final SecretFilter skippedSecrets;
     private final Set<String> assumptions = new LinkedHashSet<>();
+    private @Nullable PositionRecord lastFix;
     private long ordinal;
     private long batchFrom;
     private long weight;
@@ -77,6 +80,9 @@ final class ContentSink implements Sink {
                 skippedSecrets.count(record);
             }
         }
+        if (record instanceof PositionRecord fix) {
+            countIfRepeated(fix);
+        }
         if (committed) {
             skip();
             return;
@@ -89,6 +95,20 @@ final class ContentSink implements Sink {
             weight += weight(record);
         }
         flushIfFull();
+    }
+
+    private void countIfRepeated(PositionRecord fix) {
+        PositionRecord before = lastFix;
+        lastFix = fix;
+        if (before != null
+                && before.time() == fix.time()
+                && before.lonE9() == fix.lonE9()
+                && before.latE9() == fix.latE9()
+                && before.feed().equals(fix.feed())
+                && Objects.equals(before.device(), fix.device())
+                && Validator.validate(fix, latest) == ValidationResult.ACCEPTED) {
+            count(Ledger.REPEATED_FIXES);
+        }
     }
 
     private static ObservationKind kind(SourceRecord record) {

@@ -1,11 +1,11 @@
 package datapunk.lake.ingest.transform;
 
-import datapunk.lake.model.Measurement;
 import datapunk.lake.bus.store.Observations;
 import datapunk.lake.ingest.batch.ObservationBatch;
 import datapunk.lake.ingest.batch.ValidBatch;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.ItemRecord;
+import datapunk.lake.model.Measurement;
 import datapunk.lake.model.MeasurementRecord;
 import datapunk.lake.model.PositionRecord;
 import datapunk.lake.model.SourceRecord;

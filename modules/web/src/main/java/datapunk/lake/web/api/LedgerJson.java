@@ -96,8 +96,11 @@ public final class LedgerJson {
                 .put("format", line.format())
                 .put("status", status(line.status()));
         put(json, line.counts());
+        var elements = new TreeMap<>(line.elements());
+        Long repeated = elements.remove(Ledger.REPEATED_FIXES);
         return json.put("rejects", reasons(line.rejects()))
-                .put("elements", sorted(line.elements()))
+                .put("elements", sorted(elements))
+                .put("repeatedFixes", repeated == null ? 0 : repeated)
                 .put("observations", sorted(line.observations()))
                 .put("partial", line.partial())
                 .put("message", line.message().orElse(null))
