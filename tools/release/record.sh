@@ -1,0 +1,61 @@
+#!/bin/sh
+# Records what a release stores and offers; see README.md beside this file.
+set -eu
+[ $# = 2 ] || { echo "usage: tools/release/record.sh RELEASE_JAR NAME" >&2 && exit 2; }
+here=$(cd "$(dirname -- "$0")" && pwd)
+jar=$1
+app=$here/../../modules/app
+out=$app/src/test/resources/releases/$2
+java=${JAVA_HOME:?must name a JDK 25}/bin/java
+LAKE_DATA=$(mktemp -d /tmp/lake-release-XXXXXX)
+export LAKE_DATA LAKE_PORT=18480 LAKE_MQTT_PORT=18483 LAKE_BACKUP_KEEP=0
+url=http://127.0.0.1:$LAKE_PORT
+key=synthetic-device-key-0123456789
+
+lake() { "$java" -jar "$jar" "$@"; }
+api() {
+  path=$1
+  shift
+  curl -sS --fail-with-body -H "Authorization: Bearer $token" "$@" "$url$path"
+}
+first_id() { sed 's/^{"id":"\([^"]*\)".*/\1/'; }
+
+mkdir "$out"
+lake up >"$LAKE_DATA.log" 2>&1 &
+trap 'lake stop; rm -rf "$LAKE_DATA" "$LAKE_DATA.log"' EXIT
+until grep -q 'access token' "$LAKE_DATA.log" && curl -fs "$url/health/ready" >/dev/null; do
+  kill -0 $!
+  sleep 1
+done
+token=$(sed -n '/access token.*:$/{n;s/ //gp;}' "$LAKE_DATA.log")
+
+cp -R "$here/data" "$LAKE_DATA/input"
+lake import "$LAKE_DATA/input/Records.json" "$LAKE_DATA/input/mail.mbox"
+upload=$(api /api/uploads --json "{\"name\":\"run.gpx\",\"size\":$(wc -c <"$here/data/run.gpx")}" | first_id)
+api "/api/uploads/$upload?offset=0" -X PATCH -H 'Content-Type: application/octet-stream' --data-binary "@$here/data/run.gpx"
+import=$(api /api/imports --json "{\"uploads\":[{\"id\":\"$upload\"}]}" | first_id)
+while api "/api/imports/$import" | grep -Eq '^\{"id":"[^"]*","status":"(queued|running)"'; do sleep 1; done
+lake devices add Phone --app owntracks "--key=$key" >/dev/null
+curl -fsS "$url/in/$key" --json '{"_type":"location","lat":35.34,"lon":139.56,"tst":1571040000,"batt":80}'
+api /api/corrections --json '{"corrections":[{"kind":"name-place","lon":139.55,"lat":35.319,"name":"Guest house"}]}'
+lake delete 2019-10-12 19:00 19:30 --yes
+
+mkdir "$out/responses"
+n=0
+while read -r query; do
+  n=$((n + 1))
+  { echo "$query" && api "$query" && echo; } >"$out/responses/$n.txt"
+done <"$here/queries.txt"
+for command in status imports devices "day 2019-10-12" year; do
+  # shellcheck disable=SC2086
+  { echo "$command" && lake $command --json; } >"$out/responses/command-${command%% *}.txt"
+done
+api /api/openapi.yaml >"$out/openapi.yaml"
+api /metrics >"$LAKE_DATA/metrics"
+printf 'token=%s\nkey=%s\n' "$token" "$key" >"$out/credentials.properties"
+lake backup "$out/backup"
+rm -f "$out/backup/lock"
+postgres=$(dirname -- "$(find "$LAKE_DATA/postgres" -name secret)")
+"$java" -cp "$jar:$app/target/test-classes" datapunk.lake.app.release.ProgramInterface "$LAKE_DATA/metrics" \
+  "jdbc:postgresql://127.0.0.1:$(cat "$postgres/port")/lake?user=lake&password=$(cat "$postgres/secret")" \
+  "$(dirname -- "$jar")/../../../config/lake.properties" >"$out/interface.txt"
