@@ -34,8 +34,13 @@ public final class EntriesAnswer {
                     .exception();
         }
         var whereabouts = new Whereabouts(snapshot, period, ZoneId.of(question.zone()));
-        List<List<Told>> things = Things.in(snapshot, period, whereabouts, new EntryBudget());
-        return JsonAnswer.of(snapshot, 200 + 200 * things.size(), out -> {
+        try (var budget = new EntryBudget()) {
+            return answer(snapshot, Things.in(snapshot, period, whereabouts, budget), whereabouts);
+        }
+    }
+
+    private static Answer answer(LakeSnapshot snapshot, List<List<Told>> things, Whereabouts whereabouts) {
+        return JsonAnswer.of(snapshot, size(things), out -> {
             out.writeArrayFieldStart("entries");
             for (List<Told> thing : things) {
                 out.writeStartObject();
@@ -44,6 +49,14 @@ public final class EntriesAnswer {
             }
             out.writeEndArray();
         });
+    }
+
+    /** An estimate of the response in bytes, so that a large buffer rarely has to be doubled. */
+    private static int size(List<List<Told>> things) {
+        return 200
+                + things.stream()
+                        .mapToInt(thing -> 200 + thing.getFirst().length())
+                        .sum();
     }
 
     /** Writes a thing in brief. What the most telling source does not state comes from the others. */

@@ -28,7 +28,7 @@ public final class EntryAnswer {
         long at = start == null ? 0 : start.toInstant().toEpochMilli();
         var period = new Period(at, at + 1);
         var whereabouts = new Whereabouts(snapshot, period, ZoneId.of(question.zone()));
-        List<Told> thing = Things.in(snapshot, period, whereabouts, new EntryBudget()).stream()
+        List<Told> thing = around(snapshot, period, whereabouts).stream()
                 .filter(all -> all.stream().anyMatch(told -> told.entry().id().equals(cursor.id())))
                 .findFirst()
                 .orElseThrow(() -> Fault.missing(
@@ -49,6 +49,12 @@ public final class EntryAnswer {
             }
             out.writeEndArray();
         });
+    }
+
+    private static List<List<Told>> around(LakeSnapshot snapshot, Period period, Whereabouts whereabouts) {
+        try (var budget = new EntryBudget()) {
+            return Things.in(snapshot, period, whereabouts, budget);
+        }
     }
 
     /** The stored times, with wall-clock time converted. A file without a time has that of its entry. */

@@ -1,37 +1,50 @@
 package datapunk.lake.store.query.entry;
 
 import datapunk.lake.bus.Fault;
+import java.util.concurrent.atomic.AtomicLong;
 
-/** Limits the memory of one query for entries. A query that needs more is refused, never cut short. */
-final class EntryBudget {
+/**
+ * Limits the memory that the queries for entries use together. A query that needs more is refused, never cut short. Each
+ * query has its own instance and closes it.
+ */
+final class EntryBudget implements AutoCloseable {
     /** Rows that are read from the database at once. */
-    static final int PAGE = 5_000;
+    static final int PAGE = 2_000;
 
     /** Bytes that an entry takes beside its texts, while it is held and in the response. */
     private static final int OVERHEAD = 600;
 
-    private long left;
+    /** With the default heap, about 150,000 short entries or 60,000 emails. */
+    private static final long TOTAL = Runtime.getRuntime().maxMemory() * 2 / 5;
 
-    /** Two fifths of the heap: with the default, about 150,000 short entries or 60,000 emails. */
-    EntryBudget() {
-        this(Runtime.getRuntime().maxMemory() * 2 / 5);
-    }
+    private static final AtomicLong USED_BY_ALL = new AtomicLong();
 
-    EntryBudget(long bytes) {
-        left = bytes;
-    }
+    private long used;
 
-    /** Accounts for an entry with this many characters; fault {@code too-many-entries} if there is no room. */
+    /**
+     * Accounts for an entry with this many characters. Faults: {@code too-many-entries} if this query alone needs too
+     * much, {@code database-busy} if it does together with others.
+     */
     void add(int characters) {
-        left -= OVERHEAD + 3L * characters;
-        if (left < 0) {
+        long bytes = OVERHEAD + 3L * characters;
+        used += bytes;
+        long all = USED_BY_ALL.addAndGet(bytes);
+        if (used > TOTAL) {
             throw exceeded();
+        }
+        if (all > TOTAL) {
+            close();
+            throw new Fault(
+                            Fault.Category.CAPACITY,
+                            "database-busy",
+                            "Too many large requests for entries at once; try again.")
+                    .exception();
         }
     }
 
     /** How many more entries fit at most. */
     int rows() {
-        return Math.clamp(left / OVERHEAD, 0, Integer.MAX_VALUE - 1);
+        return Math.clamp((TOTAL - used) / OVERHEAD, 0, Integer.MAX_VALUE - 1);
     }
 
     /** The fault for a query that is too large. */
@@ -41,5 +54,11 @@ final class EntryBudget {
                         "There are too many entries in and around this period for one response. Request a shorter"
                                 + " period, page through /api/shapes, or raise LAKE_HEAP.")
                 .exception();
+    }
+
+    @Override
+    public void close() {
+        USED_BY_ALL.addAndGet(-used);
+        used = 0;
     }
 }

@@ -47,9 +47,12 @@ public final class EntryDaysAnswer {
         }
         for (Period period : periodsOfPhotos(snapshot)) {
             var whereabouts = new Whereabouts(snapshot, period, zone);
-            for (List<Told> photo : Things.photos(snapshot, period, whereabouts, new EntryBudget())) {
-                Instant start = Instant.ofEpochMilli(photo.getFirst().entry().start());
-                days.merge(LocalDate.ofInstant(start, zone), 1L, Long::sum);
+            try (var budget = new EntryBudget()) {
+                for (List<Told> photo : Things.photos(snapshot, period, whereabouts, budget)) {
+                    Instant start =
+                            Instant.ofEpochMilli(photo.getFirst().entry().start());
+                    days.merge(LocalDate.ofInstant(start, zone), 1L, Long::sum);
+                }
             }
         }
         return JsonAnswer.of(snapshot, 1 << 12, out -> {
