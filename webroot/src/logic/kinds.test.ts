@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { kindCounts, kindNames } from './kinds'
+import { kindCounts, kindNames, separateKinds } from './kinds'
 
 const kinds = [{ name: 'places', observations: ['fix', 'stay', 'activity_sample'] }, { name: 'mail', observations: ['message'] }]
 
@@ -9,3 +9,5 @@ test('observations are counted by what people call them', () => {
 })
 
 test('names stand in a sentence', () => expect([['mail'], ['mail', 'photos']].map(kindNames)).toEqual(['mail', 'mail and photos']))
+
+test('the calendar is listed as appointments and contacts', () => expect(separateKinds(['mail', 'calendar', 'contacts'])).toEqual(['mail', 'appointments', 'contacts']))

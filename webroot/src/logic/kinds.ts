@@ -19,4 +19,7 @@ export const kindCounts = (kinds: Kind[], observations: Record<string, number>):
 export const kindName = (name: string): string => w.add.kinds[name]?.name ?? name
 
 /** Such names in a sentence. */
-export const kindNames = (names: string[]): string => new Intl.ListFormat(locale.tag).format(names.map((name) => w.add.kinds[name]?.within ?? name))
+export const kindNames = (names: string[]): string => new Intl.ListFormat(locale.tag).format(separateKinds(names).map((name) => w.add.kinds[name]?.within ?? name))
+
+/** The page lists appointments and contacts separately; `calendar` means both. */
+export const separateKinds = (names: string[]): string[] => [...new Set(names.flatMap((name) => (name === 'calendar' ? ['appointments', 'contacts'] : [name])))]

@@ -1,6 +1,6 @@
 import * as api from '../api/lake'
 import type { ImportId, Kind } from '../api/types'
-import { kindName } from '../logic/kinds'
+import { kindName, separateKinds } from '../logic/kinds'
 import { w } from '../words'
 import { imports } from './imports.svelte'
 import { lake } from './lake.svelte'
@@ -20,12 +20,12 @@ function kept(): string[] {
 class Kinds {
   all = $state.raw<Kind[]>([])
   /** What new files do not bring. This browser remembers it. */
-  without = $state.raw<string[]>(kept())
+  without = $state.raw<string[]>(separateKinds(kept()))
   /** Whether the person is choosing now. Files that have arrived are not read until then. */
   choosing = $state(false)
 
   async load(): Promise<void> {
-    if (!this.all.length) this.all = await api.kinds()
+    if (!this.all.length) this.all = (await api.kinds()).filter(({ name }) => name !== 'calendar')
   }
 
   want(name: string, on: boolean): void {

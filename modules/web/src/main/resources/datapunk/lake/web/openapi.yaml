@@ -3303,7 +3303,7 @@ components:
     DataKind:
       type: string
       description: A kind of data as people call it; `GET /api/kinds` says what belongs to it.
-      enum: [places, health, photos, mail, calendar, contacts, web, documents, devices]
+      enum: [places, health, photos, mail, calendar, appointments, contacts, web, documents, devices]
     KindsRemoved:
       type: object
       required: [removed, imports]

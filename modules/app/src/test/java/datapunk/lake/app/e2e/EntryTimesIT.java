@@ -19,6 +19,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -183,6 +184,23 @@ final class EntryTimesIT {
                 """));
         assertEquals(
                 "America/Los_Angeles", around("2016-07-14", "UTC").getFirst().getString("zone"));
+    }
+
+    @Test
+    void contactsAreRemovedAloneOrWithTheCalendar() throws Exception {
+        String card = "BEGIN:VCARD\nFN:Mira\nEND:VCARD\n";
+        String event = "BEGIN:VCALENDAR\nBEGIN:VEVENT\nUID:3\nDTSTART:20100305T100000Z\nEND:VEVENT\nEND:VCALENDAR\n";
+        Map<String, Long> removed = Map.of("contacts", 1L, "appointments", 1L, "calendar", 2L);
+        for (var word : removed.entrySet()) {
+            String kind = word.getKey();
+            String id = lake.load(
+                            text(kind + ".vcf", card.replace("Mira", kind)),
+                            text(kind + ".ics", event.replace("UID:3", "UID:" + kind)))
+                    .getString("id");
+            assertEquals(
+                    word.getValue(), lake.client.remove(kind, Optional.of(id)).getLong("removed"), kind);
+            assertEquals(JsonArray.of(kind), lake.client.ledger(id).getJsonArray("without"));
+        }
     }
 
     @Test

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 /**
  * What people call several kinds of observations. They choose by these words what an import leaves out and what is
- * removed. Each kind is in one group.
+ * removed. Each kind is in one group; {@link #CALENDAR} combines two of them.
  */
 public enum KindGroup {
     /** Where the person was: points, stays, ways, trips and saved places. */
@@ -22,8 +22,10 @@ public enum KindGroup {
     PHOTOS,
     /** Mails, chats and comments. */
     MAIL,
-    /** Appointments and tasks. */
+    /** {@link #APPOINTMENTS} and {@link #CONTACTS} together. */
     CALENDAR,
+    /** Appointments and tasks. */
+    APPOINTMENTS,
     /** The address book. */
     CONTACTS,
     /** Web pages, searches, films and music, purchases, and what was done in apps. */
@@ -33,13 +35,15 @@ public enum KindGroup {
     /** Settings, battery and apps of devices, and who used an account from where. */
     DEVICES;
 
+    private static final Set<KindGroup> CALENDAR_PARTS = Set.of(APPOINTMENTS, CONTACTS);
+
     /** The group of a kind. */
     public static KindGroup of(ObservationKind kind) {
         return switch (kind) {
             case FIX, STAY, MOVE, PATH, ACTIVITY_SAMPLE, PLACE, MEMORY -> PLACES;
             case MEDIA -> PHOTOS;
             case MESSAGE -> MAIL;
-            case EVENT, TASK -> CALENDAR;
+            case EVENT, TASK -> APPOINTMENTS;
             case CONTACT -> CONTACTS;
             case WEB_VISIT, SEARCH, WATCH, APP_USE, PURCHASE -> WEB;
             case NOTE, DOCUMENT -> DOCUMENTS;
@@ -50,9 +54,14 @@ public enum KindGroup {
 
     /** The groups of these kinds. */
     public static Set<KindGroup> of(Collection<ObservationKind> kinds) {
-        return kinds.stream()
+        Set<KindGroup> groups = kinds.stream()
                 .map(KindGroup::of)
                 .collect(Collectors.toCollection(() -> EnumSet.noneOf(KindGroup.class)));
+        if (groups.containsAll(CALENDAR_PARTS)) {
+            groups.removeAll(CALENDAR_PARTS);
+            groups.add(CALENDAR);
+        }
+        return groups;
     }
 
     /** The group with this code, if there is one. */
@@ -65,7 +74,8 @@ public enum KindGroup {
     /** All kinds of these groups. */
     public static Set<ObservationKind> kinds(Collection<KindGroup> groups) {
         return Arrays.stream(ObservationKind.values())
-                .filter(kind -> groups.contains(of(kind)))
+                .filter(kind ->
+                        groups.contains(of(kind)) || (groups.contains(CALENDAR) && CALENDAR_PARTS.contains(of(kind))))
                 .collect(Collectors.toCollection(() -> EnumSet.noneOf(ObservationKind.class)));
     }
 

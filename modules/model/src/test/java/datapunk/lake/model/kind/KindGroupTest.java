@@ -20,13 +20,24 @@ class KindGroupTest {
     }
 
     @Test
+    void appointmentsAndContactsHaveTheirOwnWordsAndTogetherAreTheCalendar() {
+        assertEquals(Set.of(ObservationKind.CONTACT), KindGroup.kinds(Set.of(KindGroup.CONTACTS)));
+        assertEquals(
+                Set.of(ObservationKind.EVENT, ObservationKind.TASK), KindGroup.kinds(Set.of(KindGroup.APPOINTMENTS)));
+        for (KindGroup group : KindGroup.values()) {
+            assertEquals(Set.of(group), KindGroup.of(KindGroup.kinds(Set.of(group))));
+        }
+    }
+
+    @Test
     void aWordMeansAllOfItsKinds() {
         assertEquals(Optional.of(KindGroup.CALENDAR), KindGroup.of("calendar"));
-        assertEquals(Set.of(ObservationKind.EVENT, ObservationKind.TASK), KindGroup.kinds(Set.of(KindGroup.CALENDAR)));
+        assertEquals(
+                Set.of(ObservationKind.EVENT, ObservationKind.TASK, ObservationKind.CONTACT),
+                KindGroup.kinds(Set.of(KindGroup.CALENDAR)));
         assertEquals(
                 Set.of(KindGroup.HEALTH, KindGroup.DEVICES),
                 KindGroup.of(List.of(ObservationKind.STEPS, ObservationKind.BATTERY, ObservationKind.SLEEP)));
-        assertEquals(Set.of(ObservationKind.CONTACT), KindGroup.kinds(Set.of(KindGroup.CONTACTS)));
         assertEquals(Optional.empty(), KindGroup.of("Calendar"));
     }
 }

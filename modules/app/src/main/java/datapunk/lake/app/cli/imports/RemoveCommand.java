@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
         name = "remove",
         description = {
             "Remove one kind of data, such as mail, without the rest.",
-            "Kinds: places, health, photos, mail, calendar, contacts, web, documents, devices.",
+            "Kinds: places, health, photos, mail, appointments, contacts, calendar (both of them), web, documents, devices.",
             "To bring it back, read the import again, with: ./lake reread ID --with KIND"
         })
 public final class RemoveCommand implements Callable<Integer> {
