@@ -126,6 +126,13 @@
         <version>${hikaricp.version}</version>
       </dependency>
       <dependency>
+        <!-- Vert.x would keep it out of the jar, as a test dependency. -->
+        <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-jdk14</artifactId>
+        <version>${slf4j.version}</version>
+        <scope>runtime</scope>
+      </dependency>
+      <dependency>
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>

@@ -31,8 +31,6 @@
       <!-- Sends HikariCP's messages to the lake's log. -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-jdk14</artifactId>
-      <version>${slf4j.version}</version>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>datapunk.lake</groupId>
