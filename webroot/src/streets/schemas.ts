@@ -30,6 +30,8 @@ interface SchemaFeatures {
   waterwayName: Features
   parkName: Features
   placeName: Features
+  /** Where an older version of the schema has things in layers of their own. */
+  older?: Record<'waterway' | 'waterwayName' | 'waterName' | 'runway' | 'rail', Features>
 }
 
 const get = (name: string): Expression => ['get', name]
@@ -41,6 +43,8 @@ const isA = (type: 'Point' | 'LineString' | 'Polygon'): Expression => ['==', ['g
 /** Older maps of Protomaps, up to version 3, write "pmap:kind". */
 const KIND: Expression = ['coalesce', get('kind'), get('pmap:kind'), '']
 const DETAIL: Expression = ['coalesce', get('kind_detail'), get('pmap:kind_detail'), '']
+const isWaterway: Expression = within(KIND, ['river', 'stream', 'canal', 'ditch', 'drain'])
+const isAboveGround: Expression = ['!=', get('pmap:level'), -1]
 const PROTOMAPS_RANK: Expression = [
   'match', KIND,
   'highway', 5,
@@ -76,6 +80,8 @@ export const SCHEMAS: Record<Schema, SchemaFeatures> = {
           wood: ['wood', 'forest'],
         },
       },
+      // Up to version 3.
+      { layer: 'natural', kind: KIND, kinds: { built: [], sand: ['sand'], park: ['grass', 'meadow', 'scrub'], wood: ['wood', 'forest'] } },
     ],
     water: { layer: 'water', filter: isA('Polygon') },
     waterway: { layer: 'water', filter: isA('LineString') },
@@ -91,6 +97,13 @@ export const SCHEMAS: Record<Schema, SchemaFeatures> = {
     waterwayName: { layer: 'water', filter: all(isA('LineString'), ['has', 'name']) },
     parkName: { layer: 'pois', filter: within(KIND, ['park', 'garden', 'zoo', 'cemetery', 'forest', 'beach']) },
     placeName: { layer: 'places', filter: within(DETAIL, ['suburb', 'quarter', 'neighbourhood', 'village', 'hamlet']) },
+    older: {
+      waterway: { layer: 'physical_line', filter: all(isWaterway, isAboveGround) },
+      waterwayName: { layer: 'physical_line', filter: all(isWaterway, ['has', 'name']) },
+      waterName: { layer: 'physical_point', filter: all(not(within(KIND, ['peak'])), ['has', 'name']) },
+      runway: { layer: 'transit', filter: within(KIND, ['aeroway']) },
+      rail: { layer: 'transit', filter: all(within(KIND, ['rail']), isAboveGround, not(within(DETAIL, ['disused', 'subway']))) },
+    },
   },
   openmaptiles: {
     grounds: [

@@ -97,3 +97,19 @@ describe('in the made-up town', () => {
     expect(await drawn('openmaptiles', openmaptiles)).toEqual([...things, 'landuse', 'landcover'].sort())
   })
 })
+
+test.each([
+  ['physical_line', 2, { 'pmap:kind': 'river', name: 'Main' }, ['waterway-older', 'waterway-name-older']],
+  ['physical_line', 2, { 'pmap:kind': 'cliff' }, []],
+  ['physical_point', 1, { 'pmap:kind': 'lake', name: 'Titisee' }, ['water-name-older']],
+  ['physical_point', 1, { 'pmap:kind': 'peak', name: 'Feldberg' }, []],
+  ['transit', 2, { 'pmap:kind': 'rail', 'pmap:kind_detail': 'rail', 'pmap:level': 0 }, ['rail-older']],
+  ['transit', 2, { 'pmap:kind': 'rail', 'pmap:kind_detail': 'rail', 'pmap:level': -1 }, []],
+  ['transit', 2, { 'pmap:kind': 'aeroway', 'pmap:kind_detail': 'runway' }, ['runway-older']],
+  ['natural', 3, { 'pmap:kind': 'wood' }, ['natural']],
+])('version 3 of Protomaps: %s %i %o is drawn by %o', (source, type, properties, expected) => {
+  const drawing = [...both.layers, ...both.labels].filter(
+    (layer) => 'source-layer' in layer && layer['source-layer'] === source && featureFilter(layer.filter, 'filter').filter({ zoom: 14 }, { type, properties } as unknown as Feature),
+  )
+  expect(drawing.map((layer) => layer.id.split('-protomaps-').at(-1))).toEqual(expected)
+})

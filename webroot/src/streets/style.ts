@@ -68,6 +68,7 @@ function vectorLayers(source: string, schema: Schema, c: StreetColours): Drawn[]
       paint: { 'text-color': colour, 'text-halo-color': c.land, 'text-halo-width': 1.4, 'text-halo-blur': 0.4 },
       ...rest,
     })
+  const versions = (name: string, what: keyof NonNullable<typeof s.older>) => [[name, s[what]] as const, ...(s.older ? [[`${name}-older`, s.older[what]] as const] : [])]
   const alongLine = { 'symbol-placement': 'line', 'text-max-angle': 30, 'symbol-spacing': 400 }
 
   const uses = s.grounds.map(({ layer: from, kind, kinds }) => {
@@ -86,18 +87,18 @@ function vectorLayers(source: string, schema: Schema, c: StreetColours): Drawn[]
     // The water covers the inner half, so only the shore stays, and no seam between two pieces of the sea.
     line('coast', 'coast', s.water, { 'line-color': c.coast, 'line-width': byZoom(8, 1.2, 16, 2) }),
     fill('water', 'water', s.water, { 'fill-color': c.water, 'fill-antialias': false }),
-    line('waterway', 'waterway', s.waterway, { 'line-color': c.water, 'line-width': byZoom(9, 0.8, 13, 1.6, 18, 8) }),
+    ...versions('waterway', 'waterway').map(([name, from]) => line('waterway', name, from, { 'line-color': c.water, 'line-width': byZoom(9, 0.8, 13, 1.6, 18, 8) })),
     fill('building', 'building', s.building, { 'fill-color': c.building }, { minzoom: 14 }),
     line('path', 'path', s.path, { 'line-color': c.path, 'line-width': byZoom(14, 0.8, 18, 2.4), 'line-dasharray': [1.5, 2] }, { minzoom: 14 }),
-    line('roadEdge', 'runway', s.runway, { 'line-color': c.roadEdge, 'line-width': byZoom(10, 1, 14, 8, 18, 60) }, { minzoom: 10 }),
+    ...versions('runway', 'runway').map(([name, from]) => line('roadEdge', name, from, { 'line-color': c.roadEdge, 'line-width': byZoom(10, 1, 14, 8, 18, 60) }, { minzoom: 10 })),
     line('roadEdge', 'road-edge', s.road, { 'line-color': byZoom(11, c.farRoad, 14, c.roadEdge), 'line-width': roadWidth(s.road.rank, 1.6) }),
-    line('rail', 'rail', s.rail, { 'line-color': c.rail, 'line-width': byZoom(9, 0.7, 14, 1.2, 18, 3) }, { minzoom: 9 }),
+    ...versions('rail', 'rail').map(([name, from]) => line('rail', name, from, { 'line-color': c.rail, 'line-width': byZoom(9, 0.7, 14, 1.2, 18, 3) }, { minzoom: 9 })),
     line('road', 'road', s.road, { 'line-color': c.road, 'line-width': roadWidth(s.road.rank, 0) }, { minzoom: 13, layout: { 'line-join': 'round', 'line-cap': 'round', 'line-sort-key': s.road.rank } }),
     line('border', 'region', s.region, { 'line-color': c.region, 'line-width': byZoom(8, 1, 14, 1.6) }),
     line('border', 'border', s.border, { 'line-color': c.border, 'line-width': byZoom(8, 1.2, 14, 2) }),
     label('park-name', s.parkName, 11, 14),
-    label('waterway-name', s.waterwayName, 11, 12, alongLine, c.waterName),
-    label('water-name', s.waterName, 11, 11, {}, c.waterName),
+    ...versions('waterway-name', 'waterwayName').map(([name, from]) => label(name, from, 11, 12, alongLine, c.waterName)),
+    ...versions('water-name', 'waterName').map(([name, from]) => label(name, from, 11, 11, {}, c.waterName)),
     label('street-name', s.streetName, byZoom(13, 10.5, 18, 13), 13, { ...alongLine, 'symbol-sort-key': ['-', 0, s.streetName.rank] }),
     label('place-name', s.placeName, 12, 11, {}, c.name, { maxzoom: 16 }),
   ]
