@@ -23,8 +23,8 @@ final class Elements implements Sink {
     /** Stands in until the records are given to the feed of their device. */
     static final Feed FEED = Feed.measured("live");
 
-    /** Parameters that only say who sends. */
-    static final Set<String> NAMING = Set.of("u", "d", "device");
+    /** Parameters that only say who sends, and where to. */
+    static final Set<String> NAMING = Set.of("u", "d", "device", Message.AS_DAWARICH);
 
     static final String UNKNOWN = "protocol-unknown";
 
@@ -62,6 +62,10 @@ final class Elements implements Sink {
     App appOr(App otherwise) {
         App app = message.app() == App.OTHER ? settings.app() : message.app();
         return app == App.OTHER ? otherwise : app;
+    }
+
+    boolean isOverland() {
+        return message.app() == App.OVERLAND || settings.app() == App.OVERLAND;
     }
 
     boolean isMapped() {
@@ -148,7 +152,9 @@ final class Elements implements Sink {
     }
 
     Understood understood() {
-        return new Understood(protocol, index + 1, encrypted, names);
+        // Overland sends everything again until it gets its own answer, whatever it has sent and where to.
+        boolean overland = isOverland() && (protocol == App.OWNTRACKS || protocol == App.DAWARICH);
+        return new Understood(overland ? App.OVERLAND : protocol, index + 1, encrypted, names);
     }
 
     @Override

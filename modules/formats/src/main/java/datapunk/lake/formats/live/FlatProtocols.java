@@ -66,11 +66,11 @@ final class FlatProtocols {
             fields.put("accuracy", fields.take("hdop"));
         }
         if (Name.LAT.isIn(fields) || Name.LON.isIn(fields)) {
-            boolean knots = traccar
-                    && fields.has("speed")
-                    && !IN_METRES.contains(elements.settings().app());
+            // The app in the address decides, but Colota sends m/s in all its templates.
+            App sending = elements.settings().app() == App.COLOTA ? App.COLOTA : elements.appOr(App.OTHER);
+            boolean knots = traccar && fields.has("speed") && !IN_METRES.contains(sending);
             SpeedUnit usual = app == App.OWNTRACKS && fields.has("vel")
-                    ? SpeedUnit.KILOMETRES_PER_HOUR
+                    ? OwnTracksMessages.speedUnit(fields::get, elements)
                     : SpeedUnit.METRES_PER_SECOND;
             new StatedPoint(fields, elements).emit(elements.speedUnitOr(knots ? SpeedUnit.KNOTS : usual));
         } else if (likely == App.TRACCAR_CLIENT && app != App.WEBHOOK) {

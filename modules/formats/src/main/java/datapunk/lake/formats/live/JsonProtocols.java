@@ -1,10 +1,12 @@
 package datapunk.lake.formats.live;
 
 import datapunk.lake.formats.json.JsonTree;
+import datapunk.lake.formats.json.ParsedTimestamp;
 import datapunk.lake.formats.overland.FeatureParser;
 import datapunk.lake.model.live.App;
 import datapunk.lake.model.live.SpeedUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Knows by its members which protocol a JSON value belongs to. */
@@ -18,6 +20,9 @@ final class JsonProtocols {
             "deferred",
             "significant_change",
             "tracking_mode");
+
+    /** Apps that send the batches of Overland with the charge in percent. */
+    private static final Set<App> IN_PERCENT = Set.of(App.GPSLOGGER, App.HOME_ASSISTANT);
 
     private static final List<String> PHONETRACK_COLUMNS =
             List.of("lat", "lon", "timestamp", "alt", "acc", "bat", "sat", "useragent", "speed", "bearing");
@@ -70,8 +75,13 @@ final class JsonProtocols {
             JsonTree properties = feature.get("properties");
             JsonTree kept = properties.without(OF_OVERLAND_ITSELF);
             double level = kept.get("battery_level").number().orElse(0);
-            if (level > 1) {
+            if (level > 1
+                    || (level > 0 && IN_PERCENT.contains(elements.settings().app()))) {
                 kept = kept.with("battery_level", Fields.node(level / 100));
+            }
+            if (elements.settings().app() == App.GPSLOGGER
+                    && kept.get("altitude").number().orElse(1) == 0) {
+                kept = kept.without(Set.of("altitude")); // written for every fix that has none
             }
             parser.feature(elements.next(
                     properties
@@ -89,11 +99,16 @@ final class JsonProtocols {
         fields.lift("attributes");
         fields.take(
                 "id", "deviceId", "protocol", "address", "geofenceIds", "distance", "totalDistance", "ip", "outdated");
+        // A report without a fix repeats the last one with its time; only the attributes are new.
+        Optional<ParsedTimestamp> reported =
+                ParsedTimestamp.of(fields.get("deviceTime")).or(() -> ParsedTimestamp.of(fields.get("serverTime")));
         fields.put("timestamp", fields.take("fixTime", "deviceTime", "serverTime"));
         fields.put("batteryVolts", fields.take("battery"));
         fields.put("battery", fields.take("batteryLevel"));
         fields.put("device", value.get("device").firstOf("uniqueId", "name"));
-        new StatedPoint(fields, elements).emit(elements.speedUnitOr(SpeedUnit.KNOTS));
+        var point = new StatedPoint(fields, elements);
+        reported.ifPresent(time -> point.reportedAt(time.millis()));
+        point.emit(elements.speedUnitOr(SpeedUnit.KNOTS));
         value.at("device", "name").nonBlankText().ifPresent(elements::senderIsCalled);
     }
 

@@ -10,12 +10,18 @@ import datapunk.lake.model.live.App;
 import datapunk.lake.model.live.Message;
 import datapunk.lake.model.live.SpeedUnit;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /** What receiving adds to the messages of OwnTracks: encryption, and who sends. */
 final class OwnTracksMessages {
     private static final Set<String> INITIALS = Set.of("tid");
+    private static final long APPLE_EPOCH_SECONDS = 978_307_200;
+
+    /** So generous that a clock that is wrong by months still gives a time which is then rejected as future. */
+    private static final long CLOCK_ERROR_SECONDS = 365 * 86_400;
 
     private OwnTracksMessages() {}
 
@@ -46,18 +52,47 @@ final class OwnTracksMessages {
         } else if (type.equals("waypoints") && message.get(type) instanceof JsonTree.ArrayNode(var waypoints)) {
             waypoints.forEach(each -> parse(each.with("_type", new JsonTree.TextNode("waypoint")), sender, elements));
         } else {
-            parse(type.equals("location") ? message.without(INITIALS) : message, sender, elements);
+            parse(message, sender, elements);
         }
     }
 
     private static void parse(JsonTree message, String sender, Elements elements) {
-        SpeedUnit usual =
-                elements.settings().app() == App.COLOTA ? SpeedUnit.METRES_PER_SECOND : SpeedUnit.KILOMETRES_PER_HOUR;
-        JsonElement element = elements.next(sender, message);
-        new MessageParser(elements, elements.speedUnitOr(usual)).message(element, element.position());
+        JsonTree kept = type(message).equals("location") ? message.without(INITIALS) : message;
+        JsonElement element = elements.next(sender, elements.isOverland() ? since1970(kept, elements) : kept);
+        new MessageParser(elements, elements.speedUnitOr(speedUnit(message::get, elements)))
+                .message(element, element.position());
         if (!elements.hasStated()) {
             elements.reject("value-missing", "", element.position(), element.fragment());
         }
+    }
+
+    /**
+     * The unit of {@code vel}. Dawarich reads it as m/s without a topic, so its recipes for other apps send that.
+     * OwnTracks itself, which also names its device in a header, and PhoneTrack always send km/h.
+     */
+    static SpeedUnit speedUnit(Function<String, JsonTree> member, Elements elements) {
+        Map<String, String> parameters = elements.message().parameters();
+        boolean recipe = parameters.containsKey(Message.AS_DAWARICH)
+                && !parameters.containsKey("d")
+                && member.apply("topic").nonBlankText().isEmpty()
+                && !member.apply("tid")
+                        .text()
+                        .orElse("")
+                        .toLowerCase(Locale.ROOT)
+                        .contains("phonetrack")
+                && elements.settings().app() != App.PHONETRACK;
+        return recipe || elements.settings().app() == App.COLOTA
+                ? SpeedUnit.METRES_PER_SECOND
+                : SpeedUnit.KILOMETRES_PER_HOUR;
+    }
+
+    /** Overland counts {@code tst} from 2001. A time that would then lie in the future already counts from 1970. */
+    private static JsonTree since1970(JsonTree message, Elements elements) {
+        double seconds = message.get("tst").number().orElse(Double.NaN);
+        double moved = seconds + APPLE_EPOCH_SECONDS;
+        return seconds > 0 && moved < elements.message().received() / 1000.0 + CLOCK_ERROR_SECONDS
+                ? message.with("tst", new JsonTree.WholeNode((long) moved))
+                : message;
     }
 
     private static String sender(JsonTree body, Message message) {

@@ -11,11 +11,15 @@ import datapunk.lake.model.PositionRecord;
 import datapunk.lake.model.RecordFlags;
 import datapunk.lake.model.SourceRecord;
 import datapunk.lake.model.Span;
+import datapunk.lake.model.live.App;
+import datapunk.lake.model.live.Message;
 import datapunk.lake.model.live.SpeedUnit;
 import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One element whose values have names: a position, measurements, or a sign of life. It is kept or rejected as a whole. */
@@ -33,17 +37,24 @@ final class StatedPoint {
         "ser",
         "filename",
         "profile",
-        "dist"
+        "dist",
+        Message.AS_DAWARICH
     };
 
     /** A plus that was not escaped in a query arrives as a blank. */
     private static final Pattern LOST_PLUS = Pattern.compile("(:\\d\\d(?:\\.\\d{1,9})?) (\\d\\d:?\\d\\d)$");
+
+    private static final Set<String> INVALID = Set.of("false", "0");
+
+    /** Android's providers whose fixes may have no altitude. */
+    private static final Set<String> WITHOUT_ALTITUDE = Set.of("network", "fused", "passive");
 
     private final Fields fields;
     private final Elements elements;
     private final String sender;
     private final int index;
     private long time;
+    private long reported;
     private int flags;
     private boolean rejected;
 
@@ -58,10 +69,16 @@ final class StatedPoint {
             reject("record-too-large", "attributes");
         }
         readTime();
+        reported = time;
+    }
+
+    /** Sets the time of the charge and the status, where it is not that of the position. */
+    void reportedAt(long millis) {
+        reported = millis;
     }
 
     private void readTime() {
-        JsonTree stated = Name.TIME.take(fields);
+        JsonTree stated = Name.TIME.isIn(fields) ? Name.TIME.take(fields) : fields.take("datetime");
         if (!stated.isPresent()) {
             time = elements.message().received();
             flags = RecordFlags.TIME_COMPUTED;
@@ -100,8 +117,14 @@ final class StatedPoint {
         }
     }
 
-    /** Emits the position and the charge of the battery. */
+    /** Emits the position and the charge of the battery; only the status if the sender calls the position invalid. */
     void emit(SpeedUnit speedUnit) {
+        if (isOfApp() && isInvalid()) {
+            Stream.of(Name.LAT, Name.LON, Name.ACCURACY, Name.ALTITUDE, Name.SPEED, Name.COURSE)
+                    .forEach(name -> name.take(fields));
+            emitStatus();
+            return;
+        }
         var position = new StatedPosition();
         position.parse(
                 "lon",
@@ -116,9 +139,9 @@ final class StatedPoint {
         } else if (fields.has("valid") && position.lon() == 0 && position.lat() == 0) {
             reject("position-missing", "valid");
         }
-        PositionRecord.Details details = details(speedUnit);
-        double battery = known(Name.BATTERY);
         String method = Name.METHOD.take(fields).nonBlankText().orElse(null);
+        PositionRecord.Details details = details(speedUnit, method);
+        double battery = known(Name.BATTERY);
         String attributes = attributes();
         record(new PositionRecord(
                 Elements.FEED,
@@ -132,17 +155,32 @@ final class StatedPoint {
                 attributes,
                 flags,
                 index));
-        measure(ObservationKind.BATTERY, Span.at(time), battery);
+        measure(ObservationKind.BATTERY, Span.at(reported), battery);
     }
 
-    private PositionRecord.Details details(SpeedUnit speedUnit) {
+    /** Whether a phone app or tracker sends it. The values of the push API mean what they say. */
+    private boolean isOfApp() {
+        return elements.message().app() != App.API;
+    }
+
+    private boolean isInvalid() {
+        JsonTree valid = fields.get("valid");
+        return !valid.booleanValue()
+                .orElseGet(() -> !INVALID.contains(valid.text().orElse("")));
+    }
+
+    private PositionRecord.Details details(SpeedUnit speedUnit, @Nullable String method) {
+        double vertical = Name.VERTICAL_ACCURACY.takeNumber(fields);
+        double altitude = Name.ALTITUDE.takeNumber(fields);
+        // Apps write a number also where they have no altitude.
+        boolean filler = vertical < 0 || (altitude == 0 && method != null && WITHOUT_ALTITUDE.contains(method));
         double accuracy = known(Name.ACCURACY);
         double speed = speedUnit.toMetresPerSecond(known(Name.SPEED));
         double kilometres = fields.takeNumber("spd_kph").orElse(Double.NaN);
         return new PositionRecord.Details(
                 accuracy == 0 ? Double.NaN : accuracy,
-                known(Name.VERTICAL_ACCURACY),
-                Name.ALTITUDE.takeNumber(fields),
+                vertical < 0 ? Double.NaN : vertical,
+                filler && isOfApp() ? Double.NaN : altitude,
                 Double.isNaN(speed) ? SpeedUnit.KILOMETRES_PER_HOUR.toMetresPerSecond(kilometres) : speed,
                 known(Name.COURSE));
     }
@@ -157,9 +195,9 @@ final class StatedPoint {
     void emitStatus() {
         double battery = known(Name.BATTERY);
         if (Double.isNaN(battery) || attributes() != null) {
-            item(ObservationKind.DEVICE_STATE, "status", Span.at(time));
+            item(ObservationKind.DEVICE_STATE, "status", Span.at(reported));
         }
-        measure(ObservationKind.BATTERY, Span.at(time), battery);
+        measure(ObservationKind.BATTERY, Span.at(reported), battery);
     }
 
     /** Takes the end of the interval out. @return the interval, or the instant if it has no end */
@@ -182,7 +220,7 @@ final class StatedPoint {
     /** Emits all that is left as an item. */
     void item(ObservationKind kind, String title, Span span) {
         record(ItemRecord.of(Elements.FEED, kind, index)
-                .key(title, sender, time)
+                .key(title, sender, reported)
                 .span(span)
                 .title(title)
                 .attributes(attributes())

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns the features of Overland into records. */
 public final class FeatureParser {
-    /** iOS writes a year far away where a visit has not ended, or its beginning was not seen. */
+    /** The app writes null or a year far away where a visit has not ended, or its beginning was not seen. */
     private static final long FIRST = Instant.parse("1990-01-01T00:00:00Z").toEpochMilli();
 
     private static final long LAST = Instant.parse("2200-01-01T00:00:00Z").toEpochMilli();
@@ -66,7 +66,8 @@ public final class FeatureParser {
             return;
         }
         JsonTree properties = feature.get("properties");
-        boolean visit = properties.get("arrival_date").isPresent();
+        String action = action(properties);
+        boolean visit = action.equals("visit") || properties.get("arrival_date").isPresent();
         Optional<ParsedTimestamp> time = ParsedTimestamp.of(properties.get("timestamp"));
         if (time.isEmpty() && !visit) {
             reject(properties.get("timestamp").isPresent() ? "time-invalid" : "time-missing", "timestamp", element);
@@ -75,11 +76,20 @@ public final class FeatureParser {
         time.ifPresent(t -> battery(properties, t.millis(), element.position()));
         if (visit) {
             visit(properties, placed, element);
-        } else if (placed) {
+        } else if (placed && action.isEmpty()) {
             fix(properties, time.get(), element.position());
         } else {
             event(properties, time.get().millis(), element.position());
         }
+    }
+
+    /** Log entries and finished trips have the present time and the last known place, so they are no fixes. */
+    private static String action(JsonTree properties) {
+        return properties
+                .get("action")
+                .nonBlankText()
+                .or(() -> properties.get("type").text().filter("trip"::equals))
+                .orElse("");
     }
 
     private static @Nullable String text(JsonTree value) {
@@ -92,15 +102,19 @@ public final class FeatureParser {
 
     private void fix(JsonTree p, ParsedTimestamp time, long offset) {
         JsonTree rest = p.without(UNDERSTOOD);
+        double vertical = p.get("vertical_accuracy").number().orElse(Double.NaN);
+        double altitude = p.get("altitude").number().orElse(Double.NaN);
+        // iOS writes an altitude beside an accuracy of -1, and Dawarich's client library 0 for both.
+        boolean filler = vertical < 0 || (vertical == 0 && altitude == 0);
         sink.record(new PositionRecord(
                 OverlandReader.FEED,
                 time.millis(),
                 position.lon(),
                 position.lat(),
                 new PositionRecord.Details(
-                        nonNegative(p, "horizontal_accuracy"),
-                        nonNegative(p, "vertical_accuracy"),
-                        p.get("altitude").number().orElse(Double.NaN),
+                        accuracy(p, "horizontal_accuracy"),
+                        accuracy(p, "vertical_accuracy"),
+                        filler ? Double.NaN : altitude,
                         speedUnit.toMetresPerSecond(nonNegative(p, "speed")),
                         nonNegative(p, "course")),
                 null,
@@ -117,14 +131,21 @@ public final class FeatureParser {
         return value < 0 ? Double.NaN : value;
     }
 
+    /** No fix is exact, so 0 is unknown too. */
+    private static double accuracy(JsonTree properties, String name) {
+        double metres = nonNegative(properties, name);
+        return metres == 0 ? Double.NaN : metres;
+    }
+
     private static @Nullable String device(JsonTree properties) {
         return properties.firstOf("device_id", "unique_id").nonBlankText().orElse(null);
     }
 
-    /** The charge is stated from 0 to 1. */
+    /** The charge is stated from 0 to 1. Dawarich's client library writes 0 where it knows none. */
     private void battery(JsonTree p, long time, long offset) {
         double level = nonNegative(p, "battery_level");
-        if (!Double.isNaN(level)) {
+        boolean filler = level == 0 && p.get("battery_state").text().orElse("").equals("unknown");
+        if (!Double.isNaN(level) && !filler) {
             double percent = Math.round(level * 10_000) / 100.0;
             sink.record(new MeasurementRecord(
                     OverlandReader.FEED, ObservationKind.BATTERY, Span.at(time), percent, device(p), offset));
@@ -162,7 +183,7 @@ public final class FeatureParser {
 
     /** Something that happened to the app, such as its end. */
     private void event(JsonTree p, long time, long offset) {
-        String action = p.get("action").nonBlankText().orElse("");
+        String action = action(p);
         sink.record(ItemRecord.of(OverlandReader.FEED, ObservationKind.DEVICE_STATE, offset)
                 .key(action, time, p.get("device_id").nonBlankText().orElse(""))
                 .at(time)

@@ -37,6 +37,16 @@ public final class OverlandReader implements FormatReader {
     }
 
     @Override
+    public int version() {
+        return 2;
+    }
+
+    @Override
+    public int oldestCorrectVersion() {
+        return 2;
+    }
+
+    @Override
     public int certainty(ContentHead head) {
         JsonOutline locations = JsonOutline.ofArray(head, LOCATIONS);
         return locations.hasAny("properties") && locations.hasAny("type", "geometry") ? 95 : 0;

@@ -33,7 +33,8 @@ public final class MessageParser {
 
     private static final Set<String> SENDING = Set.of("_type", "topic", "created_at", "_http", "_id", "face", "image");
     private static final Set<String> OF_FIX = Stream.concat(
-                    SENDING.stream(), Stream.of("type", "lat", "lon", "tst", "acc", "alt", "vac", "vel", "cog", "batt"))
+                    SENDING.stream(),
+                    Stream.of("type", "lat", "lon", "tst", "acc", "alt", "vac", "vel", "cog", "bear", "batt"))
             .collect(Collectors.toUnmodifiableSet());
     private static final Set<String> OF_ITEM = Set.of("lat", "lon", "desc");
     /** What a person tells the app and not the app the person; it may hold passwords. */
@@ -120,17 +121,19 @@ public final class MessageParser {
         long instant = time.get().millis();
         @Nullable String device = device(m);
         String rest = JsonTreeWriter.toText(m, OF_FIX);
+        double accuracy = nonNegative(m, "acc");
+        double vertical = m.get("vac").number().orElse(Double.NaN);
         sink.record(new PositionRecord(
                 FEED,
                 instant,
                 position.lon(),
                 position.lat(),
                 new PositionRecord.Details(
-                        nonNegative(m, "acc"),
-                        nonNegative(m, "vac"),
-                        m.get("alt").number().orElse(Double.NaN),
+                        accuracy == 0 ? Double.NaN : accuracy,
+                        vertical < 0 ? Double.NaN : vertical,
+                        vertical < 0 ? Double.NaN : m.get("alt").number().orElse(Double.NaN),
                         speedUnit.toMetresPerSecond(nonNegative(m, "vel")),
-                        nonNegative(m, "cog")),
+                        nonNegative(m, m.get("cog").isPresent() ? "cog" : "bear")),
                 null,
                 device,
                 ActivitySamples.NONE,

@@ -39,6 +39,11 @@ public final class OwnTracksJsonReader implements FormatReader {
     }
 
     @Override
+    public int version() {
+        return 2;
+    }
+
+    @Override
     public int certainty(ContentHead head) {
         JsonOutline outline = JsonOutline.of(head);
         if (outline.root() == JsonOutline.Root.OTHER) {

@@ -27,6 +27,11 @@ public final class OwnTracksRecorderReader implements FormatReader {
     }
 
     @Override
+    public int version() {
+        return 2;
+    }
+
+    @Override
     public int certainty(ContentHead head) {
         if (head.byteAt(4) != '-' || head.byteAt(10) != 'T' || head.byteAt(LENGTH_OF_TIME - 1) != 'Z') {
             return 0;

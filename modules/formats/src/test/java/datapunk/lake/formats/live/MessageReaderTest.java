@@ -65,7 +65,7 @@ class MessageReaderTest {
             id=7&location=1,2&timestamp=2024-06-01T14:00:00+02:00&batt=%BATT | 0 fix
             lat=1&lon=2&timestamp=%TIMESTAMP | 0 time-invalid
             dev=7&gprmc=$GPRMC,120000,A,5540.56600,N,1234.09800,E,10.000000,90.000000,010624,,*23&batt=0 | 0 fix
-            {'position':{'valid':false,'latitude':0,'longitude':0,'attributes':{'sat':0}},'device':{'name':'a'}} | 0 position-missing
+            {'position':{'valid':false,'latitude':0,'longitude':0,'attributes':{'sat':0}},'device':{'name':'a'}} | 0 device_state
             {'location':[{'timestamp':@,'coords':{'latitude':1,'longitude':2},'battery':{'level':-1}},{}]} | 0 fix, 1 latitude-missing
             {'points':[[1,2,@,'',null],[1]]} | 0 fix, 1 longitude-missing
             {'type':'update_location','data':{'location_name':'home'}} | 0 device_state

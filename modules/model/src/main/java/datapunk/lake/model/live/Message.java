@@ -19,6 +19,9 @@ public record Message(
     public static final List<String> CREDENTIALS =
             List.of("api_key", "token", "key", "apikey", "access_token", "password", "pass");
 
+    /** The parameter that marks a message to Dawarich's address for OwnTracks, where speeds have other units. */
+    public static final String AS_DAWARICH = "_dawarich";
+
     public Message {
         parameters = Map.copyOf(parameters);
     }
