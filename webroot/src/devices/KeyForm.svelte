@@ -55,6 +55,7 @@
   {:else}
     <button type="button" class="link" onclick={() => (hasMore = true)}>{s.keyOptions}</button>
   {/if}
+  {#if id || days > 0}<p class="dim">{s.keyGap} {s.unreachable(app)}</p>{/if}
   <p class="wrong" role="alert">{wrong}</p>
   <p><button class="button primary" disabled={busy}>{s.next}</button> <button type="button" class="button plain" onclick={oncancel}>{w.cancel}</button></p>
 </form>

@@ -38,10 +38,11 @@
     {#each Object.entries(ways[chosen]?.values ?? {}) as [name, value] (name)}
       {@const label = s.values[name] ?? name}
       <dt class="small dim">{label}</dt>
-      <dd><code>{value}</code><button class="button plain icon" aria-label={s.copy(label)} title={s.copy(label)} onclick={(e) => copy(e.currentTarget, value)}><Copy size={18} strokeWidth={1.75} /></button></dd>
+      <dd><code>{name === 'auth' ? s.on : value}</code><button class="button plain icon" aria-label={s.copy(label)} title={s.copy(label)} onclick={(e) => copy(e.currentTarget, value)}><Copy size={18} strokeWidth={1.75} /></button></dd>
     {/each}
   </dl>
 {/if}
+<p class="dim" data-testid="unreachable">{issued.setup.reach === 'network' ? s.onlyAtHome : ''} {s.unreachable(app)}</p>
 <p class="dim">{s.once} {#if code}<button class="link" onclick={() => (typing = !typing)}>{typing ? s.scanInstead : s.typeInstead}</button>{/if}</p>
 
 <style>

@@ -1,4 +1,19 @@
+import type { App } from '../api/devices'
 import { distanceText, plural } from '../logic/format'
+
+const KEEPS = 'speichert die App ihre Punkte und sendet sie später.'
+const UNREACHABLE: Partial<Record<App, string>> = {
+  owntracks: KEEPS,
+  phonetrack: KEEPS,
+  ulogger: KEEPS,
+  colota: KEEPS,
+  overland: 'speichert Overland seine Punkte und sendet sie später, aber nur im Logging Mode „All Data“.',
+  gpslogger: 'gibt GPSLogger einen Punkt nach etwa 4 Minuten auf. Mit dem gescannten Profil sendet es den Tag stündlich erneut. Punkte fehlen also nur, wenn der Lake um Mitternacht noch nicht erreichbar ist. Importiere dann die CSV-Datei dieses Tages.',
+  'traccar-client': `${KEEPS} Lass die Offline-Pufferung eingeschaltet.`,
+  osmand: 'behält OsmAnd Punkte für die Dauer seines Zeitpuffers im Arbeitsspeicher, standardmäßig 15 Minuten. Stelle ihn auf 24 Stunden. Ältere Punkte gehen verloren, beim Schließen der App alle.',
+  'traccar-server': 'versucht es Traccar mit diesen Einträgen 12 Tage lang für bis zu 50.000 Positionen erneut. Bei einem Neustart verliert es sie.',
+  'home-assistant': 'gehen Punkte verloren: Home Assistant wiederholt einen rest_command nicht.',
+}
 
 export const live: typeof import('./en-live').live = {
   now: 'Jetzt',
@@ -69,6 +84,10 @@ export const live: typeof import('./en-live').live = {
     untilRevoked: 'bis du ihn widerrufst',
     forDays: (n) => `für ${plural(n, 'Tag', 'Tage')}`,
     oldKeyEnds: 'Ein früherer Schlüssel gilt dann nicht mehr, die App muss also neu eingerichtet werden.',
+    keyGap: 'Ist ein Schlüssel ersetzt oder abgelaufen, erreicht die App den Lake erst wieder, wenn sie einen neuen hat.',
+    onlyAtHome: 'Diese Adresse funktioniert nur in deinem Netzwerk. Unterwegs ist der Lake nicht erreichbar.',
+    unreachable: (app) => `Solange der Lake nicht erreichbar ist, ${UNREACHABLE[app] ?? 'gehen Punkte verloren, wenn der Absender sie nicht speichert und erneut sendet.'}`,
+    on: 'ein',
     scanTitle: 'Scanne das mit dem Handy',
     typeTitle: 'Trage das ein',
     code: 'Code für die App',
@@ -96,7 +115,7 @@ export const live: typeof import('./en-live').live = {
       webhook: 'Lass den Dienst sein JSON an diese Adresse senden.',
       api: 'Sende Einträge mit time, lat und lon per POST, das Token als Bearer.',
     },
-    values: { url: 'Adresse', mode: 'Modus', host: 'Hostname', port: 'Portnummer', user: 'Benutzer', password: 'Passwort', token: 'Zugangstoken', key: 'API-Schlüssel' },
+    values: { url: 'Adresse', mode: 'Modus', auth: 'Authentifizierung', buffer: 'Zeitpuffer', host: 'Hostname', port: 'Portnummer', user: 'Benutzer', password: 'Passwort', token: 'Zugangstoken', key: 'API-Schlüssel' },
     waiting: 'Warten auf den ersten Punkt',
     start: 'Starte die Aufzeichnung in der App oder tippe auf Senden.',
     sendOne: 'Lass eine Nachricht senden.',

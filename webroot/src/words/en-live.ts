@@ -1,6 +1,20 @@
 import type { App } from '../api/devices'
 import { distanceText, plural } from '../logic/format'
 
+const KEEPS = 'the app keeps its points and sends them later.'
+const UNREACHABLE: Partial<Record<App, string>> = {
+  owntracks: KEEPS,
+  phonetrack: KEEPS,
+  ulogger: KEEPS,
+  colota: KEEPS,
+  overland: 'Overland keeps its points and sends them later, but only in the logging mode All Data.',
+  gpslogger: 'GPSLogger gives a point up after about 4 minutes. With the scanned profile it sends the day again every hour, so points are missing only if the lake is still unreachable at midnight. Then import that day’s CSV file.',
+  'traccar-client': `${KEEPS} Leave offline buffering on.`,
+  osmand: 'OsmAnd keeps points in memory for its time buffer, 15 minutes by default. Set it to 24 hours. Older points are lost, and all of them if the app is closed.',
+  'traccar-server': 'Traccar retries up to 50,000 positions for 12 days with these entries. It loses them if it restarts.',
+  'home-assistant': 'points are lost: Home Assistant does not retry a rest_command.',
+}
+
 /** Devices that send live. */
 export const live = {
   now: 'Now',
@@ -71,6 +85,10 @@ export const live = {
     untilRevoked: 'until you revoke it',
     forDays: (n: number) => `for ${plural(n, 'day')}`,
     oldKeyEnds: 'An earlier key stops working, so the app has to be set up again.',
+    keyGap: 'Once a key is replaced or has expired, the app cannot reach the lake until it gets a new one.',
+    onlyAtHome: 'This address works only in your network. Away from it, the lake is unreachable.',
+    unreachable: (app: App) => `While the lake is unreachable, ${UNREACHABLE[app] ?? 'points are lost unless the sender keeps them and retries.'}`,
+    on: 'on',
     scanTitle: 'Scan this with the phone',
     typeTitle: 'Enter this',
     code: 'Code for the app',
@@ -98,7 +116,7 @@ export const live = {
       webhook: 'Let the service post its JSON to this address.',
       api: 'Post records with time, lat and lon, and send the token as Bearer.',
     } as Partial<Record<App, string>>,
-    values: { url: 'Address', mode: 'Mode', host: 'Host name', port: 'Port number', user: 'User', password: 'Password', token: 'Access token', key: 'API key' } as Record<string, string>,
+    values: { url: 'Address', mode: 'Mode', auth: 'Authentication', buffer: 'Time buffer', host: 'Host name', port: 'Port number', user: 'User', password: 'Password', token: 'Access token', key: 'API key' } as Record<string, string>,
     waiting: 'Waiting for the first point',
     start: 'Start tracking in the app, or press Send.',
     sendOne: 'Let it send a message.',

@@ -91,6 +91,15 @@ public final class DevicePrinter {
         say("To set " + id + " up by hand, enter this. The key is shown only now.");
         way.getJsonObject("values")
                 .forEach(value -> out.say(String.format(Locale.ROOT, "  %-9s %s", value.getKey(), value.getValue())));
+        say(setup.getString("whileUnreachable", ""));
+        if (setup.getString("reach").equals("network")) {
+            say("This address works only in your network, so away from it the lake is unreachable. For a VPN or a"
+                    + " proxy, see docs/phones.md.");
+        }
+        say(time(answer.getJsonObject("device"), "expires")
+                        .map(end -> "The key expires " + end + ". ")
+                        .orElse("")
+                + "For an app with a replaced or expired key the lake is unreachable too, until it gets the new one.");
         if (!reachable) {
             say(
                     "No phone can reach this lake yet: it listens only to this machine. Behind a proxy, set lake.url. Otherwise:");

@@ -20,6 +20,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
@@ -38,7 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @SuppressWarnings("NullAway.Init")
 class ReceiversIT {
     private static final String POINT =
-            "{\"_type\":\"location\",\"tst\":1717243200,\"lat\":55.6761,\"lon\":12.5683,\"vel\":36}";
+            "{\"_type\":\"location\",\"tst\":1717243200,\"lat\":55.6761,\"lon\":12.5683,\"vel\":36,\"topic\":\"owntracks/a/b\"}";
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -68,8 +69,11 @@ class ReceiversIT {
     private HttpResponse<String> send(Phone phone, String method, String path, String body) {
         var request = HttpRequest.newBuilder(
                 lake.request(path.replace("KEY", phone.key)).build().uri());
+        boolean named = path.contains("KEY") || body.contains("KEY");
         return send(
-                path.contains("KEY") ? request : request.header("Authorization", "Bearer " + phone.key), method, body);
+                named ? request : request.header("Authorization", "Bearer " + phone.key),
+                method,
+                body.replace("KEY", phone.key));
     }
 
     private JsonObject ask(String method, String path, JsonObject body) {
@@ -146,6 +150,33 @@ class ReceiversIT {
                         .body());
         assertEquals(200, send(phone, "POST", "/api/observations", POINT).statusCode());
         assertEquals(1, counted(phone.id, "duplicate"));
+    }
+
+    @Test
+    void dawarichsIntegrationForHomeAssistantGetsEmptyStatistics() {
+        Phone phone = add("Home", JsonObject.of("app", "dawarich"));
+        var statistics = new JsonObject(send(phone, "GET", "/api/v1/stats", "").body());
+        assertEquals(
+                Set.of(
+                        "totalDistanceKm",
+                        "totalPointsTracked",
+                        "totalReverseGeocodedPoints",
+                        "totalCountriesVisited",
+                        "totalCitiesVisited",
+                        "yearlyStats"),
+                statistics.fieldNames());
+        assertEquals(
+                401, send(new Phone("", "wrong"), "GET", "/api/v1/stats", "").statusCode());
+    }
+
+    @Test
+    void overlandIsKnownByItsKeyWithoutBase64() {
+        Phone phone = add("Mode Owntracks", JsonObject.of("app", "other"));
+        var request = HttpRequest.newBuilder(lake.request("/in").build().uri())
+                .header("Authorization", "Basic " + phone.key + ":");
+        String body = "{\"_type\":\"location\",\"tst\":738936000,\"lat\":1,\"lon\":2}";
+        assertEquals("{\"result\":\"ok\"}", send(request, "POST", body).body());
+        assertEquals("06-01 12:00:00 1 2", stored(phone.id));
     }
 
     @Test

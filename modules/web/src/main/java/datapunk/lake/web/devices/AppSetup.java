@@ -36,7 +36,10 @@ final class AppSetup {
         this.inWithKey = in + "/" + key;
     }
 
-    /** The profile that GPSLogger fetches: it starts by itself, and keeps positions while it is offline. */
+    /**
+     * The profile that GPSLogger fetches: it starts by itself. It gives a point up after four tries, so it
+     * also logs to a CSV file and sends that day's file again every hour and when the day ends.
+     */
     static String gpsLoggerProfile(PhoneAddress address, String key) {
         return """
                 log_customurl_enabled=true
@@ -45,6 +48,12 @@ final class AppSetup {
                 log_customurl_body=
                 log_customurl_headers=Authorization: Bearer %s
                 log_customurl_discard_offline_locations_enabled=false
+                log_plain_text=true
+                new_file_creation=onceaday
+                autosend_enabled=true
+                autocustomurl_enabled=true
+                autosend_frequency_minutes=60
+                autosend_frequency_whenstoppressed=true
                 startonapplaunch=true
                 startonbootup=true
                 """.formatted(address.url(), key);
@@ -57,7 +66,33 @@ final class AppSetup {
         if (app == App.OWNTRACKS) {
             address.broker().ifPresent(broker -> ways.add(overMqtt(broker).put("via", "mqtt")));
         }
-        return of(address).put("ways", ways);
+        return of(address).put("ways", ways).put("whileUnreachable", whileUnreachable(app));
+    }
+
+    /** What happens to the points of an app while it cannot reach the lake or has no valid key. */
+    private static String whileUnreachable(App app) {
+        return "While the lake is unreachable, "
+                + switch (app) {
+                    case OWNTRACKS ->
+                        "OwnTracks keeps its points and sends them later; on Android it tries for months.";
+                    case OVERLAND ->
+                        "Overland keeps its points and sends them later, but only in the logging mode All Data.";
+                    case GPSLOGGER ->
+                        "GPSLogger gives a point up after about 4 minutes. With the scanned profile it sends the day again"
+                                + " every hour, so points are missing only if the lake is still unreachable at midnight."
+                                + " Then import that day's CSV file.";
+                    case TRACCAR_CLIENT ->
+                        "Traccar Client keeps its points and sends them later. Leave offline buffering on.";
+                    case OSMAND ->
+                        "OsmAnd keeps points in memory for its time buffer, 15 minutes by default. Set it to 24 hours."
+                                + " Older points are lost, and all of them if the app is closed.";
+                    case TRACCAR_SERVER ->
+                        "Traccar retries up to 50,000 positions for 12 days with these entries. It loses them if it restarts.";
+                    case PHONETRACK, ULOGGER, COLOTA -> "the app keeps its points and sends them later.";
+                    case HOME_ASSISTANT -> "points are lost: Home Assistant does not retry a rest_command.";
+                    case DAWARICH, API, WEBHOOK, OTHER ->
+                        "points are lost unless the sender keeps them and retries until it gets a 2xx response.";
+                };
     }
 
     static JsonObject of(PhoneAddress address) {
@@ -70,7 +105,7 @@ final class AppSetup {
             case OWNTRACKS ->
                 link(
                         ownTracks(JsonObject.of("mode", OWNTRACKS_HTTP, "url", in)),
-                        JsonObject.of("mode", "HTTP", "url", in, "user", USER, "password", key));
+                        JsonObject.of("mode", "HTTP", "url", in, "auth", "on", "user", USER, "password", key));
             case OVERLAND ->
                 link(
                         "overland://setup?url=" + escaped(in) + "&token=" + key + "&device_id=" + device.id(),
@@ -86,8 +121,10 @@ final class AppSetup {
                         "app",
                         JsonObject.of("server_url", lake + "/", "api_key", key).encode(),
                         JsonObject.of("url", lake, "key", key));
-            case OSMAND ->
-                copied(inWithKey + "?lat={0}&lon={1}&timestamp={2}&hdop={3}&altitude={4}&speed={5}&bearing={6}");
+            case OSMAND -> {
+                String url = inWithKey + "?lat={0}&lon={1}&timestamp={2}&hdop={3}&altitude={4}&speed={5}&bearing={6}";
+                yield code("copy", url, JsonObject.of("url", url, "buffer", "24 h"));
+            }
             case PHONETRACK ->
                 copied(
                         inWithKey
@@ -102,7 +139,13 @@ final class AppSetup {
                         "forward.url",
                         inWithKey,
                         "forward.retry.enable",
-                        "true"));
+                        "true",
+                        "forward.retry.delay",
+                        "1000",
+                        "forward.retry.count",
+                        "20",
+                        "forward.retry.limit",
+                        "50000"));
             case API -> typed(JsonObject.of("url", lake + "/api/observations", "token", key));
             case HOME_ASSISTANT, WEBHOOK -> typed(JsonObject.of("url", inWithKey));
             case OTHER -> copied(inWithKey);
@@ -121,6 +164,8 @@ final class AppSetup {
                         host,
                         "port",
                         String.valueOf(broker.port()),
+                        "auth",
+                        "on",
                         "user",
                         USER,
                         "password",

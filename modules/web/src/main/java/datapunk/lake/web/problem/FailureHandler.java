@@ -77,13 +77,24 @@ public final class FailureHandler implements Handler<RoutingContext> {
         return length == null || (length.matches("\\d{1,9}") && Integer.parseInt(length) <= MAX_DRAINED_BYTES);
     }
 
-    private static void send(RoutingContext ctx, Problem problem) {
+    /**
+     * OwnTracks on iOS deletes its message after any 4xx, and keeps it after 503. It always sends {@code X-Limit-U}. Only
+     * a message that is too large gets its own status: it would block the queue forever.
+     */
+    private static Problem keepingTheQueue(HttpServerRequest request, Problem problem) {
+        return problem.status() < 500 && problem.status() != 413 && request.getHeader("X-Limit-U") != null
+                ? new Problem(503, problem.code(), problem.detail())
+                : problem;
+    }
+
+    private static void send(RoutingContext ctx, Problem found) {
+        Problem problem = keepingTheQueue(ctx.request(), found);
         HttpServerResponse response = ctx.response();
         response.setStatusCode(problem.status())
                 .putHeader(HttpHeaders.CONTENT_TYPE, Problem.MEDIA_TYPE)
                 .putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
         response.headers().remove(HttpHeaders.ETAG);
-        if (problem.isRetryable()) {
+        if (problem.isRetryable() && !response.headers().contains(HttpHeaders.RETRY_AFTER)) {
             response.putHeader(HttpHeaders.RETRY_AFTER, "2");
         }
         if (problem.status() == 401) {

@@ -1,5 +1,6 @@
 package datapunk.lake.web.receive;
 
+import datapunk.lake.model.live.App;
 import datapunk.lake.model.live.Form;
 import datapunk.lake.model.live.Message;
 import io.vertx.core.MultiMap;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -29,10 +31,14 @@ final class Envelope {
     /** Some trackers let people set nothing but their name. */
     private static final List<String> NAME_FIELDS = List.of("id", "deviceid", "acct");
 
+    private static final Pattern KEY_IN_JSON =
+            Pattern.compile("\"(?:device_id|deviceid|id)\"\\s*:\\s*\"(" + OWN_KEY + "[\\w-]+)\"");
+
     private final ReceiverPath.Match match;
     private final MultiMap headers;
     private final Map<String, String> parameters;
     private final List<String> secrets = new ArrayList<>(2);
+    private final boolean overland;
 
     Envelope(ReceiverPath.Match match, String query, MultiMap headers) {
         this.match = match;
@@ -50,12 +56,23 @@ final class Envelope {
                     .filter(part -> secrets.isEmpty() || part.startsWith(OWN_KEY))
                     .forEach(this::add);
         }
+        // Overland in its logging mode "Owntracks" sends "Basic KEY:" without Base64.
+        this.overland = match.app() != App.API
+                && (authorization.endsWith(":")
+                        || Objects.toString(headers.get(HttpHeaders.USER_AGENT), "")
+                                .startsWith("Overland/"));
+        if (match.path().equals(ReceiverPath.DAWARICH_OWNTRACKS)) {
+            parameters.put(Message.AS_DAWARICH, "true");
+        }
         name("u", headers.get("X-Limit-U"));
         name("d", headers.get("X-Limit-D"));
         name("device", match.parts().get("device"));
     }
 
     private static List<String> userAndPassword(String base64) {
+        if (base64.endsWith(":")) {
+            return List.of(base64.substring(0, base64.length() - 1));
+        }
         try {
             return List.of(
                     new String(Base64.getDecoder().decode(base64.strip()), StandardCharsets.UTF_8).split(":", 2));
@@ -89,10 +106,15 @@ final class Envelope {
         return match.path();
     }
 
-    /** Looks for a key in a body too, if it is a form. */
+    /** Looks for a key in a body too, if it is a form or JSON that names its sender. */
     void searchIn(byte[] body) {
         if (Form.isForm(body)) {
             takeSecrets(Form.fields(new String(body, StandardCharsets.UTF_8)));
+        } else {
+            Matcher named = KEY_IN_JSON.matcher(new String(body, StandardCharsets.ISO_8859_1));
+            if (named.find()) {
+                add(named.group(1));
+            }
         }
     }
 
@@ -123,7 +145,7 @@ final class Envelope {
                 Objects.toString(headers.get(HttpHeaders.CONTENT_TYPE), ""),
                 named,
                 "",
-                match.app(),
+                overland ? App.OVERLAND : match.app(),
                 received);
     }
 

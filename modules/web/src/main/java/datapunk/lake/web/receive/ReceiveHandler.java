@@ -38,6 +38,11 @@ public final class ReceiveHandler implements Handler<RoutingContext> {
     /** The version of Dawarich that its apps are told. */
     private static final String DAWARICH = "1.10.1";
 
+    /** Dawarich's integration for Home Assistant sends nothing until it gets these. A key may not read real ones. */
+    private static final Reply NO_STATISTICS = new Reply(200, "application/json", """
+            {"totalDistanceKm":0,"totalPointsTracked":0,"totalReverseGeocodedPoints":0,\
+            "totalCountriesVisited":0,"totalCitiesVisited":0,"yearlyStats":[]}""");
+
     private static final int LONGEST_IDEMPOTENCY_KEY = 255;
     private static final Pattern ENCODINGS = Pattern.compile("(?i)(identity|(x-)?gzip|zstd|utf-8)?");
     private static final Fault KEY_MISSING = Fault.user(
@@ -80,7 +85,7 @@ public final class ReceiveHandler implements Handler<RoutingContext> {
 
     private static Optional<Envelope> envelope(HttpServerRequest request) {
         String query = Objects.toString(request.query(), "");
-        return ReceiverPath.of(Objects.toString(request.path(), ""), query)
+        return ReceiverPath.of(request.method(), Objects.toString(request.path(), ""), query)
                 .map(match -> new Envelope(match, query, request.headers()));
     }
 
@@ -97,6 +102,8 @@ public final class ReceiveHandler implements Handler<RoutingContext> {
                     ctx.fail(device.cause());
                 }
             });
+        } else if (path.equals(ReceiverPath.STATS)) {
+            identify(ctx, envelope).onComplete(_ -> send(ctx.response(), path, NO_STATISTICS), ctx::fail);
         } else if (envelope.key().isPresent()) {
             keep(ctx, envelope, identify(ctx, envelope), Optional.empty());
         } else if (path.equals(ReceiverPath.PUSH)) {

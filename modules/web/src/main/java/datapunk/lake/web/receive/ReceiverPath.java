@@ -26,6 +26,8 @@ public record ReceiverPath(String template, Set<HttpMethod> methods, App app, in
     static final ReceiverPath IN = new ReceiverPath("/in", ANY, App.OTHER, 0);
     static final ReceiverPath PUSH = new ReceiverPath("/api/observations", POST, App.API, 0);
     static final ReceiverPath HEALTH = new ReceiverPath("/api/v1/health", Set.of(HttpMethod.GET), App.DAWARICH, 0);
+    static final ReceiverPath STATS = new ReceiverPath("/api/v1/stats", Set.of(HttpMethod.GET), App.DAWARICH, 0);
+    static final ReceiverPath DAWARICH_OWNTRACKS = new ReceiverPath("/api/v1/owntracks/points", POST, App.OWNTRACKS, 0);
 
     /** The lake's own, and those of Dawarich, the OwnTracks Recorder, Home Assistant and PhoneTrack. */
     public static final List<ReceiverPath> ALL = List.of(
@@ -33,7 +35,8 @@ public record ReceiverPath(String template, Set<HttpMethod> methods, App app, in
             new ReceiverPath("/in/{key}", ANY, App.OTHER, 0),
             PUSH,
             HEALTH,
-            new ReceiverPath("/api/v1/owntracks/points", POST, App.OWNTRACKS, 0),
+            STATS,
+            DAWARICH_OWNTRACKS,
             new ReceiverPath("/api/v1/overland/batches", POST, App.OVERLAND, 201),
             new ReceiverPath("/api/v1/traccar/points", POST, App.TRACCAR_CLIENT, 0),
             new ReceiverPath("/api/v1/points", POST, App.DAWARICH, 0),
@@ -57,9 +60,13 @@ public record ReceiverPath(String template, Set<HttpMethod> methods, App app, in
         }
     }
 
-    /** A position that is sent to {@code /} counts too: the page would answer it with 200, and it would be lost. */
-    static Optional<Match> of(String path, String query) {
-        if (path.equals("/") && POSITION.matcher(query).find()) {
+    /**
+     * A position that is sent to {@code /} counts too: the page would answer it with 200, and it would be lost. So does
+     * any POST there, because the default URL of Traccar Client has no path.
+     */
+    static Optional<Match> of(HttpMethod method, String path, String query) {
+        if (path.equals("/")
+                && (method.equals(HttpMethod.POST) || POSITION.matcher(query).find())) {
             return Optional.of(new Match(IN, Map.of()));
         }
         int nextcloud = path.indexOf(NEXTCLOUD);

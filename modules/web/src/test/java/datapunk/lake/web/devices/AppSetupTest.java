@@ -9,11 +9,16 @@ import datapunk.lake.model.live.App;
 import datapunk.lake.model.live.MessageSettings;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.StringReader;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
+import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,14 +30,17 @@ class AppSetupTest {
             PhoneAddress.Reach.CONFIGURED,
             Optional.of(new PhoneAddress.Broker(8883, true)));
 
-    private static String code(App app, int way) {
+    private static JsonObject setup(App app) {
         var device = new Device(
                 new Owner(1),
                 "p",
                 Optional.empty(),
                 new Device.Profile("P", true, false, false, MessageSettings.of(app)));
-        return new AppSetup(ADDRESS, device, KEY)
-                .json()
+        return new AppSetup(ADDRESS, device, KEY).json();
+    }
+
+    private static String code(App app, int way) {
+        return setup(app)
                 .getJsonArray("ways")
                 .getJsonObject(way)
                 .getJsonObject("code")
@@ -86,5 +94,20 @@ class AppSetupTest {
             })
     void eachAppGetsTheCodeThatItReads(App app, String expected) {
         assertEquals(expected.replace("KEY", KEY), code(app, 0));
+    }
+
+    @Test
+    void appsThatGiveUpEarlyAreSetToTheirLongestRetry() throws IOException {
+        var profile = new Properties();
+        profile.load(new StringReader(AppSetup.gpsLoggerProfile(ADDRESS, KEY)));
+        List.of("log_plain_text", "autosend_enabled", "autocustomurl_enabled")
+                .forEach(name -> assertEquals("true", profile.getProperty(name), name));
+
+        JsonObject setup = setup(App.TRACCAR_SERVER);
+        JsonObject values = setup.getJsonArray("ways").getJsonObject(0).getJsonObject("values");
+        long doubled = (1L << Integer.parseInt(values.getString("forward.retry.count"))) - 1;
+        long days = Duration.ofMillis(doubled * Long.parseLong(values.getString("forward.retry.delay")))
+                .toDays();
+        assertTrue(setup.getString("whileUnreachable").contains("for " + days + " days"), setup::encode);
     }
 }

@@ -46,6 +46,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The receivers on a real port; the test answers the calls to other modules. */
@@ -151,6 +152,26 @@ class ReceiveVerticleTest {
             assertNotNull(reply.headers().get("Retry-After"));
             assertNotNull(received.poll());
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/in, key-missing", "/in/lk_replaced0123456789, key-unknown", "/owntracks, method-unknown"})
+    void ownTracksGetsNo4xxBecauseItWouldDeleteItsMessage(String path, String code) {
+        WebRig.Reply reply = rig.send(HttpMethod.POST, path, Map.of("X-Limit-U", "anna"), Buffer.buffer("{}"));
+        assertEquals(503, reply.status());
+        assertEquals(code, reply.json().getString("code"));
+        assertNotNull(reply.headers().get("Retry-After"));
+    }
+
+    @Test
+    void ownTracksGets503BeyondALimitToo() {
+        WebRig.Reply reply;
+        int sent = 0;
+        do {
+            reply = rig.send(HttpMethod.POST, "/in/wrong" + sent++, Map.of("X-Limit-U", "anna"), Buffer.buffer("{}"));
+            assertEquals(503, reply.status());
+        } while (sent < 1000 && !reply.json().getString("code").equals("rate-limited"));
+        assertEquals(reply.headers().get("RateLimit-Reset"), reply.headers().get("Retry-After"));
     }
 
     @Test
