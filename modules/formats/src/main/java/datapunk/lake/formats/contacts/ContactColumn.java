@@ -36,15 +36,27 @@ enum ContactColumn {
         this.names = Pattern.compile(names);
     }
 
+    /** Whether a column of this name may have this meaning; faster than {@link #of}. */
+    boolean isMeaningOf(String name) {
+        return name.length() <= LONGEST
+                && !name.isEmpty()
+                && !Character.isDigit(name.charAt(0))
+                && names.matcher(plain(name)).matches();
+    }
+
+    private static String plain(String name) {
+        return NOT_A_LETTER
+                .matcher(Normalizer.normalize(name, Normalizer.Form.NFD))
+                .replaceAll("")
+                .toLowerCase(Locale.ROOT);
+    }
+
     /** The meaning of the column with this name. */
     static ContactColumn of(String name) {
         if (name.length() > LONGEST) {
             return OTHER;
         }
-        String plain = NOT_A_LETTER
-                .matcher(Normalizer.normalize(name, Normalizer.Form.NFD))
-                .replaceAll("")
-                .toLowerCase(Locale.ROOT);
+        String plain = plain(name);
         for (ContactColumn column : values()) {
             if (column.names.matcher(plain).matches()) {
                 return column;

@@ -50,11 +50,11 @@ public final class ContactsCsvReader implements FormatReader {
     @Override
     public int certainty(ContentHead head) {
         List<List<String>> rows = CsvHead.of(head).rows();
-        return !rows.isEmpty() && isHeader(rows.getFirst()) ? LIKELY : 0;
+        return rows.stream().anyMatch(ContactsCsvReader::isHeader) ? LIKELY : 0;
     }
 
     private static boolean isHeader(List<String> names) {
-        if (names.size() < 3) {
+        if (names.size() < 3 || names.stream().noneMatch(ContactColumn.LAST_NAME::isMeaningOf)) {
             return false;
         }
         Set<ContactColumn> columns = EnumSet.noneOf(ContactColumn.class);
@@ -67,7 +67,9 @@ public final class ContactsCsvReader implements FormatReader {
     @Override
     public void read(Content content, Sink sink) throws IOException {
         CsvTable table = CsvTable.of(content.bytes());
-        table.nextAsColumns();
+        while (table.nextAsColumns() && !isHeader(table.columns())) {
+            sink.count("title_rows");
+        }
         List<ContactColumn> columns =
                 table.columns().stream().map(ContactColumn::of).toList();
         var keys = new RepeatedKeys();

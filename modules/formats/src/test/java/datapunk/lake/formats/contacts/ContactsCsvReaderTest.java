@@ -31,6 +31,7 @@ final class ContactsCsvReaderTest {
     void readsThunderbirdAndOtherLanguages() {
         for (String header : List.of(
                 "First Name,Last Name,Primary Email,Mobile Number",
+                "Address book,,,\nExported,2021-03-01,,\n\nFirst Name,Last Name,Email,Phone",
                 "Vorname,Nachname,E-Mail-Adresse,Mobiltelefon",
                 "Prénom,Nom,Adresse de messagerie,Tél. mobile",
                 "Nombre,Apellidos,Dirección de correo electrónico,Teléfono móvil")) {
