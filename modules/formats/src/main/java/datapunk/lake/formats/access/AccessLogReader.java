@@ -4,6 +4,7 @@ import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.TimestampParser;
 import datapunk.lake.formats.csv.CsvHead;
@@ -13,6 +14,7 @@ import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Reads the log of all accesses to a Google account in the last month, and the list of devices beside it. Google has
@@ -51,6 +53,11 @@ public final class AccessLogReader implements FormatReader {
     }
 
     @Override
+    public Set<ReadOptions.Option> options() {
+        return Set.of(ReadOptions.Option.ENCODING);
+    }
+
+    @Override
     public int certainty(ContentHead head) {
         CsvHead table = CsvHead.of(head);
         boolean log = table.has(TIME, PRODUCT) || table.has(TIME, "IP Address");
@@ -59,7 +66,7 @@ public final class AccessLogReader implements FormatReader {
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        CsvTable table = CsvTable.of(content.bytes());
+        CsvTable table = CsvTable.of(content, sink);
         table.nextAsColumns();
         int time = table.column(TIME);
         int title = table.column(time >= 0 ? PRODUCT : table.column(MODEL) >= 0 ? MODEL : DEVICE);

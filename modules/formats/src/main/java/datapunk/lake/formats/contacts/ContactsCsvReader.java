@@ -5,6 +5,7 @@ import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.csv.CsvHead;
 import datapunk.lake.formats.csv.CsvTable;
@@ -48,6 +49,11 @@ public final class ContactsCsvReader implements FormatReader {
     }
 
     @Override
+    public Set<ReadOptions.Option> options() {
+        return Set.of(ReadOptions.Option.ENCODING);
+    }
+
+    @Override
     public int certainty(ContentHead head) {
         List<List<String>> rows = CsvHead.of(head).rows();
         return rows.stream().anyMatch(ContactsCsvReader::isHeader) ? LIKELY : 0;
@@ -66,7 +72,7 @@ public final class ContactsCsvReader implements FormatReader {
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        CsvTable table = CsvTable.of(content.bytes());
+        CsvTable table = CsvTable.of(content, sink);
         while (table.nextAsColumns() && !isHeader(table.columns())) {
             sink.count("title_rows");
         }

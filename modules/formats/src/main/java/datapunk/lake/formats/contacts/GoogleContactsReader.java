@@ -4,10 +4,12 @@ import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.csv.CsvHead;
 import datapunk.lake.formats.csv.CsvTable;
 import java.io.IOException;
+import java.util.Set;
 
 /**
  * Reads the table of people that Google Contacts exports, with the columns of before and after 2024. Several phone
@@ -45,6 +47,11 @@ public final class GoogleContactsReader implements FormatReader {
     }
 
     @Override
+    public Set<ReadOptions.Option> options() {
+        return Set.of(ReadOptions.Option.ENCODING);
+    }
+
+    @Override
     public int certainty(ContentHead head) {
         CsvHead table = CsvHead.of(head);
         boolean named = table.has("Given Name") || table.has("First Name");
@@ -57,7 +64,7 @@ public final class GoogleContactsReader implements FormatReader {
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        CsvTable table = CsvTable.of(content.bytes());
+        CsvTable table = CsvTable.of(content, sink);
         table.nextAsColumns();
         var rows = new ContactRows(table, sink);
         while (table.next()) {

@@ -5,6 +5,7 @@ import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.TimestampParser;
 import datapunk.lake.formats.csv.CsvHead;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Reads the tables of Google Fit. One has a row for each day of the person's calendar, without a time zone: such a day
@@ -52,6 +54,11 @@ public final class FitDailyReader implements FormatReader {
     @Override
     public boolean readsWholeFolders() {
         return true;
+    }
+
+    @Override
+    public Set<ReadOptions.Option> options() {
+        return Set.of(ReadOptions.Option.ENCODING);
     }
 
     @Override
@@ -91,7 +98,7 @@ public final class FitDailyReader implements FormatReader {
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        CsvTable table = CsvTable.of(content.bytes());
+        CsvTable table = CsvTable.of(content, sink);
         table.nextAsColumns();
         var columns = new FitColumns(table.columns());
         String date = isDate(content.name()) ? content.name().substring(0, DATE.length()) : "";

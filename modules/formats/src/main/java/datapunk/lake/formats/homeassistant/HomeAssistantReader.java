@@ -4,6 +4,7 @@ import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.csv.CsvHead;
 import datapunk.lake.formats.csv.CsvTable;
@@ -41,6 +42,11 @@ public final class HomeAssistantReader implements FormatReader {
     }
 
     @Override
+    public Set<ReadOptions.Option> options() {
+        return Set.of(ReadOptions.Option.ENCODING);
+    }
+
+    @Override
     public int certainty(ContentHead head) {
         if (!head.startsWith('[')) {
             return CsvHead.of(head).has("entity_id", "state", "last_changed") ? 95 : 0;
@@ -60,7 +66,7 @@ public final class HomeAssistantReader implements FormatReader {
         InputStream whole = new SequenceInputStream(new ByteArrayInputStream(start), content.bytes());
         var states = new StateParser(sink);
         if (!new ContentHead(start).startsWith('[')) {
-            table(CsvTable.of(whole), states, sink);
+            table(CsvTable.of(whole, content.options(), sink), states, sink);
             return;
         }
         var elements = new JsonElementReader(whole, Set.of("[]"), Set.of());

@@ -5,6 +5,7 @@ import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.csv.CsvHead;
 import datapunk.lake.formats.csv.CsvTable;
@@ -13,6 +14,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Shape;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Reads the lists of places and web pages that a person saved, one table for each. The name of the list is the name of its
@@ -39,6 +41,11 @@ public final class SavedListReader implements FormatReader {
     @Override
     public boolean isInOrderOfTime() {
         return false;
+    }
+
+    @Override
+    public Set<ReadOptions.Option> options() {
+        return Set.of(ReadOptions.Option.ENCODING);
     }
 
     @Override
@@ -70,7 +77,7 @@ public final class SavedListReader implements FormatReader {
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        CsvTable table = CsvTable.of(content.bytes());
+        CsvTable table = CsvTable.of(content, sink);
         var about = new StringBuilder();
         boolean found = false;
         while (!found && table.nextAsColumns()) {

@@ -51,7 +51,7 @@ public final class GooglePayReader implements FormatReader {
 
     @Override
     public Set<Option> options() {
-        return Set.of(Option.ZONE);
+        return Set.of(Option.ZONE, Option.ENCODING);
     }
 
     @Override
@@ -61,7 +61,7 @@ public final class GooglePayReader implements FormatReader {
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        CsvTable table = CsvTable.of(content.bytes());
+        CsvTable table = CsvTable.of(content, sink);
         table.nextAsColumns();
         int time = table.column("Time");
         int id = table.column(ID);

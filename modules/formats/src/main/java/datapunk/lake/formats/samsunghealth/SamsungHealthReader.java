@@ -4,12 +4,14 @@ import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.csv.CsvHead;
 import datapunk.lake.formats.csv.CsvTable;
 import datapunk.lake.model.Feed;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Reads the tables of Samsung Health. The first line of a table names its type; some programs remove that line, and then
@@ -35,6 +37,11 @@ public final class SamsungHealthReader implements FormatReader {
                         + " the devices",
                 "the steps of single devices in sums of a day, the least and greatest values behind a measured number, and"
                         + " tables without any time, such as settings and friends");
+    }
+
+    @Override
+    public Set<ReadOptions.Option> options() {
+        return Set.of(ReadOptions.Option.ENCODING);
     }
 
     @Override
@@ -96,7 +103,7 @@ public final class SamsungHealthReader implements FormatReader {
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        CsvTable table = CsvTable.of(content.bytes());
+        CsvTable table = CsvTable.of(content, sink);
         table.nextAsColumns();
         String type = "";
         if (!table.columns().isEmpty() && isType(table.columns())) {

@@ -4,11 +4,13 @@ import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.csv.CsvHead;
 import datapunk.lake.formats.csv.CsvTable;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Reads {@code activities.csv} of a Strava export, in any language: each activity is a workout. The recordings themselves
@@ -36,6 +38,11 @@ public final class StravaActivitiesReader implements FormatReader {
     }
 
     @Override
+    public Set<ReadOptions.Option> options() {
+        return Set.of(ReadOptions.Option.ENCODING);
+    }
+
+    @Override
     public int certainty(ContentHead head) {
         CsvHead table = CsvHead.of(head);
         if (table.has("Activity ID", "Activity Date", "Activity Type")) {
@@ -51,7 +58,7 @@ public final class StravaActivitiesReader implements FormatReader {
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        CsvTable table = CsvTable.of(content.bytes());
+        CsvTable table = CsvTable.of(content, sink);
         table.nextAsColumns();
         sink.count("columns", table.columns().size());
         var activities = new ActivityParser(table, sink);

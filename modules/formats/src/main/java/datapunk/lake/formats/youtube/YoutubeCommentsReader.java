@@ -5,6 +5,7 @@ import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.csv.CsvHead;
 import datapunk.lake.formats.csv.CsvTable;
@@ -14,6 +15,7 @@ import datapunk.lake.model.ObservationKind;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Reads the tables of comments and of messages in live chats. Their columns have changed their names and order again and
@@ -46,6 +48,11 @@ public final class YoutubeCommentsReader implements FormatReader {
     }
 
     @Override
+    public Set<ReadOptions.Option> options() {
+        return Set.of(ReadOptions.Option.ENCODING);
+    }
+
+    @Override
     public int certainty(ContentHead head) {
         CsvHead table = CsvHead.of(head);
         if (table.has("Comment ID", "Channel ID") || table.has("Live Chat ID", "Channel ID")) {
@@ -63,7 +70,7 @@ public final class YoutubeCommentsReader implements FormatReader {
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        CsvTable table = CsvTable.of(content.bytes());
+        CsvTable table = CsvTable.of(content, sink);
         if (!table.next()) {
             sink.partial("This table has no rows.");
             return;

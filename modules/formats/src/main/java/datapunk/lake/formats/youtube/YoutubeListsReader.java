@@ -5,6 +5,7 @@ import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.csv.CsvHead;
 import datapunk.lake.formats.csv.CsvTable;
@@ -13,6 +14,7 @@ import datapunk.lake.model.ObservationKind;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Reads the tables of playlists and subscriptions that YouTube gives since 2021. The names of their columns are in the
@@ -68,6 +70,11 @@ public final class YoutubeListsReader implements FormatReader {
     }
 
     @Override
+    public Set<ReadOptions.Option> options() {
+        return Set.of(ReadOptions.Option.ENCODING);
+    }
+
+    @Override
     public int certainty(ContentHead head) {
         CsvHead table = CsvHead.of(head);
         boolean any = table.rows().stream().limit(4).anyMatch(row -> Row.of(row) != Row.NAMES);
@@ -76,7 +83,7 @@ public final class YoutubeListsReader implements FormatReader {
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        CsvTable table = CsvTable.of(content.bytes());
+        CsvTable table = CsvTable.of(content, sink);
         var attributes = new AttributesBuilder();
         String playlist = playlist(content.name());
         List<String> names = List.of();
