@@ -17,6 +17,7 @@
   /** Shows what deleting a period removes, and deletes it. */
   let { from, to, zone, title, onclose }: Props = $props()
 
+  const s = w.settings.deletion
   const POLICIES: OriginalsPolicy[] = ['auto', 'keep', 'drop']
 
   let originals = $state<OriginalsPolicy>('auto')
@@ -29,7 +30,7 @@
   const request: DeletionRequest = $derived({ start: new Date(from).toISOString(), end: new Date(to).toISOString(), zone, originals })
   const sum = (counts: Record<string, number>): number => Object.values(counts).reduce((a, b) => a + b, 0)
   const contents = (groups: Record<string, number>): string =>
-    Object.entries(groups).map(([group, n]) => `${group === 'unread' ? w.deletion.unread : (w.kinds[group]?.name ?? group)}: ${count(n)}`).join(' · ')
+    Object.entries(groups).map(([group, n]) => `${group === 'unread' ? s.unread : (w.add.kinds[group]?.name ?? group)}: ${count(n)}`).join(' · ')
 
   async function load(asked: DeletionRequest) {
     current = failed = false
@@ -50,7 +51,7 @@
     busy = true
     try {
       const kept = (await deletePeriod(request)).files.filter((file) => file.action !== 'remove')
-      const message = [w.fix.deleted(title), ...(kept[0] ? [w.deletion.stillIn(kept[0].name, kept.length - 1)] : [])].join('. ')
+      const message = [w.fix.deleted(title), ...(kept[0] ? [s.stillIn(kept[0].name, kept.length - 1)] : [])].join('. ')
       diary.forget()
       await lake.refresh()
       toasts.info(message)
@@ -63,35 +64,35 @@
 </script>
 
 <h2>{w.fix.deleteTitle(spanText(to - from))}</h2>
-<p class="dim">{w.deletion.period(clock(from, zone), clock(to, zone), zone)}</p>
+<p class="dim">{s.period(clock(from, zone), clock(to, zone), zone)}</p>
 <div aria-live="polite" data-testid="deletion-preview">
   {#if preview}
     {@const points = preview.removed['fix'] ?? 0}
-    <p>{w.deletion.counts(points, sum(preview.removed) - points)}{#if sum(preview.redacted)}&#32;{w.deletion.redacted(sum(preview.redacted))}{/if}</p>
+    <p>{s.counts(points, sum(preview.removed) - points)} {sum(preview.redacted) ? s.redacted(sum(preview.redacted)) : ''}</p>
     <ul>
       {#each preview.files as file, i (i)}
         <li>
           <b>{file.name}</b> <span class="dim num">{bytes(file.bytes)}</span>
           <p class="dim">{contents(file.contents)}</p>
-          <p class:lost={file.action === 'remove' && !file.locationOnly}>{w.deletion.actions[file.action === 'remove' && !file.locationOnly ? 'remove-all' : file.action]}</p>
+          <p class:lost={file.action === 'remove' && !file.locationOnly}>{s.actions[file.action === 'remove' && !file.locationOnly ? 'remove-all' : file.action]}</p>
         </li>
       {/each}
     </ul>
   {:else if !failed}
-    <p class="dim">{w.deletion.loading}</p>
+    <p class="dim">{s.loading}</p>
   {/if}
 </div>
 {#if preview?.files.some((file) => file.action === 'remove' || file.action === 'keep')}
   <fieldset disabled={busy}>
-    <legend>{w.deletion.originals}</legend>
+    <legend>{s.originals}</legend>
     {#each POLICIES as policy (policy)}
-      <label><input type="radio" name="originals" value={policy} bind:group={originals} />{w.deletion.policies[policy]}</label>
+      <label><input type="radio" name="originals" value={policy} bind:group={originals} />{s.policies[policy]}</label>
     {/each}
   </fieldset>
 {/if}
 <div class="actions">
   {#if failed}
-    <button type="button" class="button" onclick={() => load(request)}>{w.deletion.retry}</button>
+    <button type="button" class="button" onclick={() => load(request)}>{s.retry}</button>
   {:else}
     <button type="button" class="button danger" disabled={busy || !current} onclick={confirm} data-testid="do">{w.fix.delete}</button>
   {/if}

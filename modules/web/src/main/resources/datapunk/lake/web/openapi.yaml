@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Datapunk Lake
-  version: 0.1.0
+  version: 0.2.0
   summary: The API of a personal data lake.
   description: |
     Times are ISO 8601 in UTC, positions are WGS 84 degrees, longitude first. `from` and `to` are half-open.
