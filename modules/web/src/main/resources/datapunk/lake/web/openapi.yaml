@@ -1335,6 +1335,16 @@ paths:
         '200':
           description: The header `X-Dawarich-Response` tells whether the request had a valid key.
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/stats:
+    get:
+      tags: [receivers]
+      operationId: dawarichStats
+      summary: Empty statistics, which Dawarich's integration for Home Assistant needs before it sends.
+      security: [{deviceKey: []}]
+      responses:
+        '200':
+          description: All totals are 0, because a device key may not read.
+        default: {$ref: '#/components/responses/Problem'}
   /api/observations:
     post:
       tags: [receivers]
@@ -3237,6 +3247,7 @@ components:
           required: [ways]
           properties:
             ways: {type: array, items: {$ref: '#/components/schemas/SetupWay'}}
+            whileUnreachable: {type: string, description: What happens to the app's points while it cannot reach the lake.}
     SetupWay:
       type: object
       required: [via, values]
