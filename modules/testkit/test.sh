@@ -54,6 +54,14 @@ want_headless_browser() { # Chromium without its windows needs half the CPU time
   fi
 }
 
+use_newer_postgres() { # for the tests of a newer pg_restore, which are skipped without it
+  [ -z "${LAKE_TEST_NEWER_PG_BIN:-}" ] || return 0
+  have micromamba || { say "micromamba is missing, so the tests with PostgreSQL 18 are skipped" && return 0; }
+  [ -x target/postgresql-18/bin/pg_restore ] \
+    || micromamba create -q -y -p "$home/target/postgresql-18" -c conda-forge postgresql=18 >&2
+  export LAKE_TEST_NEWER_PG_BIN="$home/target/postgresql-18/bin"
+}
+
 forget_unchecked() { # Maven would not compile again what a quick build compiled without Error Prone and NullAway
   for classes in modules/*/target/classes; do
     if [ ! -f target/checked ] || [ -n "$(find "$classes" -name '*.class' -newer target/checked 2>/dev/null | head -n 1)" ]; then
@@ -80,6 +88,7 @@ run_maven() { # shows a line for each test class; the rest is in the log
 classpaths="dependency:build-classpath -Dmdep.outputFile=target/test.classpath" # for the linters
 
 fast=
+all=
 lint_only=
 changed=
 for word in "$@"; do
@@ -88,7 +97,7 @@ for word in "$@"; do
     --help | -h) usage && exit ;;
     --fast) fast=yes ;;
     --lint) lint_only=yes ;;
-    --all) set -- "$@" -Dlake.test.excluded=none ;;
+    --all) all=yes && set -- "$@" -Dlake.test.excluded=none ;;
     --changed) changed=yes ;;
     *) set -- "$@" "$word" ;;
   esac
@@ -106,6 +115,7 @@ if [ -z "$fast$lint_only" ]; then
   want_servers
   want_headless_browser
   want_mosquitto
+  have pgbouncer || [ -x /usr/sbin/pgbouncer ] || want pgbouncer
 fi
 install
 use_java
@@ -118,6 +128,7 @@ if [ -n "$lint_only" ]; then
   exec sh tools/lint/lint.sh
 fi
 rm -rf modules/*/target/surefire-reports
+[ -z "$all" ] || use_newer_postgres
 
 folders=datapunk/lake
 # shellcheck disable=SC2086
