@@ -74,7 +74,7 @@ final class CalendarItems {
         return ItemRecord.of(FEED, kind, component.position())
                 .key(uid, replaced, title, addition)
                 .span(span)
-                .shape(place(component))
+                .shape(zones.place())
                 .title(title)
                 .body(body)
                 .people(people(component))

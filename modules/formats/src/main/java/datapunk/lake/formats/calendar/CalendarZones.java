@@ -32,6 +32,11 @@ final class CalendarZones {
         this.sink = sink;
     }
 
+    /** The position that was set last. */
+    Optional<Shape> place() {
+        return place;
+    }
+
     /** Sets the position of the component whose times are read next. It decides the zone of those that have none. */
     void at(Optional<Shape> position) {
         place = position;

@@ -15,6 +15,8 @@ final class Xmp {
     private static final Pattern COORDINATE =
             Pattern.compile("([-+]?\\d{1,3}(?:\\.\\d+)?)(?:,(\\d+(?:\\.\\d+)?))?(?:,(\\d+(?:\\.\\d+)?))? ?([NSEW]?)");
 
+    private static final String END = "</x:xmpmeta>";
+
     private Xmp() {}
 
     /** Adds a packet. Parsing takes longer than the rest of a photo, so a packet with nothing new is skipped. */
@@ -25,8 +27,10 @@ final class Xmp {
                 || (text.contains(":description") && facts.text().isEmpty());
         if (isUseful) {
             var metadata = new Metadata();
-            // Padding after the packet is not XML.
-            new XmpReader().extract(packet, 0, text.lastIndexOf('>') + 1, metadata, null);
+            // Padding and leftovers of a longer packet may follow the XML.
+            int close = text.indexOf(END);
+            int end = close < 0 ? text.lastIndexOf('>') + 1 : close + END.length();
+            new XmpReader().extract(packet, 0, end, metadata, null);
             add(metadata, facts);
         }
     }

@@ -53,7 +53,7 @@ final class CaptureTimeTest {
     }
 
     private static byte[] jpegWithXmp(ExifBlock exif, String attributes) {
-        return jpeg(exif, 0xffe1, "http://ns.adobe.com/xap/1.0/\0", xmp(attributes));
+        return jpeg(exif, 0xffe1, "http://ns.adobe.com/xap/1.0/\0", xmp(attributes), "<?xpacket end='r'?>li>\0");
     }
 
     private static ExifBlock edited() {
