@@ -108,8 +108,8 @@ export const imports = () => getJson<ImportList>('/api/imports')
 /** The imports with files that this version of the lake may read better. */
 export const rereadable = () => getJson<Rereadable>('/api/imports/rereadable')
 /** @param kinds what was left out or removed and is wanted now */
-export const readAgain = async (id: ImportId, acceptFewer: boolean, kinds: string[]): Promise<ImportId> =>
-  ((await (await postJson(`/api/imports/${id}/reread${query({ acceptFewer: String(acceptFewer), with: kinds.join(',') })}`, {})).json()) as { id: ImportId }).id
+export const readAgain = async (id: ImportId, acceptFewer: boolean, kinds: string[], options: Record<string, string> = {}): Promise<ImportId> =>
+  ((await (await postJson(`/api/imports/${id}/reread${query({ ...options, acceptFewer: String(acceptFewer), with: kinds.join(',') })}`, {})).json()) as { id: ImportId }).id
 export const kinds = async (): Promise<Kind[]> => (await getJson<{ kinds: Kind[] }>('/api/kinds')).kinds
 
 export const folders = async (): Promise<WatchedFolder[]> => (await getJson<{ folders: WatchedFolder[] }>('/api/folders')).folders

@@ -2,8 +2,9 @@
   import type { ImportId, LedgerFile } from '../api/types'
   import { bytes, count, words } from '../logic/format'
   import { foundText, problemOf, sourceName } from '../logic/handover'
-  import { byCount, fewerText } from '../logic/ledger'
+  import { byCount, chosenOptions, fewerText, offersOptions } from '../logic/ledger'
   import { w } from '../words'
+  import ReadOptionsForm from './ReadOptionsForm.svelte'
   import RejectList from './RejectList.svelte'
 
   /** One file of an import: what was found in it, what was left out, and how that compares with the file. `onaccept`: takes a newer reading that found less. */
@@ -22,6 +23,9 @@
   </p>
   {#if problem && (file.partial || !file.message)}<p class="problem">{problem}</p>{/if}
   {#if file.message}<p class={problem && !file.partial ? 'problem' : 'dim'} lang="en">{file.message}</p>{/if}
+  {#if !file.readAgain && chosenOptions(file).length}<p class="dim">{w.add.options.used(chosenOptions(file).map(([, value]) => w.add.options.orders[value] ?? value))}</p>{/if}
+  {#if offersOptions(file)}<ReadOptionsForm {id} {file} />{/if}
+  {#if file.masked}<p class="dim" data-testid="masked">{w.add.masked(file.masked)}</p>{/if}
   {#if file.readAgain}<p class="dim">{w.add.newer}</p>{/if}
   {#if file.fewer.length}<p data-testid="fewer">{w.add.fewer(fewerText(file.fewer))} <button class="link" onclick={onaccept}>{w.add.takeFewer}</button></p>{/if}
   {#if file.rejected}<RejectList {id} {file} />{/if}

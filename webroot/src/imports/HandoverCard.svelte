@@ -5,6 +5,7 @@
   import { archivesOf, partsText } from '../logic/archives'
   import { dayOf } from '../logic/format'
   import { foundText } from '../logic/handover'
+  import { hasAssumption } from '../logic/ledger'
   import type { Period } from '../logic/life'
   import { yearOf } from '../logic/life'
   import FilePicker from '../parts/FilePicker.svelte'
@@ -34,6 +35,7 @@
   const isOver = $derived(handover.phase === 'over' || handover.phase === 'none')
   const told = $derived(isOver ? endOf(handover, uploads.interrupted.length, period && w.add.years(yearOf(period.from), yearOf(period.to))) : stateOf(handover, !!lake.life))
   const hasFound = $derived(!!foundText(handover.ledgers.flatMap((l) => l.files)))
+  const assumed = $derived(handover.ledgers.flatMap((l) => l.files).filter(hasAssumption))
   const testid = $derived(isOver ? (handover.ledgers.length ? 'ledger' : 'uploads') : handover.phase === 'sending' ? 'uploads' : 'progress')
 </script>
 
@@ -64,6 +66,12 @@
   {#if period && handover.phase !== 'waiting' && (!isOver || hasFound)}<div class="years"><FoundYears {days} {period} /></div>{/if}
   {#if isOver}
     <FileList onlyBad />
+    {#if assumed.length && !open}
+      <p class="assumed dim" data-testid="assumed">
+        {#if assumed.length === 1}<span lang="en">{assumed[0]?.message}</span>{:else}{w.add.options.assumed(assumed.length)}{/if}
+        <button class="link" onclick={() => (open = true)}>{w.add.options.review}</button>
+      </p>
+    {/if}
     <p class="actions">
       {#if hasFound}<a class="button primary" href="#/life">{w.add.seeLife}</a>{/if}
       {#if handover.ledgers.length}
@@ -121,6 +129,7 @@
     font: 620 var(--t16);
   }
 
+  .assumed,
   .years {
     margin-top: var(--s16);
   }

@@ -46,6 +46,7 @@ describe('names', () => {
   })
   test('what was found is counted in the words of its kind', () =>
     expect(foundText([file('a', { observations: { fix: 1_503_218, stay: 4 } }), file('b', { observations: { note: 38 } })])).toBe('1.5 million points, 38 notes'))
+  test('repeated fixes count as one point', () => expect(foundText([file('a', { observations: { fix: 2 }, repeatedFixes: 1 })])).toBe('1 point'))
   test('sources that people know by one name are one row', () =>
     expect(sourceRows([
       { feed: 'gpx', fixes: 5, first: '2018-01-01', last: '2018-02-01' }, { feed: 'google.records', fixes: 7, first: '2016-01-01', last: '2019-01-01' },

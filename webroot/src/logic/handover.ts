@@ -50,9 +50,9 @@ const sum = (numbers: number[]): number => numbers.reduce((a, b) => a + b, 0)
 const MOST = 4
 
 /** What was found, in words: "1.5 million points, 38 notes". */
-export function foundText(files: (Pick<LedgerFile, 'read' | 'observations'> & { rejected?: number })[]): string {
+export function foundText(files: (Pick<LedgerFile, 'read' | 'observations'> & { rejected?: number; repeatedFixes?: number })[]): string {
   const of = (kind: string) => sum(files.map((f) => f.observations[kind] ?? 0))
-  const [points, read] = [of('fix'), sum(files.map((f) => f.read - (f.rejected ?? 0)))]
+  const [points, read] = [Math.max(0, of('fix') - sum(files.map((f) => f.repeatedFixes ?? 0))), sum(files.map((f) => f.read - (f.rejected ?? 0)))]
   const kinds = Object.fromEntries([...new Set(files.flatMap((f) => Object.keys(f.observations)))].map((kind) => [kind, of(kind)]))
   const others = countsOf(kinds).slice(0, points ? MOST - 1 : MOST).map(([family, n]) => w.entries.many[family](n))
   const found = [...(points ? [w.add.points(points)] : []), ...others]

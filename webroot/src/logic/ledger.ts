@@ -85,3 +85,12 @@ export function pathShortener(l: Ledger): (path: string) => string {
 /** Names and counts, the largest count first. */
 export const byCount = (counts: Record<string, number>): [string, number][] =>
   Object.entries(counts).sort((a, b) => b[1] - a[1] || a[0].localeCompare(b[0]))
+
+/** Whether the reader of a file noted something about it, such as an assumed time zone. */
+export const hasAssumption = (f: LedgerFile): boolean => f.status === 'done' && !f.partial && f.read > 0 && f.message !== null && !f.readAgain
+
+/** The read options that the user chose for a file. */
+export const chosenOptions = (f: LedgerFile): [string, string][] => Object.entries(f.options ?? {}).filter(([, value]) => value !== 'auto')
+
+/** Whether to offer other read options for a file: its reader guessed, or the user chose some before. */
+export const offersOptions = (f: LedgerFile): boolean => Object.keys(f.options ?? {}).length > 0 && !f.readAgain && (f.message !== null || chosenOptions(f).length > 0)

@@ -50,8 +50,8 @@ class Imports {
   }
 
   /** Reads the files of an import again. Its new reading takes the place of the earlier one when it is complete. */
-  async readAgain(id: ImportId, acceptFewer = false, kinds: string[] = []): Promise<void> {
-    this.follow(await api.readAgain(id, acceptFewer, kinds))
+  async readAgain(id: ImportId, acceptFewer = false, kinds: string[] = [], options: Record<string, string> = {}): Promise<void> {
+    this.follow(await api.readAgain(id, acceptFewer, kinds, options))
     await this.load()
   }
 

@@ -241,6 +241,8 @@ export const add: typeof import('./en-add').add = {
     'interval-too-long': ['Länger, als jemand bleiben kann', ''],
     'left-out-by-you': ['Von dir ausgelassen', 'Davon möchtest du aus dieser Datei nichts'],
     'deleted-by-you': ['Von dir gelöscht', 'Diese Zeit hast du endgültig gelöscht'],
+    'value-too-long': ['Zu lang', 'Ein Wert oder eine Zeile überschreitet die Größengrenze'],
+    'value-too-deep': ['Zu tief verschachtelt', 'Ein Wert überschreitet die Verschachtelungsgrenze'],
     'cut-off': ['Abgeschnitten', 'Die Datei endet mittendrin'],
     'json-malformed': ['Beschädigt', 'Der Text der Datei ist hier kaputt'],
   },
@@ -259,6 +261,17 @@ export const add: typeof import('./en-add').add = {
   fewerOf: (kind, after, before) => {
     const [one, many] = KINDS[kind] ?? [words(kind), words(kind)]
     return `${plural(after, one, many)} statt ${count(before)}`
+  },
+  masked: (n) => `${plural(n, 'vertraulicher Wert', 'vertrauliche Werte')} maskiert (Passwörter, Tokens oder Kartennummern)`,
+  options: {
+    assumed: (n) => `${plural(n, 'Datei', 'Dateien')} wurden mit Annahmen importiert, etwa zur Zeitzone.`,
+    review: 'Prüfen',
+    change: 'Diese Datei anders einlesen',
+    names: { zone: 'Zeitzone', dateOrder: 'Datumsformat', encoding: 'Zeichenkodierung' },
+    auto: 'Automatisch',
+    orders: { dmy: 'Tag/Monat/Jahr', mdy: 'Monat/Tag/Jahr', ymd: 'Jahr/Monat/Tag' },
+    apply: 'Übernehmen',
+    used: (values) => `Eingelesen mit: ${values.join(', ')}`,
   },
   takeFewer: 'Das neue Ergebnis nehmen',
   replaced: (when) => `Das hat ersetzt, was am ${when} gelesen wurde.`,

@@ -1,0 +1,50 @@
+package datapunk.lake.app.browser;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.microsoft.playwright.Locator;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The page shows what a reader assumed, and reads the file again with the user's choice. */
+class ReadOptionsPageIT extends BrowserTestCase {
+    ReadOptionsPageIT() {
+        super(data -> RestartableLake.withToken(data, 2));
+    }
+
+    @Test
+    void anAssumedZoneAndDateOrderCanBeChanged(@TempDir Path folder) throws IOException {
+        Path table = Files.writeString(
+                folder.resolve("walk.csv"),
+                "time,lat,lon,alt\n03/04/2021 12:00,48.1,11.5,1\n03/04/2021 12:00,48.1,11.5,2\n");
+        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+            session.expecting("400").page.navigate(lake.link());
+            session.awaitIdle().go("#/add").drop(table);
+            session.byTestId("assumed").getByText("assumed UTC").waitFor();
+            session.page
+                    .locator("[data-testid=ledger] h2")
+                    .getByText("1 point,")
+                    .waitFor();
+            session.button("Review").click();
+            Locator form = session.byTestId("read-options");
+            form.locator("summary").click();
+            form.getByLabel("Time zone").fill("Mars");
+            session.button("Apply").click();
+            session.awaitText("Invalid time zone");
+            session.assertAccessible();
+            session.screenshot("read-options");
+
+            form.getByLabel("Time zone").fill("Asia/Tokyo");
+            form.getByLabel("Date order").selectOption("mdy");
+            session.button("Apply").click();
+            session.awaitText("Read with: Month/day/year, Asia/Tokyo");
+            assertEquals(
+                    "2021-03-04",
+                    session.page.evaluate(
+                            "async () => (await (await fetch('/api/sources')).json()).sources[0].first.slice(0, 10)"));
+        }
+    }
+}
