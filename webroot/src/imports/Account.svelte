@@ -3,7 +3,7 @@
   import * as api from '../api/lake'
   import type { Ledger } from '../api/types'
   import { bytes, dateTime } from '../logic/format'
-  import { kindCounts } from '../logic/kinds'
+  import { kindCounts, separateKinds } from '../logic/kinds'
   import { canReadAgain, canUndo, filesWithRecords, importTitle, isUnreadEntry, pathShortener } from '../logic/ledger'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
   import { imports } from '../state/imports.svelte'
@@ -28,7 +28,7 @@
   const parts = $derived.by(() => {
     const sums: Record<string, number> = {}
     for (const f of ledger.files) for (const [kind, n] of Object.entries(f.observations)) sums[kind] = (sums[kind] ?? 0) + n
-    return kindCounts(kinds.all, sums).filter((k) => k.count || ledger.without.includes(k.name))
+    return kindCounts(kinds.all, sums).filter((k) => k.count || separateKinds(ledger.without).includes(k.name))
   })
   const size = $derived(ledger.files.filter((f) => !f.path.includes('!')).reduce((sum, f) => sum + f.bytes, 0))
 
@@ -68,7 +68,7 @@
     </details>
   {/if}
   {#if canUndo(ledger) && parts.length}
-    <details data-testid="kinds"><summary>{w.add.kindsOf}</summary><KindRows rows={parts} without={ledger.without} id={ledger.id} /></details>
+    <details data-testid="kinds"><summary>{w.add.kindsOf}</summary><KindRows rows={parts} without={separateKinds(ledger.without)} id={ledger.id} /></details>
   {/if}
   {#if ledger.status !== 'undone'}{#each earlier as e (e.id)}<p class="dim">{w.add.replaced(dateTime(e.started))}</p>{/each}{/if}
   <p class="actions">

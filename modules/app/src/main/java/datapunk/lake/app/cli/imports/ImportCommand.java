@@ -51,7 +51,8 @@ public final class ImportCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "KIND",
             description = {
-                "Leave out these kinds of data, separated by commas: places, health, photos, mail, calendar, web,"
+                "Leave out these kinds of data, separated by commas: places, health, photos, mail, appointments,"
+                        + " contacts, calendar (both of them), web,"
                         + " documents, devices. Importing again without this reads them."
             })
     private List<String> without = List.of();
