@@ -141,6 +141,24 @@ class ReadOptionsIT {
     }
 
     @Test
+    void rereadRepairsAFileThatWasRefused(@TempDir Path folder) throws Exception {
+        Path table = Files.writeString(folder.resolve("t.csv"), "time,lat,lon\n2021-04-03T10:00:00Z,48.1,11.5\n");
+        UUID id;
+        try (var lake = new RealLake(
+                database, new FormatReaders(List.of(READERS.lastResort().orElseThrow())), Clock.systemUTC())) {
+            Ledger refused = lake.load(table);
+            assertEquals(Ledger.Status.FAILED, refused.status());
+            id = refused.id();
+        }
+        try (var lake = new RealLake(database)) {
+            assertEquals(1, rereadable(lake));
+            reread(lake, id, FileOptions.NONE);
+            assertEquals("04-03 10:00", query(TIMES));
+            assertEquals(0, rereadable(lake));
+        }
+    }
+
+    @Test
     void optionsAndTheCountOfSecretsSurviveAKill(@TempDir Path folder) throws Exception {
         var table = new StringBuilder("time,lat,lon,note\n");
         for (int i = 0; i < 10_000; i++) {

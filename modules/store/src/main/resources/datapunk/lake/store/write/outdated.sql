@@ -6,7 +6,7 @@ from reading r
 join import_file l on l.shard_key = r.shard_key and l.reading_id = r.id and l.status in ('done', 'failed', 'cancelled')
 left join unnest(?::text[], ?::int[]) as v(format, reader) on v.format = r.format
 cross join (select ?::int as readers, ?::int as rules, ?::int as masking, ?::text[] as text_kinds) q
-where r.shard_key = ? and r.complete
+where r.shard_key = ? and (r.complete or r.head is not null)
   and (r.head is not null and r.reader_version < q.readers
        or (r.reader_version < v.reader or r.rejected > 0 and r.rules_version < q.rules or r.due < now())
           and (r.declined_reader, r.declined_rules) is distinct from (v.reader, q.rules)
