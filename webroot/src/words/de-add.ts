@@ -243,6 +243,7 @@ export const add: typeof import('./en-add').add = {
     'left-out-by-you': ['Von dir ausgelassen', 'Davon möchtest du aus dieser Datei nichts'],
     'deleted-by-you': ['Von dir gelöscht', 'Diese Zeit hast du endgültig gelöscht'],
     'value-too-long': ['Zu lang', 'Ein Wert oder eine Zeile überschreitet die Größengrenze'],
+    'element-too-large': ['Zu groß', 'Der Datensatz überschreitet die Größengrenze'],
     'value-too-deep': ['Zu tief verschachtelt', 'Ein Wert überschreitet die Verschachtelungsgrenze'],
     'cut-off': ['Abgeschnitten', 'Die Datei endet mittendrin'],
     'json-malformed': ['Beschädigt', 'Der Text der Datei ist hier kaputt'],

@@ -248,6 +248,7 @@ export const add = {
     'left-out-by-you': ['Left out by you', 'You want nothing of this kind from the file'],
     'deleted-by-you': ['Deleted by you', 'You have deleted this time for good'],
     'value-too-long': ['Too long', 'A value or row exceeds the size limit'],
+    'element-too-large': ['Too large', 'The record exceeds the size limit'],
     'value-too-deep': ['Nested too deeply', 'A value exceeds the nesting limit'],
     'cut-off': ['Cut off', 'The file ends in the middle of it'],
     'json-malformed': ['Damaged', 'The text of the file is broken here'],

@@ -118,7 +118,7 @@ final class ContentDispatcher {
     }
 
     private static Outcome read(FormatReader reader, Content content, PeekableInputStream in, Sink sink) {
-        var trackingSink = new DamageTrackingSink(sink);
+        var trackingSink = new DamageTrackingSink(sink, !reader.options().contains(ReadOptions.Option.ZONE));
         try {
             reader.read(content, trackingSink);
             if (trackingSink.damage().isEmpty() && !reader.readsWholeArchives()) {

@@ -1,5 +1,7 @@
 package datapunk.lake.formats;
 
+import datapunk.lake.model.PositionRecord;
+import datapunk.lake.model.RecordFlags;
 import datapunk.lake.model.SourceRecord;
 
 /** A sink that remembers whether the reader reported damage, and whether it said anything else. */
@@ -8,7 +10,11 @@ final class DamageTrackingSink implements Sink {
     private String damage = "";
     private boolean empty = true;
 
-    DamageTrackingSink(Sink sink) {
+    private boolean reportsUtc;
+
+    /** @param reportsUtc whether to report times that were taken as UTC, because the reader does not */
+    DamageTrackingSink(Sink sink, boolean reportsUtc) {
+        this.reportsUtc = reportsUtc;
         this.sink = sink;
     }
 
@@ -25,6 +31,10 @@ final class DamageTrackingSink implements Sink {
     @Override
     public void record(SourceRecord record) {
         empty = false;
+        if (reportsUtc && record instanceof PositionRecord fix && (fix.flags() & RecordFlags.TIME_ASSUMED_UTC) != 0) {
+            reportsUtc = false;
+            sink.assumed("Times without a zone were read as UTC.");
+        }
         sink.record(record);
     }
 

@@ -27,9 +27,11 @@ public record CsvHead(List<List<String>> rows) {
         if (Utf16ToUtf8InputStream.encodingOf(head::byteAt).isPresent()) {
             return false;
         }
+        int separators = 0;
         for (int i = 0; i < MOST_TESTED; i++) {
             int b = head.byteAt(i);
-            if (b < 0 || b == '\n' && i >= LEAST_TESTED) {
+            separators += b == ',' || b == ';' ? 1 : 0;
+            if (b < 0 || (b == '\n' && (i >= LEAST_TESTED || separators >= 2))) {
                 return false;
             }
             if (b < '\t' || b > '\r' && b < ' ') {

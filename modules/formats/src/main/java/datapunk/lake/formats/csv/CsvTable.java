@@ -165,7 +165,9 @@ public final class CsvTable {
             if (tooLong && sink != null) {
                 sink.reject("value-too-long", "", position(), fragment());
             }
-        } while (tooLong || rowEnd - rowStart < cells);
+        } while (tooLong
+                || rowEnd - rowStart < cells
+                || (cells == 1 && read(0, shown).isEmpty()));
         width = cells;
         return true;
     }

@@ -46,11 +46,12 @@ record ColumnName(String text) {
     /** Letters and digits only, in small letters and without accents. */
     static String simplified(String name) {
         var simple = new StringBuilder(name.length());
-        Normalizer.normalize(name, Normalizer.Form.NFKD)
-                .chars()
-                .filter(Character::isLetterOrDigit)
-                .map(Character::toLowerCase)
-                .forEach(c -> simple.append((char) c));
+        String plain = Normalizer.normalize(name, Normalizer.Form.NFKD);
+        for (int i = 0; i < plain.length(); i++) {
+            if (Character.isLetterOrDigit(plain.charAt(i))) {
+                simple.append(Character.toLowerCase(plain.charAt(i)));
+            }
+        }
         return simple.toString();
     }
 

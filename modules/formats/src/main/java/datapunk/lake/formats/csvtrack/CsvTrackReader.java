@@ -110,6 +110,11 @@ public final class CsvTrackReader implements FormatReader {
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
+        read(content, 0, sink);
+    }
+
+    /** Reads a table whose spreadsheet day numbers begin this many days after the usual 30 December 1899. */
+    public void read(Content content, int dayShift, Sink sink) throws IOException {
         ReadOptions options = content.options();
         byte[] start = content.bytes().readNBytes(START);
         Optional<TrackLayout> found = TrackLayout.of(start, options);
@@ -118,7 +123,7 @@ public final class CsvTrackReader implements FormatReader {
                     + (options.encoding().isPresent() ? " Check the encoding, or use --encoding auto." : ""));
             return;
         }
-        TrackLayout layout = found.get();
+        TrackLayout layout = found.get().withDayShift(dayShift);
         layout.assumptions().forEach(sink::assumed);
         InputStream all = new SequenceInputStream(new ByteArrayInputStream(start), content.bytes());
         DateOrder dates = layout.firstDates();

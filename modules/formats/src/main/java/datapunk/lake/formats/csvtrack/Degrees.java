@@ -2,6 +2,7 @@ package datapunk.lake.formats.csvtrack;
 
 import datapunk.lake.formats.csv.CsvCell;
 import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
 
 /**
  * Parses a latitude or longitude into units of 1e-9: a decimal number, also with a comma, with {@code N}, {@code S},
@@ -85,6 +86,13 @@ final class Degrees {
 
     /** Anything with letters or signs around up to three numbers: degrees, minutes and seconds. */
     private static long written(byte[] text, int from, int to) {
+        // Full-width digits and signs begin with this byte in UTF-8.
+        if (text[from] == (byte) 0xef) {
+            byte[] plain = Normalizer.normalize(
+                            new String(text, from, to - from, StandardCharsets.UTF_8), Normalizer.Form.NFKC)
+                    .getBytes(StandardCharsets.UTF_8);
+            return plain[0] == (byte) 0xef ? NONE : parse(plain, 0, plain.length);
+        }
         double value = 0;
         double unit = 1;
         int sign = 1;
@@ -105,7 +113,7 @@ final class Degrees {
                 at = end;
             } else {
                 switch (b) {
-                    case '-' -> sign = value == 0 ? -1 : sign;
+                    case '-' -> sign = value == 0 || at == to - 1 ? -1 : sign;
                     case 'S', 's', 'W', 'w' -> sign = -1;
                     case 'N', 'n', 'E', 'e', 'O', 'o', ' ', '+', ':', '\'', '"' -> {}
                     default -> {

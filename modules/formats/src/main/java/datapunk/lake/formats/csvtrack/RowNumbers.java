@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -16,6 +17,7 @@ final class RowNumbers {
     private static final Pattern POINT_GROUPS = Pattern.compile("[+-]?[1-9]\\d{0,2}(\\.\\d{3})+(,\\d*)?");
     private static final Pattern COMMA_GROUPS = Pattern.compile("[+-]?[1-9]\\d{0,2}(,\\d{2})*(,\\d{3})+(\\.\\d*)?");
     private static final Pattern GAPS = Pattern.compile("(?<=\\d)[ \u00a0\u202f\u2009'\u2019](?=\\d{3}(\\D|$))");
+    private static final Pattern UNIT = Pattern.compile("(?<=\\d) ?[\\p{L}/]+$");
     private static final List<Role> MEASURED = List.of(
             Role.ALTITUDE,
             Role.ACCURACY,
@@ -85,6 +87,8 @@ final class RowNumbers {
             return plain;
         }
         String text = GAPS.matcher(cell.text().replace('\u2212', '-')).replaceAll("");
+        Matcher unit = UNIT.matcher(text);
+        text = unit.find() && columns.isUnitOf(role, unit.group()) ? text.substring(0, unit.start()) : text;
         if (COMMA_GROUPS.matcher(text).matches() && !isDecimal(text, ',', role)) {
             text = text.replace(",", "");
         } else if (POINT_GROUPS.matcher(text).matches() && !isDecimal(text, '.', role)) {

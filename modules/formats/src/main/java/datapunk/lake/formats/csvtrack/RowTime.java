@@ -13,6 +13,7 @@ final class RowTime {
 
     private final int time;
     private final int date;
+    private final int name;
     private final TrackLayout.Dates dates;
     private final CsvTimestamp parser;
     private final CsvCell timeCell = new CsvCell();
@@ -35,6 +36,7 @@ final class RowTime {
         Role day = columns.has(own) ? own : Role.DATE;
         this.date = columns.of(day);
         this.time = columns.has(role) ? columns.of(role) : date;
+        this.name = columns.of(Role.NAME);
         this.dates = layout.dates();
         this.parser = new CsvTimestamp(dates.order());
         this.timeName = new ColumnName(columns.name(role));
@@ -55,6 +57,8 @@ final class RowTime {
         if (!(dates.serial() && readSerial()) && !readText()) {
             return false;
         }
+        // A named row with only a date is a place, also among fixes.
+        timeOfDay = timeOfDay || (dates.timesOfDay() && row.get(name).isEmpty());
         if (!zoned && timeOfDay && zone != null) {
             millis = zone.toInstant(millis, zoneName, row);
             zoned = !zone.assumedUtc();
@@ -81,8 +85,8 @@ final class RowTime {
         if (!SerialDays.isDate(day.number())) {
             return false;
         }
-        millis = SerialDays.date(day);
-        timeOfDay = dates.fractions() || millis % DAY_MILLIS != 0;
+        millis = SerialDays.date(day) + dates.dayShift() * DAY_MILLIS;
+        timeOfDay = dates.timesOfDay() || millis % DAY_MILLIS != 0;
         zoned = false;
         zoneName = "";
         if (dateCell.isEmpty() || timeCell.isEmpty()) {

@@ -89,9 +89,12 @@ final class TimeColumns {
         return !seconds && 2 * numbers.stream().filter(SerialDays::isDate).count() > numbers.size();
     }
 
-    /** Whether some day numbers have a fraction, so that a whole one means midnight. */
-    boolean hasFractions() {
-        return numbers().stream().anyMatch(n -> n % 1 > 0);
+    /** Whether the dates usually have a time of day; spreadsheets omit it at midnight. */
+    boolean hasTimesOfDay() {
+        List<String> values = values(firstColumn());
+        long timed =
+                values.stream().filter(text -> kind(text) == Kind.TIMESTAMP).count();
+        return numbers().stream().anyMatch(n -> n % 1 > 0) || (timed > 0 && 2 * timed >= values.size());
     }
 
     private List<Double> numbers() {

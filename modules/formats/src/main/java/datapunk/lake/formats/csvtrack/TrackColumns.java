@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Which column of a table says what, as far as their names tell. */
 final class TrackColumns {
@@ -46,6 +47,16 @@ final class TrackColumns {
     private static final List<String> PREFIXES =
             List.of("gps", "location", "position", "coords", "point", "geo", "begintrip", "start");
 
+    private static final int MOST_SPACES = 5;
+
+    /** The shortest parts of all names that a latitude or a whole position may have, except Y. */
+    private static final List<String> POSITION_PARTS = shortest(Stream.concat(
+                    Stream.of("coordy"),
+                    Stream.of(Role.LATITUDE, Role.POSITION, Role.POSITION_LONGITUDE_FIRST)
+                            .flatMap(role -> Stream.of(role.names())))
+            .map(ColumnName::simplified)
+            .toList());
+
     static {
         for (Role role : Role.values()) {
             String[] names = role.names();
@@ -64,6 +75,25 @@ final class TrackColumns {
         this.names = names;
         Arrays.fill(columns, NONE);
         Arrays.fill(factors, Double.NaN);
+    }
+
+    /** A quick test that most rows fail: whether {@link #of} could find a position among these names. */
+    static boolean mayNamePosition(List<String> names) {
+        for (String name : names) {
+            String simple = isName(name) && name.chars().filter(c -> c == ' ').count() <= MOST_SPACES
+                    ? ColumnName.simplified(name)
+                    : "";
+            for (String part : simple.isEmpty() ? List.<String>of() : POSITION_PARTS) {
+                if (simple.contains(part)) {
+                    return true;
+                }
+            }
+            if (simple.startsWith("y")
+                    || (simple.endsWith("y") && PREFIXES.contains(simple.substring(0, simple.length() - 1)))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The columns with these names. */
@@ -86,6 +116,12 @@ final class TrackColumns {
             columns.useIfMissing(Role.TIME, Role.STORED);
         }
         return columns;
+    }
+
+    private static List<String> shortest(List<String> names) {
+        return names.stream()
+                .filter(name -> names.stream().noneMatch(other -> !other.equals(name) && name.contains(other)))
+                .toList();
     }
 
     /** Gives a role to a column, or to none (-1). */
@@ -191,6 +227,13 @@ final class TrackColumns {
     /** What the numbers of a column are multiplied with to get SI units, or NaN when its name does not say. */
     double factor(Role role) {
         return factors[role.ordinal()];
+    }
+
+    /** Whether a text is the unit in which the lengths or speeds of a column are read. */
+    boolean isUnitOf(Role role, String text) {
+        double factor = Double.isNaN(factor(role)) && isLength(role) ? 1 : factor(role);
+        String simple = ColumnName.simplified(text);
+        return UNITS.stream().anyMatch(unit -> unit.ending.equals(simple) && unit.factor == factor);
     }
 
     /** The name of its column as the source states it, or an empty text. */

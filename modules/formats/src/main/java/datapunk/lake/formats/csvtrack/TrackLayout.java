@@ -36,9 +36,10 @@ record TrackLayout(
      * How dates are written.
      *
      * @param serial whether they are a spreadsheet's day numbers
-     * @param fractions whether such numbers include the time of day
+     * @param timesOfDay whether most include a time of day, so that one without means midnight
+     * @param dayShift days to add to day numbers
      */
-    record Dates(CsvTimestamp.Order order, boolean serial, boolean fractions) {}
+    record Dates(CsvTimestamp.Order order, boolean serial, boolean timesOfDay, int dayShift) {}
 
     /** A position in degrees. */
     record Origin(double lon, double lat) {}
@@ -47,6 +48,9 @@ record TrackLayout(
     static Optional<TrackLayout> of(byte[] start, ReadOptions options) throws IOException {
         CsvTable table = CsvTable.of(new ByteArrayInputStream(start), options, null);
         for (int preamble = 0; preamble <= MOST_PREAMBLE && table.nextAsColumns(); preamble++) {
+            if (!TrackColumns.mayNamePosition(table.columns())) {
+                continue;
+            }
             TrackColumns columns = TrackColumns.of(table.columns());
             if (columns.havePositions() || columns.hasOnlyXy()) {
                 Optional<TrackLayout> layout = of(columns, new FirstRows(start, preamble, options));
@@ -75,9 +79,9 @@ record TrackLayout(
         var times = new TimeColumns(columns, rows, assumptions);
         times.resolve();
         if (times.hasSerialDays()) {
-            assumptions.add("Assumed that the dates are spreadsheet day numbers (days since 1899-12-30).");
+            assumptions.add("Assumed that the dates are spreadsheet day numbers.");
         }
-        var dates = new Dates(CsvTimestamp.Order.DAY_MONTH_YEAR, times.hasSerialDays(), times.hasFractions());
+        var dates = new Dates(CsvTimestamp.Order.DAY_MONTH_YEAR, times.hasSerialDays(), times.hasTimesOfDay(), 0);
         var layout = new TrackLayout(columns, rows, notation, dates, origin.orElse(new Origin(0, 0)), assumptions);
         return !xy || layout.with(layout.firstDates().best()).isTrack() ? Optional.of(layout) : Optional.empty();
     }
@@ -85,7 +89,23 @@ record TrackLayout(
     /** The same layout with another order of dates. */
     TrackLayout with(CsvTimestamp.Order order) {
         return new TrackLayout(
-                columns, rows, notation, new Dates(order, dates.serial, dates.fractions), origin, assumptions);
+                columns,
+                rows,
+                notation,
+                new Dates(order, dates.serial, dates.timesOfDay, dates.dayShift),
+                origin,
+                assumptions);
+    }
+
+    /** The same layout with day numbers that begin this many days later. */
+    TrackLayout withDayShift(int days) {
+        return new TrackLayout(
+                columns,
+                rows,
+                notation,
+                new Dates(dates.order, dates.serial, dates.timesOfDay, days),
+                origin,
+                assumptions);
     }
 
     /** What the first rows say about the order of dates. */

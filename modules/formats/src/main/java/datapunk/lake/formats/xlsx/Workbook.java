@@ -108,6 +108,11 @@ final class Workbook implements Closeable {
         }
     }
 
+    /** Days from 30 December 1899 to its day zero. */
+    int dayShift() {
+        return book.isDate1904() ? 1462 : 0;
+    }
+
     List<Sheet> sheets() {
         return book.getSheets().toList();
     }

@@ -90,7 +90,7 @@ public final class XlsxReader implements FormatReader {
                 ContentHead head = workbook.head(sheet);
                 if (tables.certainty(head) > 0) {
                     sink.count("sheets");
-                    tables.read(Content.of(workbook.csv(sheet)).with(content.options()), sink);
+                    tables.read(Content.of(workbook.csv(sheet)).with(content.options()), workbook.dayShift(), sink);
                 } else if (!head.text().isBlank()) {
                     skipped.add('"' + sheet.getName() + '"');
                 }

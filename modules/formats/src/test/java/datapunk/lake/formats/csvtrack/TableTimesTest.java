@@ -9,6 +9,7 @@ import datapunk.lake.formats.ContentVisitor.Outcome;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.RecordingVisitor;
 import datapunk.lake.formats.TestArchives;
+import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Span;
 import java.time.Instant;
@@ -91,6 +92,7 @@ final class TableTimesTest {
         time;timezone       | 2021-07-03T23:30:00Z;Europe/Berlin         | Munich   | 2021-07-03T23:30 | -
         time UTC;timezone   | 2021-07-03 23:30:00;Europe/Berlin          | Munich   | 2021-07-03T23:30 | -
         time;zone           | 2021-07-03 23:30:00;3                      | Munich   | 2021-07-03T23:30 | assumed UTC
+        Local Time          | 2021-07-04 & 2021-07-04 00:01              | Munich   | 2021-07-03T22:00 | zone of each position
         time UTC            | 44289.5                                    | Munich   | 2021-04-03T12:00 | spreadsheet
         time UTC            | 44289 & 44289,25                           | Munich   | 2021-04-03T00:00 | spreadsheet
         Local Time          | 44289.41667                                | Munich   | 2021-04-03T08:00 | spreadsheet
@@ -167,6 +169,15 @@ final class TableTimesTest {
     void secondsOfTheDayAreNoSpreadsheetDates() {
         String rows = "43200&43201&43202&43203&43204&43205&43206&43207&43208&43209";
         assertEquals(10, read("time", rows, "Munich", Map.of()).rejects.size());
+    }
+
+    @Test
+    void aReaderWithoutTheZoneOptionStillReportsUtc() {
+        String json = "{\"locations\":[{\"latitudeE7\":1,\"longitudeE7\":2,\"timestamp\":\"2021-07-03T23:30:00\"}]}";
+        RecordingVisitor visitor = RecordingVisitor.of(json.getBytes(UTF_8));
+        assertEquals(
+                List.of(ZonelessTimes.READ_AS_UTC),
+                visitor.sinks.values().iterator().next().assumptions);
     }
 
     private static String longTable() {

@@ -78,13 +78,26 @@ final class TableVariantsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"4.81371E+01;1.15751E+01", "4,81371E+01;1,15751e1", "481371e-4;+11.5751"})
-    void coordinatesMayHaveExponents(String position) {
+    @ValueSource(
+            strings = {
+                "4.81371E+01;1.15751E+01",
+                "4,81371E+01;1,15751e1",
+                "481371e-4;+11.5751",
+                "４８．１３７１;11.5751\n  ",
+                "48.1371;11.5751;\u001b[0m"
+            })
+    void coordinatesMayHaveExponentsAndOddCharacters(String position) {
         assertMunich(read("time;lat;lon\n" + TIME + ";" + position + "\n"));
     }
 
     @Test
     void exponentsAndTypographicMinusSignsKeepTheirMeaning() {
+        assertEquals(
+                -33_500_000_000L,
+                read("time;lat;lon\n" + TIME + ";33.5-;1.5\n")
+                        .positions()
+                        .getFirst()
+                        .latE9());
         assertMunich(read("time;wkt\n" + TIME + ";POINT (1.15751E+01 4.81371e1)\n"));
         assertEquals(
                 -33_500_000_000L,
@@ -105,6 +118,7 @@ final class TableVariantsTest {
         39,7391 | 1 519,5   | 7      | 1519.5
         39.7391 | 1'519.5   | 7      | 1519.5
         39.7391 | 1,519     | 519,25 | 1.519
+        39.7391 | 1,519.5 m | 7      | 1519.5
         39.7391 | 0,519     | 7      | 0.519
         39.7391 | 1.5195E+3 | 7      | 1519.5
         """)

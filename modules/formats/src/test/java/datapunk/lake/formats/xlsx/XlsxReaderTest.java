@@ -86,6 +86,18 @@ final class XlsxReaderTest {
     }
 
     @Test
+    void dayNumbersWithoutADateFormatFollowTheDateSystem() throws IOException {
+        Map<String, String> parts = parts();
+        parts.computeIfPresent(
+                SHEET, (_, sheet) -> sheet.replace(" s=\"1\"", "").replace("44289", "42827"));
+        parts.computeIfPresent(
+                "xl/workbook.xml", (_, book) -> book.replaceFirst("<workbookPr\\b", "<workbookPr date1904=\"1\" "));
+        assertEquals(
+                TRACK,
+                times(RecordingVisitor.of(zip(List.copyOf(parts.entrySet()))).all()));
+    }
+
+    @Test
     void aFolderNamedXlIsStillAnArchive() {
         byte[] zip = TestArchives.zip("xl/", "", "xl/Records.json", TestArchives.records(3));
         assertEquals(3, RecordingVisitor.of(zip).all().positions().size());
