@@ -44,7 +44,7 @@ class ReadOptionsPageIT extends BrowserTestCase {
             assertEquals(
                     "2021-03-04",
                     session.page.evaluate(
-                            "async () => (await (await fetch('/api/sources')).json()).sources[0].first.slice(0, 10)"));
+                            "async () => (await (await fetch('/api/summary')).json()).first.slice(0, 10)"));
         }
     }
 }

@@ -52,10 +52,8 @@ public final class CsvTable {
     private boolean ended;
     private int openQuotes;
     private boolean tooLong;
-    /** Bytes of a row that is too long which are no longer in the buffer. */
-    private long dropped;
-    /** Number of cells in the previous row. */
-    private int width;
+    private long dropped; // bytes of a row that is too long which are no longer in the buffer
+    private int width; // cells in the previous row
 
     private int[] cellEnds = new int[32];
     private int cells;
