@@ -3,6 +3,7 @@ package datapunk.lake.app.browser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Locator;
+import datapunk.lake.app.client.LakeClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,10 +42,14 @@ class ReadOptionsPageIT extends BrowserTestCase {
             form.getByLabel("Date order").selectOption("mdy");
             session.button("Apply").click();
             session.awaitText("Read with: Month/day/year, Asia/Tokyo");
-            assertEquals(
-                    "2021-03-04",
-                    session.page.evaluate(
-                            "async () => (await (await fetch('/api/summary')).json()).first.slice(0, 10)"));
+            session.page
+                    .locator("[data-testid=ledger] h2")
+                    .getByText("1 point,")
+                    .waitFor();
+        }
+        try (LakeClient client = lake.client()) {
+            assertEquals("2021-03-04T03:00:00Z", client.summary().getString("first"));
+            assertEquals("2021-03-04T03:00:00Z", client.summary().getString("last"));
         }
     }
 }

@@ -124,7 +124,7 @@ final class CsvEncoding {
             boolean last = words[i + 1] == ' ';
             boolean letter = switch (words[i] & 0xff) {
                 case 0xb9, 0xbe, 0xbf, 0x9d, 0x9f -> inside;
-                case 0xb3 -> !last || inside && words[i - 1] != 'm';
+                case 0xb3 -> !last || (inside && words[i - 1] != 'm');
                 case 0xa3, 0xaf, 0x8f -> !last;
                 default -> false;
             };

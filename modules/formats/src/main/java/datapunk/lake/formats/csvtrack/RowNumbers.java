@@ -31,15 +31,15 @@ final class RowNumbers {
             Role.TEMPERATURE);
 
     private final TrackColumns columns;
-    /** By role, the character that separates thousands; 0 where neither point nor comma does. */
-    private final byte[] grouping = new byte[Role.values().length];
+    /** By role, the character that separates thousands; absent where neither point nor comma does. */
+    private final Map<Role, Byte> grouping = new EnumMap<>(Role.class);
 
     private final Map<Role, String> unreadable = new EnumMap<>(Role.class);
     private final CsvCell cell = new CsvCell();
 
     RowNumbers(TrackColumns columns, FirstRows rows) throws IOException {
         this.columns = columns;
-        byte[] decimal = new byte[grouping.length];
+        Map<Role, Byte> decimal = new EnumMap<>(Role.class);
         byte ofTable = 0;
         CsvTable table = rows.table();
         for (int i = 0; i < FirstRows.MOST && table.next(); i++) {
@@ -51,14 +51,17 @@ final class RowNumbers {
                                 : latitude.contains(",") ? ',' : 0);
             }
             for (Role role : MEASURED) {
-                if (decimal[role.ordinal()] == 0 && columns.has(role)) {
-                    decimal[role.ordinal()] = decimalMark(table.get(columns.of(role)));
+                if (!decimal.containsKey(role) && columns.has(role)) {
+                    byte mark = decimalMark(table.get(columns.of(role)));
+                    decimal.compute(role, (_, _) -> mark == 0 ? null : mark);
                 }
             }
         }
         for (Role role : MEASURED) {
-            byte mark = decimal[role.ordinal()] == 0 ? ofTable : decimal[role.ordinal()];
-            grouping[role.ordinal()] = (byte) (mark == 0 ? 0 : mark == '.' ? ',' : '.');
+            byte mark = decimal.getOrDefault(role, ofTable);
+            if (mark != 0) {
+                grouping.put(role, (byte) (mark == '.' ? ',' : '.'));
+            }
         }
     }
 
@@ -82,7 +85,7 @@ final class RowNumbers {
             return Double.NaN;
         }
         double plain = cell.number();
-        boolean grouped = cell.length() > 4 && cell.bytes()[cell.to() - 4] == grouping[role.ordinal()];
+        boolean grouped = cell.length() > 4 && cell.bytes()[cell.to() - 4] == grouping.getOrDefault(role, (byte) 0);
         if (!grouped && !Double.isNaN(plain)) {
             return plain;
         }
@@ -103,7 +106,7 @@ final class RowNumbers {
 
     /** Whether the only mark in a text is this column's decimal mark. */
     private boolean isDecimal(String text, char mark, Role role) {
-        return grouping[role.ordinal()] != mark
+        return grouping.getOrDefault(role, (byte) 0) != mark
                 && text.chars().filter(c -> c == '.' || c == ',').count() == 1;
     }
 

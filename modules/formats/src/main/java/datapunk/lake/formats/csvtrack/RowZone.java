@@ -111,7 +111,7 @@ final class RowZone {
         this.title = telling.text();
     }
 
-    /** The instant of a wall-clock time in this row. @param name the zone name in its cell, or empty */
+    /** The instant of a wall-clock time in this row. {@code name} is the zone name in its cell, or empty. */
     long toInstant(long wallClock, String name, CsvTable row) {
         assumedUtc = false;
         ZoneId zone = zone(wallClock, name, row);

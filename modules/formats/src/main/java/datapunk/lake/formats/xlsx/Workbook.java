@@ -99,7 +99,7 @@ final class Workbook implements Closeable {
         }
     }
 
-    /** Runs a step of the library. @param why the message of any failure */
+    /** Runs a step of the library; any failure gets {@code why} as its message. */
     static <T> T explained(String why, UnpackGuard.Step<T> step) throws IOException {
         try {
             return UnpackGuard.wrapFailures(step);

@@ -36,7 +36,7 @@ final class TableTimesTest {
             "Delhi", "28.61;77.21",
             "Beijing", "39.9;116.4");
 
-    /** Reads a table whose rows all have the position of a place. @param rows separated by "&" */
+    /** Reads a table whose rows all have the position of a place. An ampersand separates the rows. */
     private static CollectingSink read(String names, String rows, String place, Map<String, String> options) {
         String table = Arrays.stream(rows.split("&", -1))
                 .map(row -> row.strip() + ";" + PLACES.get(place) + "\n")

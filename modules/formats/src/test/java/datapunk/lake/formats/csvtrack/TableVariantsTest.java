@@ -233,7 +233,7 @@ final class TableVariantsTest {
     void anAccelerometerIsNoTrack() {
         var table = new StringBuilder("time,x,y,z\n");
         for (int i = 0; i < 20; i++) {
-            table.append(1_617_444_000_000L + 20 * i)
+            table.append(1_617_444_000_000L + 20L * i)
                     .append(',')
                     .append(Math.sin(i))
                     .append(",0.25,9.81\n");
