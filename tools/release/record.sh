@@ -29,10 +29,10 @@ until grep -q 'access token' "$LAKE_DATA.log" && curl -fs "$url/health/ready" >/
 done
 token=$(sed -n '/access token.*:$/{n;s/ //gp;}' "$LAKE_DATA.log")
 
-cp -R "$here/data" "$LAKE_DATA/input"
+cp -R "$here/input" "$LAKE_DATA/input"
 lake import "$LAKE_DATA/input/Records.json" "$LAKE_DATA/input/mail.mbox"
-upload=$(api /api/uploads --json "{\"name\":\"run.gpx\",\"size\":$(wc -c <"$here/data/run.gpx")}" | first_id)
-api "/api/uploads/$upload?offset=0" -X PATCH -H 'Content-Type: application/octet-stream' --data-binary "@$here/data/run.gpx"
+upload=$(api /api/uploads --json "{\"name\":\"run.gpx\",\"size\":$(wc -c <"$here/input/run.gpx")}" | first_id)
+api "/api/uploads/$upload?offset=0" -X PATCH -H 'Content-Type: application/octet-stream' --data-binary "@$here/input/run.gpx"
 import=$(api /api/imports --json "{\"uploads\":[{\"id\":\"$upload\"}]}" | first_id)
 while api "/api/imports/$import" | grep -Eq '^\{"id":"[^"]*","status":"(queued|running)"'; do sleep 1; done
 lake devices add Phone --app owntracks "--key=$key" >/dev/null

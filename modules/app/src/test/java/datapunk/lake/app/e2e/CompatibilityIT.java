@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The backup of each release opens whole, and all that the release offered is still there; see tools/release. */
 class CompatibilityIT {
-    private static final Path INPUT = Path.of("../../tools/release/data");
+    private static final Path INPUT = Path.of("../../tools/release/input");
 
     @TempDir
     Path folder;

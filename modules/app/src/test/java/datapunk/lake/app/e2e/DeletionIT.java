@@ -78,8 +78,16 @@ class DeletionIT {
                 "Takeout/Google Photos/Japan/a.jpg.json",
                 sidecar("a.jpg", START.plusSeconds(1200)),
                 "Takeout/Mail/all.mbox",
-                "From a@example.org Sat Oct 12 09:30:00 2019\nFrom: a@example.org\nTo: b@example.org\nSubject: Hello\n"
-                        + "Date: Sat, 12 Oct 2019 09:30:00 +0000\nMessage-ID: <1@example.org>\n\nSee you.\n");
+                """
+                From a@example.org Sat Oct 12 09:30:00 2019
+                From: a@example.org
+                To: b@example.org
+                Subject: Hello
+                Date: Sat, 12 Oct 2019 09:30:00 +0000
+                Message-ID: <1@example.org>
+
+                See you.
+                """);
     }
 
     private JsonObject deletion(String originals) {

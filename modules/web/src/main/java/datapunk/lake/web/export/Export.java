@@ -10,6 +10,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -105,16 +106,17 @@ public final class Export {
     }
 
     private Future<Page> parse(Answer answer) {
-        return vertx.executeBlocking(
-                () -> {
-                    JsonObject json = answer.body().buffer().toJsonObject();
-                    JsonArray list = json.getJsonArray(name);
-                    return new Page(
-                            IntStream.range(0, list.size())
-                                    .mapToObj(list::getJsonObject)
-                                    .toList(),
-                            Optional.ofNullable(json.getString("next")));
-                },
-                false);
+        return vertx.<Page>executeBlocking(
+                        () -> {
+                            JsonObject json = answer.body().buffer().toJsonObject();
+                            JsonArray list = json.getJsonArray(name);
+                            return new Page(
+                                    IntStream.range(0, list.size())
+                                            .mapToObj(list::getJsonObject)
+                                            .toList(),
+                                    Optional.ofNullable(json.getString("next")));
+                        },
+                        false)
+                .map(Objects::requireNonNull);
     }
 }

@@ -5,6 +5,7 @@ import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.app.run.RunningProcess;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -40,7 +41,7 @@ public final class GlobalOptions {
 
     /** Asks a yes-or-no question at the terminal; anything but yes is no. */
     public boolean confirms(String question) {
-        String answer = System.console().readLine("%s [y/N] ", TextFormat.printable(question));
+        String answer = Objects.requireNonNull(System.console()).readLine("%s [y/N] ", TextFormat.printable(question));
         return answer != null && answer.strip().matches("(?i)y|yes");
     }
 
