@@ -20,6 +20,7 @@ final class RowPosition {
     private long lat;
     private String rejectReason = "";
     private String rejectField = "";
+    private String assumption = "";
     /** Longitude and latitude of each point of a line, in 1e-9 degrees. */
     private long[] line = new long[64];
 
@@ -57,8 +58,24 @@ final class RowPosition {
         row.read(columns.of(hemisphere), side);
         byte letter = side.isEmpty() ? 0 : side.bytes()[side.from()];
         boolean opposite = letter == 'S' || letter == 's' || letter == 'W' || letter == 'w';
+        if (role == longitude && (isO(letter) || isO(cell.bytes()[cell.from()]) || isO(cell.bytes()[cell.to() - 1]))) {
+            boolean west = columns.name(role).matches("(?is).*longitud(ine)?\\b.*");
+            assumption = "Assumed that O in a longitude means "
+                    + (west ? "west. For east, write E." : "east. For west, write W.");
+            opposite = west;
+        }
         long degrees = notation.degrees(value);
         return opposite ? -Math.abs(degrees) : degrees;
+    }
+
+    /** East in German and Dutch, west in the Romance languages. */
+    private static boolean isO(byte letter) {
+        return letter == 'O' || letter == 'o';
+    }
+
+    /** What was guessed about the rows so far, or empty. */
+    String assumption() {
+        return assumption;
     }
 
     private boolean check() {

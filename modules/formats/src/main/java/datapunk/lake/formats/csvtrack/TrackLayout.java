@@ -71,7 +71,11 @@ record TrackLayout(
             assumptions.add("Assumed that X is the longitude and Y the latitude, in degrees.");
         }
         Notation notation = xy ? Notation.DEGREES : notation(columns, rows);
-        Optional<Origin> origin = origin(new RowPosition(columns, notation), rows);
+        var position = new RowPosition(columns, notation);
+        Optional<Origin> origin = origin(position, rows);
+        if (!position.assumption().isEmpty()) {
+            assumptions.add(position.assumption());
+        }
         if (origin.isEmpty()
                 && (xy || columns.hasJoinedPosition() || rows.table().next())) {
             return Optional.empty();

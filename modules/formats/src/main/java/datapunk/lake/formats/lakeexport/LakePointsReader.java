@@ -81,7 +81,7 @@ public final class LakePointsReader implements FormatReader {
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        CsvTable table = CsvTable.of(content.bytes());
+        CsvTable table = CsvTable.of(content, sink);
         if (!table.nextAsColumns() || !table.columns().containsAll(COLUMNS)) {
             sink.partial("This table does not have the columns of the lake's export.");
             return;

@@ -58,6 +58,15 @@ final class TableTimesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"latitud;longitud, -3700000000, west", "Breite;Länge, 3700000000, east", "lat;lon, 3700000000, east"})
+    void theLetterOFollowsTheLanguageOfTheColumnAndIsReported(String names, long longitude, String side) {
+        byte[] table = (names + ";time\n40.4 N;3.7 O;2021-04-03T10:00:00Z\n").getBytes(UTF_8);
+        CollectingSink sink = CollectingSink.of(new CsvTrackReader(), table, ReadOptions.NONE);
+        assertEquals(longitude, sink.positions().getFirst().lonE9());
+        assertTrue(String.join(" ", sink.assumptions).contains("means " + side), sink.assumptions::toString);
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         time                | 2021-07-03 23:30:00                        | Munich   | 2021-07-03T23:30 | assumed UTC
         time UTC            | 2021-07-03 23:30:00                        | Munich   | 2021-07-03T23:30 | -
