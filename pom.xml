@@ -66,6 +66,7 @@
     <slf4j.version>2.0.17</slf4j.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <fastexcel.version>0.20.2</fastexcel.version>
+    <juniversalchardet.version>2.5.0</juniversalchardet.version>
     <xz.version>1.12</xz.version>
     <caffeine-simulator.version>3.2.4</caffeine-simulator.version>
     <lake.test.args/>
@@ -166,6 +167,11 @@
         <groupId>org.dhatim</groupId>
         <artifactId>fastexcel-reader</artifactId>
         <version>${fastexcel.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.albfernandez</groupId>
+        <artifactId>juniversalchardet</artifactId>
+        <version>${juniversalchardet.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jsoup</groupId>

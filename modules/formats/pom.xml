@@ -46,7 +46,6 @@
     <dependency>
       <groupId>com.github.albfernandez</groupId>
       <artifactId>juniversalchardet</artifactId>
-      <version>2.5.0</version>
     </dependency>
     <dependency>
       <groupId>com.drewnoakes</groupId>

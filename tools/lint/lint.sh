@@ -31,10 +31,13 @@ error_prone() {
     set -- "$@" "-J--add-opens=jdk.compiler/com.sun.tools.javac.$package=ALL-UNNAMED"
   done
   "$JAVA_HOME/bin/javac" "$@" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC \
-    -Werror -Xmaxwarns 1000 -proc:none -implicit:none -parameters -encoding UTF-8 -d "$work/classes" \
+    -Xmaxwarns 1000 -proc:none -implicit:none -parameters -encoding UTF-8 -d "$work/classes" \
     -XDcompilePolicy=simple --should-stop=ifError=FLOW -XDaddTypeAnnotationsToSymbol=true \
     -processorpath "$(cat "$work/processor.classpath")" -Xplugin:ErrorProne \
-    "@$work/options" "@$work/files"
+    "@$work/options" "@$work/files" 2>"$work/javac.log" || echo "error: javac failed" >>"$work/javac.log"
+  cat "$work/javac.log" >&2
+  # Not -Werror, which would stop at the first class with a warning.
+  ! grep -Eq '(^|: )(warning|error): ' "$work/javac.log"
 }
 
 failed=
