@@ -84,6 +84,8 @@ public final class DeletionText {
                             case "photos" -> "photo record";
                             case "mail" -> "message";
                             case "documents" -> "document";
+                            case "appointments" -> "appointment";
+                            case "contacts" -> "contact";
                             case "devices" -> "device record";
                             case "unread" -> "unread or partly read file";
                             default -> group + " record";

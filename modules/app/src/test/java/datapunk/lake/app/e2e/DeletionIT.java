@@ -4,15 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.e2e.LakeHttp.Upload;
+import datapunk.lake.model.hash.Sha256;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -186,6 +191,24 @@ class DeletionIT {
                 DatabaseContent.number(
                         lake.database(),
                         "select count(*) from item where geom is not null or attributes::text ~ 'itude|35[.]3'"));
+    }
+
+    @Test
+    void anotherAccountSeesAndRemovesNothingOfMine() throws IOException, SQLException {
+        http.upload(new Upload(takeout()));
+        try (var connection = lake.database().connect();
+                var account = connection.prepareStatement(
+                        "insert into account (shard_key, name, token_hash) values (2, 'other', ?)")) {
+            account.setString(1, new Sha256().add("other-token").hex());
+            account.executeUpdate();
+        }
+        try (var other = new LakeClient(lake.request("").build().uri(), "other-token")) {
+            assertEquals(Optional.empty(), other.zoneAt(LocalDateTime.of(2019, 10, 12, 18, 30)));
+            assertEquals(List.of(), actions(other.previewDeletion(deletion("drop"))));
+            assertEquals(0, other.delete(deletion("drop")).getLong("observations"));
+        }
+        assertEquals(List.of("takeout.zip keep"), actions(lake.client.previewDeletion(deletion("auto"))));
+        assertEquals(120, lake.client.summary().getLong("fixes"));
     }
 
     @Test

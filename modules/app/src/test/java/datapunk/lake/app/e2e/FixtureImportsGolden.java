@@ -10,7 +10,10 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -134,6 +137,39 @@ class FixtureImportsGolden {
 
     private static Instant instant(JsonObject summary, String name) {
         return Instant.parse(summary.getString(name));
+    }
+
+    /** Small files of one format share a line of the ledger, which has the sum of their counts. */
+    @Test
+    void allFixturesInOneImportHaveTheirCounts() {
+        JsonObject ledger = lake.load(Fixtures.folder());
+        try {
+            Map<String, JsonObject> lines = Balance.files(ledger).stream()
+                    .collect(Collectors.toMap(line -> line.getString("path").split("/", 2)[1], line -> line));
+            Map<String, Map<String, Long>> sums = new TreeMap<>();
+            for (Fixture fixture : Fixtures.all()) {
+                if (Set.of("archive", "kmz", "google-decoy").contains(fixture.format())) {
+                    continue;
+                }
+                JsonObject own =
+                        lines.get(Fixtures.folder().relativize(fixture.file()).toString());
+                if (own != null) {
+                    elements(fixture, own);
+                    continue;
+                }
+                Map<String, Long> sum = sums.computeIfAbsent(fixture.format(), _ -> new TreeMap<>());
+                fixture.expected().forEach((name, count) -> {
+                    if (count instanceof Long number && !COMPUTED.contains(name)) {
+                        sum.merge(name, number, Long::sum);
+                    }
+                });
+            }
+            sums.forEach((format, sum) -> elements(
+                    new Fixture(format, Fixtures.folder(), "", "", Map.copyOf(sum)), lines.get("* (" + format + ")")));
+        } finally {
+            lake.client.undo(ledger.getString("id"));
+        }
+        assertEquals(empty, lake.content());
     }
 
     @Test
