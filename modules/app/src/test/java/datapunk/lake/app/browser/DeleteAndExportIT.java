@@ -33,12 +33,11 @@ class DeleteAndExportIT extends BrowserTestCase {
     private static Path takeout(Path file) throws IOException {
         String records = IntStream.range(0, POINTS)
                 .mapToObj(i -> """
-                        {"latitudeE7": %d, "longitudeE7": 1395500000, "accuracy": 10, "deviceTag": 7, "timestamp": "%s"}"""
-                        .formatted(353_190_000 + 15_000 * Math.clamp(i - 60, 0, 10) + i, MORNING.plusSeconds(120L * i)))
+                        {"latitudeE7": %d, "longitudeE7": 1395500000, "accuracy": 10, "deviceTag": 7, "timestamp": "%s"}""".formatted(
+                                353_190_000 + 15_000 * Math.clamp(i - 60, 0, 10) + i, MORNING.plusSeconds(120L * i)))
                 .collect(Collectors.joining(",", "{\"locations\": [", "]}"));
         String sidecar = """
-                {"title": "a.jpg", "photoTakenTime": {"timestamp": "%d"}, "geoData": {"latitude": 35.319, "longitude": 139.55}}"""
-                .formatted(MORNING.plusSeconds(1800).getEpochSecond());
+                {"title": "a.jpg", "photoTakenTime": {"timestamp": "%d"}, "geoData": {"latitude": 35.319, "longitude": 139.55}}""".formatted(MORNING.plusSeconds(1800).getEpochSecond());
         try (var zip = new ZipOutputStream(Files.newOutputStream(file))) {
             zip.putNextEntry(new ZipEntry("Takeout/Records.json"));
             zip.write(records.getBytes(StandardCharsets.UTF_8));
@@ -53,18 +52,28 @@ class DeleteAndExportIT extends BrowserTestCase {
         try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP);
                 var client = lake.client()) {
             session.go("#/add").drop(takeout(folder.resolve("takeout.zip")));
-            session.page.locator("[data-testid=ledger][data-status=done]").first().waitFor();
+            session.page
+                    .locator("[data-testid=ledger][data-status=done]")
+                    .first()
+                    .waitFor();
 
             session.go("#/settings").button("Export").click();
             session.page.getByLabel("Every point").check();
-            Download download = session.page.waitForDownload(() -> session.byTestId("save-export").click());
+            Download download = session.page.waitForDownload(
+                    () -> session.byTestId("save-export").click());
             Path export = folder.resolve("points.csv");
             download.saveAs(export);
             String id = client.startImport(List.of(export));
-            Await.until("the export is imported", () -> client.ledger(id).getString("status").equals("done"));
+            Await.until(
+                    "the export is imported",
+                    () -> client.ledger(id).getString("status").equals("done"));
             assertEquals(POINTS, client.ledger(id).getLong("duplicate"));
 
-            session.go("#/day/2019-10-12").byTestId("story").locator("li.stay strong").first().click();
+            session.go("#/day/2019-10-12")
+                    .byTestId("story")
+                    .locator("li.stay strong")
+                    .first()
+                    .click();
             session.page.getByRole(AriaRole.MENUITEM).last().click();
             Locator preview = session.byTestId("deletion-preview");
             preview.getByText("Kept. It still contains these positions.").waitFor();
@@ -80,7 +89,9 @@ class DeleteAndExportIT extends BrowserTestCase {
             session.byTestId("do").click();
             session.awaitText("The positions are still in points.csv.");
             assertTrue(client.summary().getLong("fixes") < POINTS - 50);
-            Await.until("the upload is gone", () -> client.importList().getJsonObject("originals").getLong("files") == 0);
+            Await.until(
+                    "the upload is gone",
+                    () -> client.importList().getJsonObject("originals").getLong("files") == 0);
         }
     }
 }

@@ -8,7 +8,6 @@ import datapunk.lake.formats.media.CaptureTime.Source;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 
 /** Reads time and caption from IPTC, which agencies and older photo managers write. */
 final class Iptc {
@@ -21,7 +20,7 @@ final class Iptc {
     /** Adds an APP13 segment of a JPEG file, which is a list of Photoshop resources. */
     static void read(ByteBuffer segment, MediaFacts facts) {
         int start = PHOTOSHOP.length;
-        if (segment.limit() < start || !Arrays.equals(segment.array(), 0, start, PHOTOSHOP, 0, start)) {
+        if (segment.limit() < start || !segment.slice(0, start).equals(ByteBuffer.wrap(PHOTOSHOP))) {
             return;
         }
         try {
@@ -33,8 +32,9 @@ final class Iptc {
                 int length = segment.getInt();
                 if (type == IPTC) {
                     var metadata = new Metadata();
-                    var bytes = new SequentialByteArrayReader(segment.array(), segment.position());
-                    new IptcReader().extract(bytes, metadata, Math.min(length, segment.remaining()));
+                    byte[] records = new byte[Math.clamp(length, 0, segment.remaining())];
+                    segment.get(segment.position(), records);
+                    new IptcReader().extract(new SequentialByteArrayReader(records), metadata, records.length);
                     add(metadata, facts);
                 }
                 segment.position(Math.addExact(segment.position(), Math.max(0, length + (length & 1))));
