@@ -12,6 +12,7 @@ import datapunk.lake.store.timeline.FillingRows.Filled;
 import datapunk.lake.timeline.track.Filling;
 import datapunk.lake.timeline.track.Motion;
 import datapunk.lake.timeline.track.Track;
+import datapunk.lake.timeline.track.TrackMerger;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -77,7 +78,7 @@ final class FixTracks {
                         }
                     }
                 });
-        return own.completedBy(completing.values());
+        return TrackMerger.merge(own, completing.values());
     }
 
     /** An empty track. A file may name any number of devices; those beyond the highest number share it. */

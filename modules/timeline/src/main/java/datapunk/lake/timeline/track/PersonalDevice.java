@@ -168,6 +168,6 @@ public final class PersonalDevice {
                 }
             }
         });
-        return own.completedBy(others.values());
+        return TrackMerger.merge(own, others.values());
     }
 }

@@ -84,6 +84,6 @@ final class Recordings {
                 return false;
             }
         }
-        return phone.isNear(from, watch, first) && phone.isNear(to, watch, end - 1);
+        return TrackMerger.isNear(phone, from, watch, first) && TrackMerger.isNear(phone, to, watch, end - 1);
     }
 }

@@ -1,18 +1,12 @@
 package datapunk.lake.timeline.track;
 
 import java.util.Arrays;
-import java.util.Collection;
 
 /** Fixes of a person in the order of time, as columns. */
 public final class Track {
     private static final double RADIANS_PER_E7 = Math.PI / 180 / 1e7;
     /** When a device is silent for longer, nobody knows what happened; seconds. */
     public static final double SILENCE = 36 * 3600;
-
-    /** Shorter silences are not filled from another device, milliseconds. */
-    private static final long LEAST_SILENCE = 3_600_000;
-    /** Two devices that are farther apart are not both with the person, metres. */
-    private static final double SAME_PLACE = 1000;
 
     private static final double USUAL_ACCURACY = 25;
     private static final long DAY = 86_400_000;
@@ -109,49 +103,6 @@ public final class Track {
         for (int i = size - fixes; i < size; i++) {
             motion[i] = motion[i] == 0 ? (byte) doing.ordinal() : motion[i];
         }
-    }
-
-    /** These fixes, completed by those of other devices that the person had with them at times. */
-    public Track completedBy(Collection<Track> others) {
-        Track whole = this;
-        for (Track other : others) {
-            whole = new Recordings(other).during(whole.filledWith(other));
-        }
-        return whole;
-    }
-
-    /**
-     * These fixes, and in their silences those of another device. It must have been where this one fell silent and
-     * where it was heard again, so that nobody is in two places.
-     */
-    Track filledWith(Track other) {
-        if (other.size == 0) {
-            return this;
-        }
-        Track filled = new Track(size + other.size);
-        int copied = 0;
-        for (int i = 0; i <= size; i++) {
-            long before = i == 0 ? Long.MIN_VALUE : time[i - 1];
-            long after = i == size ? Long.MAX_VALUE : time[i];
-            if (i > 0 && i < size && after - before < LEAST_SILENCE) {
-                continue;
-            }
-            int first = i == 0 ? 0 : other.firstFrom(before + 1);
-            int end = i == size ? other.size : other.firstFrom(after);
-            if (first < end && (i == 0 || isNear(i - 1, other, first)) && (i == size || isNear(i, other, end - 1))) {
-                filled.add(this, copied, i);
-                filled.add(other, first, end);
-                copied = i;
-            }
-        }
-        filled.add(this, copied, size);
-        return filled;
-    }
-
-    /** Whether two devices were at one place, as far as they know. */
-    boolean isNear(int fix, Track other, int otherFix) {
-        return metresTo(fix, other.lon[otherFix], other.lat[otherFix])
-                < SAME_PLACE + sigma[fix] + other.sigma[otherFix];
     }
 
     /** Number of fixes. */
