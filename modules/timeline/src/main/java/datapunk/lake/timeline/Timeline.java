@@ -2,6 +2,7 @@ package datapunk.lake.timeline;
 
 import datapunk.lake.geo.Gazetteer;
 import datapunk.lake.model.correction.Correction;
+import datapunk.lake.timeline.clean.Outlier;
 import datapunk.lake.timeline.correct.Corrector;
 import datapunk.lake.timeline.move.Move;
 import datapunk.lake.timeline.move.MoveFinder;
@@ -19,8 +20,9 @@ import java.util.UUID;
  * What a person did: their stays and the moves between them, both in order.
  *
  * @param rules what became of the stays and moves that sources state, by id of the item
+ * @param outliers the points that were ignored, in order
  */
-public record Timeline(List<Stay> stays, List<Move> moves, Map<UUID, Rule> rules) {
+public record Timeline(List<Stay> stays, List<Move> moves, Map<UUID, Rule> rules, List<Outlier> outliers) {
     /** Nothing is known. */
     public static final Timeline EMPTY = new Timeline(List.of(), List.of(), Map.of());
 
@@ -28,6 +30,12 @@ public record Timeline(List<Stay> stays, List<Move> moves, Map<UUID, Rule> rules
         stays = List.copyOf(stays);
         moves = List.copyOf(moves);
         rules = Map.copyOf(rules);
+        outliers = List.copyOf(outliers);
+    }
+
+    /** A timeline without outliers. */
+    public Timeline(List<Stay> stays, List<Move> moves, Map<UUID, Rule> rules) {
+        this(stays, moves, rules, List.of());
     }
 
     /**
@@ -62,7 +70,10 @@ public record Timeline(List<Stay> stays, List<Move> moves, Map<UUID, Rule> rules
                         .filter(m -> isIn(m.start(), m.end(), from, to))
                         .map(m -> m.during(Math.max(from, m.start()), Math.min(to, m.end())))
                         .toList(),
-                rules);
+                rules,
+                outliers.stream()
+                        .filter(o -> o.start() >= from && o.start() < to)
+                        .toList());
     }
 
     private static boolean isIn(long start, long end, long from, long to) {

@@ -9,8 +9,15 @@ package datapunk.lake.timeline.move;
  * @param fixes how many fixes tell of it
  * @param isCorrected whether the person themselves says so
  * @param path where it went
+ * @param detail the vehicle or activity within the mode, such as {@code subway}; empty if unknown
  */
-public record Move(long start, long end, TravelMode mode, int metres, int fixes, boolean isCorrected, Path path) {
+public record Move(
+        long start, long end, TravelMode mode, int metres, int fixes, boolean isCorrected, Path path, String detail) {
+    /** A move without a detail. */
+    public Move(long start, long end, TravelMode mode, int metres, int fixes, boolean isCorrected, Path path) {
+        this(start, end, mode, metres, fixes, isCorrected, path, "");
+    }
+
     /** A move whose path does not matter. */
     public Move(long start, long end, TravelMode mode, int metres, int fixes) {
         this(start, end, mode, metres, fixes, false, Path.NONE);
@@ -18,16 +25,17 @@ public record Move(long start, long end, TravelMode mode, int metres, int fixes,
 
     /** The same move with the mode that the person says it was. */
     public Move by(TravelMode right) {
-        return new Move(start, end, right, metres, fixes, true, path);
+        return new Move(start, end, right, metres, fixes, true, path, right == mode ? detail : "");
     }
 
     /** The same move at other times. */
     public Move during(long newStart, long newEnd) {
-        return new Move(newStart, newEnd, mode, metres, fixes, isCorrected, path.later((start - newStart) / 1000));
+        return new Move(
+                newStart, newEnd, mode, metres, fixes, isCorrected, path.later((start - newStart) / 1000), detail);
     }
 
     /** The same move without the times of its path. */
     public Move untimed() {
-        return new Move(start, end, mode, metres, fixes, isCorrected, Path.of(path.lonLats()));
+        return new Move(start, end, mode, metres, fixes, isCorrected, Path.of(path.lonLats()), detail);
     }
 }

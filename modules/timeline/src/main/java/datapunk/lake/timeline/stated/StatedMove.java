@@ -1,5 +1,6 @@
 package datapunk.lake.timeline.stated;
 
+import datapunk.lake.timeline.move.Path;
 import java.util.UUID;
 
 /**
@@ -9,5 +10,12 @@ import java.util.UUID;
  * @param start UTC milliseconds
  * @param end UTC milliseconds
  * @param word the source's word for the mode, empty if it does not say
+ * @param metres the reported distance, 0 if there is none
+ * @param path the reported route or its end points, {@link Path#NONE} if there is none
  */
-public record StatedMove(UUID id, long start, long end, String word) {}
+public record StatedMove(UUID id, long start, long end, String word, int metres, Path path) {
+    /** A move of which only time and mode are reported. */
+    public StatedMove(UUID id, long start, long end, String word) {
+        this(id, start, end, word, 0, Path.NONE);
+    }
+}
