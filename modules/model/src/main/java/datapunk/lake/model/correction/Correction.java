@@ -1,5 +1,9 @@
 package datapunk.lake.model.correction;
 
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
@@ -55,4 +59,84 @@ public sealed interface Correction {
 
     /** How the person moved. @param mode such as {@code train} */
     record SetMode(long at, String mode) implements Correction {}
+
+    /** The user never travels by this mode, so it is never inferred. @param mode such as {@code ferry} */
+    record DisableMode(String mode) implements Correction {}
+
+    /** Sets the text of a note. The newest one for a subject counts, and an empty text deletes the note. */
+    record SetNote(NoteSubject subject, String text) implements Correction {}
+
+    /**
+     * A move that the user added. It replaces whatever is derived for its time. The store fills in missing end points
+     * and the distance before it saves the correction.
+     *
+     * @param mode such as {@code train}
+     */
+    record AddMove(
+            long start, long end, String mode, Optional<Position> from, Optional<Position> to, OptionalInt metres)
+            implements Correction {}
+
+    /** A position in 1e-7 degrees. */
+    record Position(int lon, int lat) {}
+
+    /** A recorded point, identified by its time and position because those survive a re-import. */
+    record Point(long time, int lon, int lat) {}
+
+    /** Points that stay in the lake but do not count for the timeline. @param points at least one; sorted by time */
+    record ExcludePoints(List<Point> points) implements Correction {
+        /** About a metre: export formats round the same point differently. */
+        private static final int TOLERANCE_E7 = 100;
+
+        public ExcludePoints {
+            if (points.isEmpty()) {
+                throw new IllegalArgumentException("No points to exclude");
+            }
+            points = points.stream()
+                    .sorted(Comparator.comparingLong(Point::time))
+                    .toList();
+        }
+
+        /** The first time that can be excluded. */
+        public long start() {
+            return second(points.getFirst().time());
+        }
+
+        /** The last time that can be excluded, inclusive. */
+        public long end() {
+            return second(points.getLast().time()) + 999;
+        }
+
+        /** Whether one of the points is in the same second and within about a metre. */
+        public boolean excludes(long time, int lonE7, int latE7) {
+            long second = second(time);
+            for (int i = firstFrom(second);
+                    i < points.size() && second(points.get(i).time()) == second;
+                    i++) {
+                Point point = points.get(i);
+                if (Math.abs((long) point.lon() - lonE7) <= TOLERANCE_E7
+                        && Math.abs((long) point.lat() - latE7) <= TOLERANCE_E7) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        private int firstFrom(long time) {
+            int low = 0;
+            int high = points.size();
+            while (low < high) {
+                int middle = (low + high) >>> 1;
+                if (points.get(middle).time() < time) {
+                    low = middle + 1;
+                } else {
+                    high = middle;
+                }
+            }
+            return low;
+        }
+
+        private static long second(long time) {
+            return time - Math.floorMod(time, 1000);
+        }
+    }
 }

@@ -1,11 +1,14 @@
 package datapunk.lake.store.timeline;
 
-import datapunk.lake.bus.store.CorrectionJson;
+import datapunk.lake.bus.store.correction.CorrectionJson;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.correction.Correction;
+import datapunk.lake.model.correction.Correction.AddMove;
 import datapunk.lake.model.correction.Correction.CarryDevice;
 import datapunk.lake.model.correction.Correction.ConfirmStay;
 import datapunk.lake.model.correction.Correction.Delete;
+import datapunk.lake.model.correction.Correction.DisableMode;
+import datapunk.lake.model.correction.Correction.ExcludePoints;
 import datapunk.lake.model.correction.Correction.HideStay;
 import datapunk.lake.model.correction.Correction.MergeStays;
 import datapunk.lake.model.correction.Correction.MoveStay;
@@ -13,6 +16,7 @@ import datapunk.lake.model.correction.Correction.NamePlace;
 import datapunk.lake.model.correction.Correction.PreferPayload;
 import datapunk.lake.model.correction.Correction.RetimeStay;
 import datapunk.lake.model.correction.Correction.SetMode;
+import datapunk.lake.model.correction.Correction.SetNote;
 import datapunk.lake.model.correction.Correction.SplitStay;
 import io.vertx.core.json.JsonObject;
 import java.sql.Connection;
@@ -101,12 +105,17 @@ final class CorrectionRows {
     /** Whether a moment lies between two that a correction names, so that a life cannot be cut there. */
     static boolean spans(Correction correction, long moment) {
         List<Long> times = times(correction);
-        return !times.isEmpty() && Collections.min(times) < moment && moment <= Collections.max(times);
+        return !(correction instanceof ExcludePoints)
+                && !times.isEmpty()
+                && Collections.min(times) < moment
+                && moment <= Collections.max(times);
     }
 
     private static List<Long> times(Correction correction) {
         return switch (correction) {
-            case NamePlace _, CarryDevice _, PreferPayload _ -> List.of();
+            case NamePlace _, CarryDevice _, PreferPayload _, DisableMode _, SetNote _ -> List.of();
+            case AddMove move -> List.of(move.start(), move.end());
+            case ExcludePoints points -> List.of(points.start(), points.end());
             case MoveStay stay -> List.of(stay.at());
             case RetimeStay stay -> List.of(stay.at(), stay.start(), stay.end());
             case MergeStays stays -> List.of(stays.first(), stays.last());

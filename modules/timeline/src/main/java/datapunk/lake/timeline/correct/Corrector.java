@@ -1,9 +1,12 @@
 package datapunk.lake.timeline.correct;
 
 import datapunk.lake.model.correction.Correction;
+import datapunk.lake.model.correction.Correction.AddMove;
 import datapunk.lake.model.correction.Correction.CarryDevice;
 import datapunk.lake.model.correction.Correction.ConfirmStay;
 import datapunk.lake.model.correction.Correction.Delete;
+import datapunk.lake.model.correction.Correction.DisableMode;
+import datapunk.lake.model.correction.Correction.ExcludePoints;
 import datapunk.lake.model.correction.Correction.HideStay;
 import datapunk.lake.model.correction.Correction.MergeStays;
 import datapunk.lake.model.correction.Correction.MoveStay;
@@ -11,6 +14,7 @@ import datapunk.lake.model.correction.Correction.NamePlace;
 import datapunk.lake.model.correction.Correction.PreferPayload;
 import datapunk.lake.model.correction.Correction.RetimeStay;
 import datapunk.lake.model.correction.Correction.SetMode;
+import datapunk.lake.model.correction.Correction.SetNote;
 import datapunk.lake.model.correction.Correction.SplitStay;
 import datapunk.lake.timeline.move.Move;
 import datapunk.lake.timeline.move.TravelMode;
@@ -88,7 +92,8 @@ public final class Corrector {
                 insert(Stay.corrected(start, end, lon, lat, i < 0 ? new Stay(start, end, lon, lat, 0) : stays.get(i)));
             }
             case Delete(long start, long end) -> clear(start, end, REST_OF_DELETED);
-            case NamePlace _, CarryDevice _, SetMode _, PreferPayload _ -> {}
+            case AddMove move -> clear(move.start(), move.end(), REST);
+            case NamePlace _, CarryDevice _, SetMode _, PreferPayload _, DisableMode _, SetNote _, ExcludePoints _ -> {}
         }
     }
 

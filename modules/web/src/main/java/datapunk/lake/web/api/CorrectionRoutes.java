@@ -2,8 +2,8 @@ package datapunk.lake.web.api;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
-import datapunk.lake.bus.store.CorrectionJson;
 import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.correction.CorrectionJson;
 import datapunk.lake.bus.store.deletion.DeletionApi;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.web.auth.Caller;

@@ -2,7 +2,7 @@ package datapunk.lake.web.api;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
-import datapunk.lake.bus.store.CorrectionJson;
+import datapunk.lake.bus.store.correction.CorrectionJson;
 import datapunk.lake.bus.store.deletion.DeletionApi;
 import datapunk.lake.bus.store.deletion.DeletionApi.Options;
 import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;

@@ -1,35 +1,48 @@
-package datapunk.lake.bus.store;
+package datapunk.lake.bus.store.correction;
 
-import datapunk.lake.bus.Fault;
+import static datapunk.lake.bus.store.correction.CorrectionFields.date;
+import static datapunk.lake.bus.store.correction.CorrectionFields.degrees;
+import static datapunk.lake.bus.store.correction.CorrectionFields.device;
+import static datapunk.lake.bus.store.correction.CorrectionFields.endPoint;
+import static datapunk.lake.bus.store.correction.CorrectionFields.malformed;
+import static datapunk.lake.bus.store.correction.CorrectionFields.metres;
+import static datapunk.lake.bus.store.correction.CorrectionFields.mode;
+import static datapunk.lake.bus.store.correction.CorrectionFields.name;
+import static datapunk.lake.bus.store.correction.CorrectionFields.note;
+import static datapunk.lake.bus.store.correction.CorrectionFields.payload;
+import static datapunk.lake.bus.store.correction.CorrectionFields.points;
+import static datapunk.lake.bus.store.correction.CorrectionFields.requireOrder;
+import static datapunk.lake.bus.store.correction.CorrectionFields.source;
+import static datapunk.lake.bus.store.correction.CorrectionFields.subject;
+import static datapunk.lake.bus.store.correction.CorrectionFields.time;
+
 import datapunk.lake.model.correction.Correction;
+import datapunk.lake.model.correction.Correction.AddMove;
 import datapunk.lake.model.correction.Correction.CarryDevice;
 import datapunk.lake.model.correction.Correction.ConfirmStay;
 import datapunk.lake.model.correction.Correction.Delete;
+import datapunk.lake.model.correction.Correction.DisableMode;
+import datapunk.lake.model.correction.Correction.ExcludePoints;
 import datapunk.lake.model.correction.Correction.HideStay;
 import datapunk.lake.model.correction.Correction.MergeStays;
 import datapunk.lake.model.correction.Correction.MoveStay;
 import datapunk.lake.model.correction.Correction.NamePlace;
+import datapunk.lake.model.correction.Correction.Point;
 import datapunk.lake.model.correction.Correction.PreferPayload;
 import datapunk.lake.model.correction.Correction.RetimeStay;
 import datapunk.lake.model.correction.Correction.SetMode;
+import datapunk.lake.model.correction.Correction.SetNote;
 import datapunk.lake.model.correction.Correction.SplitStay;
+import datapunk.lake.model.correction.NoteSubject;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.nio.charset.StandardCharsets;
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
+import java.time.LocalDate;
+import java.util.List;
 import java.util.OptionalLong;
-import java.util.Set;
 
 /** Corrections as JSON, in the API and in the database. Positions are degrees, times instants of RFC 3339. */
 public final class CorrectionJson {
-    private static final Set<String> MODES = Set.of("walk", "run", "cycle", "car", "bus", "train", "ferry", "plane");
-    private static final Set<String> PAYLOADS = Set.of("most-complete", "most-accurate", "newest-export");
-    private static final int LONGEST_NAME = 200;
-    private static final int FIRST_YEAR = 1900;
-    private static final int LAST_YEAR = 2100;
-    private static final long LONGEST = 366 * 86_400_000L;
-
     private CorrectionJson() {}
 
     /** Writes a correction. */
@@ -65,7 +78,41 @@ public final class CorrectionJson {
                 kind("delete").put("start", text(start)).put("end", text(end));
             case SetMode(long at, String mode) ->
                 kind("set-mode").put("at", text(at)).put("mode", mode);
+            case DisableMode(String mode) -> kind("disable-mode").put("mode", mode);
+            case SetNote(NoteSubject subject, String text) ->
+                kind("set-note").mergeIn(of(subject)).put("text", text);
+            case AddMove move -> of(move);
+            case ExcludePoints(List<Point> points) ->
+                kind("exclude-points")
+                        .put(
+                                "points",
+                                new JsonArray(points.stream()
+                                        .map(point -> position(point.lon(), point.lat())
+                                                .put("time", text(point.time())))
+                                        .toList()));
         };
+    }
+
+    /** Writes the fields that identify the subject of a note. */
+    public static JsonObject of(NoteSubject subject) {
+        return switch (subject) {
+            case NoteSubject.Day(LocalDate date) -> JsonObject.of("subject", "day", "date", date.toString());
+            case NoteSubject.Place(int lon, int lat) ->
+                JsonObject.of("subject", "place").mergeIn(position(lon, lat));
+            case NoteSubject.Trip(LocalDate first, LocalDate last) ->
+                JsonObject.of("subject", "trip", "first_day", first.toString(), "last_day", last.toString());
+        };
+    }
+
+    private static JsonObject of(AddMove move) {
+        JsonObject json = kind("add-move")
+                .put("start", text(move.start()))
+                .put("end", text(move.end()))
+                .put("mode", move.mode());
+        move.from().ifPresent(from -> json.put("from", position(from.lon(), from.lat())));
+        move.to().ifPresent(to -> json.put("to", position(to.lon(), to.lat())));
+        move.metres().ifPresent(metres -> json.put("metres", metres));
+        return json;
     }
 
     private static JsonObject kind(String kind) {
@@ -73,7 +120,11 @@ public final class CorrectionJson {
     }
 
     private static JsonObject position(String kind, int lon, int lat) {
-        return kind(kind).put("lon", lon / 1e7).put("lat", lat / 1e7);
+        return kind(kind).mergeIn(position(lon, lat));
+    }
+
+    private static JsonObject position(int lon, int lat) {
+        return JsonObject.of("lon", lon / 1e7, "lat", lat / 1e7);
     }
 
     private static String text(long millis) {
@@ -116,84 +167,32 @@ public final class CorrectionJson {
                 yield new Delete(time(json, "start"), time(json, "end"));
             }
             case "set-mode" -> new SetMode(time(json, "at"), mode(json));
+            case "disable-mode" -> disableMode(json);
+            case "set-note" -> new SetNote(subject(json), note(json));
+            case "add-move" -> addMove(json);
+            case "exclude-points" -> new ExcludePoints(points(json));
             default ->
                 throw malformed("kind must be name-place, move-stay, retime-stay, merge-stays, split-stay, hide-stay,"
-                        + " confirm-stay, carry-device, set-mode, prefer-payload or delete.");
+                        + " confirm-stay, carry-device, set-mode, add-move, exclude-points, set-note, disable-mode,"
+                        + " prefer-payload or delete.");
         };
     }
 
-    private static void requireOrder(JsonObject json, String first, String last) {
-        if (time(json, first) >= time(json, last)) {
-            throw malformed(last + " must be later than " + first + ".");
+    private static DisableMode disableMode(JsonObject json) {
+        if (mode(json).equals("walk")) {
+            throw malformed("mode cannot be walk: walking cannot be turned off.");
         }
-        if (time(json, last) - time(json, first) > LONGEST) {
-            throw malformed(last + " must be at most a year later than " + first + ".");
-        }
+        return new DisableMode(mode(json));
     }
 
-    private static String source(JsonObject json) {
-        if (json.getValue("source") instanceof String source && source.matches("[a-z0-9._-]{1,100}")) {
-            return source;
-        }
-        throw malformed("source must be a source as /api/carried names it, such as google.records.");
-    }
-
-    private static String payload(JsonObject json) {
-        if (json.getValue("payload") instanceof String payload && PAYLOADS.contains(payload)) {
-            return payload;
-        }
-        throw malformed("payload must be most-complete, most-accurate or newest-export.");
-    }
-
-    private static String device(JsonObject json) {
-        if (json.getValue("device") instanceof String device && device.matches("[0-9a-f]{1,16}")) {
-            return device;
-        }
-        throw malformed("device must be an id as /api/carried gives it.");
-    }
-
-    private static String name(JsonObject json) {
-        if (json.getValue("name") instanceof String name && isName(name)) {
-            return name.strip();
-        }
-        throw malformed("name must be a text of 1 to " + LONGEST_NAME + " characters.");
-    }
-
-    private static boolean isName(String name) {
-        return !name.isBlank()
-                && name.length() <= LONGEST_NAME
-                && name.chars().noneMatch(Character::isISOControl)
-                && StandardCharsets.UTF_8.newEncoder().canEncode(name);
-    }
-
-    private static String mode(JsonObject json) {
-        if (json.getValue("mode") instanceof String mode && MODES.contains(mode)) {
-            return mode;
-        }
-        throw malformed("mode must be walk, run, cycle, car, bus, train, ferry or plane.");
-    }
-
-    private static int degrees(JsonObject json, String name, int most) {
-        if (json.getValue(name) instanceof Number number && Math.abs(number.doubleValue()) <= most) {
-            return (int) Math.round(number.doubleValue() * 1e7);
-        }
-        throw malformed(name + " must be a number of degrees from -" + most + " to " + most + ".");
-    }
-
-    private static long time(JsonObject json, String name) {
-        try {
-            OffsetDateTime time = OffsetDateTime.parse(String.valueOf(json.getValue(name)));
-            if (time.getYear() >= FIRST_YEAR && time.getYear() <= LAST_YEAR) {
-                return time.toInstant().toEpochMilli();
-            }
-        } catch (DateTimeException e) {
-            // Answered below.
-        }
-        throw malformed(name + " must be an instant such as 2020-01-02T03:04:05Z, in the years " + FIRST_YEAR + " to "
-                + LAST_YEAR + ".");
-    }
-
-    private static RuntimeException malformed(String why) {
-        return Fault.user("correction-malformed", "In a correction, " + why).exception();
+    private static AddMove addMove(JsonObject json) {
+        requireOrder(json, "start", "end");
+        return new AddMove(
+                time(json, "start"),
+                time(json, "end"),
+                mode(json),
+                endPoint(json, "from"),
+                endPoint(json, "to"),
+                metres(json));
     }
 }

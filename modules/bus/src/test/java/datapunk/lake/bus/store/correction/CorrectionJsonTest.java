@@ -1,4 +1,4 @@
-package datapunk.lake.bus.store;
+package datapunk.lake.bus.store.correction;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -6,19 +6,29 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.model.correction.Correction;
+import datapunk.lake.model.correction.Correction.AddMove;
 import datapunk.lake.model.correction.Correction.CarryDevice;
 import datapunk.lake.model.correction.Correction.ConfirmStay;
 import datapunk.lake.model.correction.Correction.Delete;
+import datapunk.lake.model.correction.Correction.DisableMode;
+import datapunk.lake.model.correction.Correction.ExcludePoints;
 import datapunk.lake.model.correction.Correction.HideStay;
 import datapunk.lake.model.correction.Correction.MergeStays;
 import datapunk.lake.model.correction.Correction.MoveStay;
 import datapunk.lake.model.correction.Correction.NamePlace;
+import datapunk.lake.model.correction.Correction.Point;
+import datapunk.lake.model.correction.Correction.Position;
 import datapunk.lake.model.correction.Correction.PreferPayload;
 import datapunk.lake.model.correction.Correction.RetimeStay;
 import datapunk.lake.model.correction.Correction.SetMode;
+import datapunk.lake.model.correction.Correction.SetNote;
 import datapunk.lake.model.correction.Correction.SplitStay;
+import datapunk.lake.model.correction.NoteSubject;
 import io.vertx.core.json.JsonObject;
+import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +47,10 @@ class CorrectionJsonTest {
                 new CarryDevice(5, 9, "google.records", "a1"),
                 new SetMode(5, "bus"),
                 new Delete(5, 9),
+                new DisableMode("ferry"),
+                new SetNote(new NoteSubject.Day(LocalDate.of(2020, 1, 2)), "Two\nlines"),
+                new AddMove(5, 9, "bus", Optional.of(new Position(1, 2)), Optional.empty(), OptionalInt.of(7)),
+                new ExcludePoints(List.of(new Point(9, 1, 2), new Point(5, -3, 4))),
                 new PreferPayload("google.records", "newest-export", OptionalLong.of(5)));
         for (Correction correction : all) {
             String text = CorrectionJson.of(correction).encode();

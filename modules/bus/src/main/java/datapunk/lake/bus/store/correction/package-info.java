@@ -1,0 +1,5 @@
+/** The JSON form of corrections, used by the API and the database. */
+@NullMarked
+package datapunk.lake.bus.store.correction;
+
+import org.jspecify.annotations.NullMarked;
