@@ -33,7 +33,8 @@ public final class Schema {
             "V019_senders",
             "V020_read_options",
             "V021_deleted_originals",
-            "V022_file_names");
+            "V022_file_names",
+            "V023_sources_and_details");
 
     private Schema() {}
 

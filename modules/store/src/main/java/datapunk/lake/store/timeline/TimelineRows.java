@@ -72,9 +72,10 @@ final class TimelineRows {
         stays.end();
         var moves = new CopyWriter(
                 connection,
-                "copy move(shard_key,t_start,t_end,mode,metres,fixes,corrected,path,seconds) from stdin (format binary)");
+                "copy move(shard_key,t_start,t_end,mode,metres,fixes,corrected,path,seconds,detail)"
+                        + " from stdin (format binary)");
         for (Move move : timeline.moves()) {
-            moves.row(9).int4(shard).instant(move.start()).instant(move.end());
+            moves.row(10).int4(shard).instant(move.start()).instant(move.end());
             moves.text(move.mode().code())
                     .int4(move.metres())
                     .int4(move.fixes())
@@ -82,6 +83,7 @@ final class TimelineRows {
             int[] path = move.path().lonLats();
             int[] seconds = move.path().seconds();
             moves.int4s(path, 0, path.length, DayTable.NONE).int4s(seconds, 0, seconds.length, DayTable.NONE);
+            moves.text(move.detail());
         }
         moves.end();
     }
@@ -137,7 +139,7 @@ final class TimelineRows {
         List<Move> moves = new ArrayList<>();
         CopyReader.read(
                 connection,
-                "select t_start,t_end,mode,metres,fixes,corrected,path,seconds from move where "
+                "select t_start,t_end,mode,metres,fixes,corrected,path,seconds,detail from move where "
                         + where(shard, from, to) + " order by t_start",
                 row -> moves.add(new Move(
                         row.instant(),
@@ -146,7 +148,8 @@ final class TimelineRows {
                         row.int4(),
                         row.int4(),
                         row.bool(),
-                        Path.of(row.int4s(DayTable.NONE)).at(row.int4s(DayTable.NONE)))));
+                        Path.of(row.int4s(DayTable.NONE)).at(row.int4s(DayTable.NONE)),
+                        row.text())));
         return new Timeline(stays, moves, Map.of());
     }
 
