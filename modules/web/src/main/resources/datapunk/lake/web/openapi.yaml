@@ -788,6 +788,56 @@ paths:
               schema: {$ref: '#/components/schemas/Carried'}
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/notes:
+    get:
+      tags: [life]
+      operationId: notes
+      summary: Your notes on days, places and trips. The correction `set-note` writes them.
+      parameters:
+        - {$ref: '#/components/parameters/From'}
+        - {$ref: '#/components/parameters/To'}
+        - {$ref: '#/components/parameters/After'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/Format'}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+        - {$ref: '#/components/parameters/LakeGeneration'}
+      responses:
+        '200':
+          description: The notes of the days and trips in the period and of all places, oldest first.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+            Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
+            Lake-Stale-Since: {$ref: '#/components/headers/LakeStaleSince'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Notes'}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/outliers:
+    get:
+      tags: [life]
+      operationId: outliers
+      summary: Points that are kept but do not count for stays, moves and distances, with the reason.
+      parameters:
+        - {$ref: '#/components/parameters/From'}
+        - {$ref: '#/components/parameters/To'}
+        - {$ref: '#/components/parameters/After'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/Format'}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+        - {$ref: '#/components/parameters/LakeGeneration'}
+      responses:
+        '200':
+          description: Runs of consecutive ignored points that overlap the period, earliest first.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+            Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
+            Lake-Stale-Since: {$ref: '#/components/headers/LakeStaleSince'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Outliers'}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/corrections:
     get:
       tags: [life]
@@ -2856,6 +2906,66 @@ components:
               label: {type: string}
         next: {$ref: '#/components/schemas/Next'}
         generation: {$ref: '#/components/schemas/WorkedOut'}
+    Notes:
+      type: object
+      examples:
+        - {"notes": [{"id": "92db5ab5-4ea0-2043-a91b-fc9239feae8e", "made": "2024-03-01T18:30:05Z", "subject": "day", "date": "2019-10-12", "text": "Moved in."}], "generation": 7}
+      required: [notes, generation]
+      properties:
+        notes:
+          type: array
+          items:
+            type: object
+            required: [id, made, subject, text]
+            properties:
+              id: {type: string, format: uuid, description: The correction that wrote this version.}
+              made: {type: string, format: date-time}
+              subject: {type: string, enum: [day, place, trip]}
+              date: {type: string, format: date}
+              first_day: {type: string, format: date}
+              last_day: {type: string, format: date}
+              lon: {type: number}
+              lat: {type: number}
+              text: {type: string}
+              place:
+                type: object
+                description: The nearest place within 100 m of lon and lat, if there is one.
+                required: [id, name]
+                properties:
+                  id: {type: string}
+                  name: {type: string}
+        next: {$ref: '#/components/schemas/Next'}
+        generation: {$ref: '#/components/schemas/WorkedOut'}
+    Outliers:
+      type: object
+      examples:
+        - {"outliers": [{"start": "2019-10-12T09:00:00Z", "end": "2019-10-12T09:05:00Z", "lon": -77.0428, "lat": -12.0464, "points": 6, "reason": "excluded", "text": "Excluded by you."}], "generation": 7}
+      required: [outliers, generation]
+      properties:
+        outliers:
+          type: array
+          items:
+            type: object
+            required: [start, end, lon, lat, points, reason, text]
+            properties:
+              start: {type: string, format: date-time, description: Time of the first point.}
+              end: {type: string, format: date-time, description: 'Time of the last point, inclusive.'}
+              lon: {type: number, description: Of the first point.}
+              lat: {type: number, description: Of the first point.}
+              points: {type: integer}
+              reason: {type: string, description: '`jump`, `stale` or `excluded`. Later versions may add reasons.'}
+              text: {type: string, description: The reason in one English sentence.}
+        next: {$ref: '#/components/schemas/Next'}
+        generation: {$ref: '#/components/schemas/WorkedOut'}
+    MoveEndPoint:
+      type: object
+      description: Of an added move. Default is the position of the stay or move next to it, at most 24 hours away.
+      examples:
+        - {"lon": 12.4921, "lat": 55.6867}
+      required: [lon, lat]
+      properties:
+        lon: {type: number}
+        lat: {type: number}
     Correction:
       type: object
       description: |
@@ -2863,6 +2973,9 @@ components:
         `retime-stay` at, start and end; `merge-stays` first and last; `split-stay` and `hide-stay` at;
         `confirm-stay` start, end, lon and lat; `carry-device` start, end, source and device; `set-mode` at and mode;
         `prefer-payload` source and payload, and at if it is only about the fix of that moment.
+        `add-move` needs start, end and mode; from, to and metres are optional, and an impossible move is refused with
+        `move-impossible`. `exclude-points` needs points. `disable-mode` needs a mode other than walk. `set-note` needs
+        text and a subject: `day` with date, `place` with lon and lat, or `trip` with first_day and last_day.
         `delete` needs start and end, and must be sent alone. It permanently deletes all records of where you were
         then; photos and other items stay without their position. `originals` decides about uploaded files. Later
         imports leave the positions out. Undoing it only lets later imports bring them again.
@@ -2873,7 +2986,7 @@ components:
       properties:
         kind:
           type: string
-          enum: [name-place, move-stay, retime-stay, merge-stays, split-stay, hide-stay, confirm-stay, carry-device, set-mode, prefer-payload, delete]
+          enum: [name-place, move-stay, retime-stay, merge-stays, split-stay, hide-stay, confirm-stay, carry-device, set-mode, prefer-payload, delete, add-move, exclude-points, set-note, disable-mode]
         lon: {type: number, description: Degrees.}
         lat: {type: number, description: Degrees.}
         name: {type: string, maxLength: 200}
@@ -2885,6 +2998,35 @@ components:
         source: {type: string, description: As /api/carried names it.}
         device: {type: string, description: As /api/carried names it.}
         mode: {type: string, enum: [walk, run, cycle, car, bus, train, ferry, plane]}
+        within:
+          type: object
+          description: |
+            Optional for `set-mode`, `hide-stay`, `move-stay` and `retime-stay`: the time that the entry lies within. It
+            keeps the correction on that time if the entry is later split or joined with a neighbour.
+          required: [start, end]
+          properties:
+            start: {type: string, format: date-time}
+            end: {type: string, format: date-time}
+        from: {$ref: '#/components/schemas/MoveEndPoint'}
+        to: {$ref: '#/components/schemas/MoveEndPoint'}
+        metres: {type: number, minimum: 1, maximum: 80000000, description: Of an added move. Default is the straight line.}
+        points:
+          type: array
+          description: As /api/points lists them. They match points in the same second and within about a metre.
+          minItems: 1
+          maxItems: 10000
+          items:
+            type: object
+            required: [time, lon, lat]
+            properties:
+              time: {type: string, format: date-time}
+              lon: {type: number}
+              lat: {type: number}
+        subject: {type: string, enum: [day, place, trip]}
+        date: {type: string, format: date}
+        first_day: {type: string, format: date}
+        last_day: {type: string, format: date}
+        text: {type: string, maxLength: 10000, description: Replaces the note on the same subject. An empty text deletes it.}
         payload:
           type: string
           description: Which one is shown when a source states the same fix in several ways.

@@ -29,7 +29,11 @@ public enum LifePart {
     /** Which device the person had with them, by period. */
     CARRIED,
     /** What the person says themselves, the latest first. */
-    CORRECTIONS;
+    CORRECTIONS,
+    /** The user's notes on days, places and trips. */
+    NOTES,
+    /** Points that the timeline ignores, with the reason. */
+    OUTLIERS;
 
     /** What the answers depend on: how a place is called can change with any other stay there. */
     static final Scope SCOPE = Scope.of(Period.ALWAYS, Set.of(ObservationKind.STAY, ObservationKind.MOVE));

@@ -17,10 +17,18 @@ public sealed interface Correction {
     record NamePlace(int lon, int lat, String name) implements Correction {}
 
     /** A stay was at another place. */
-    record MoveStay(long at, int lon, int lat) implements Correction {}
+    record MoveStay(long at, int lon, int lat, Optional<Span> within) implements Correction {
+        public MoveStay(long at, int lon, int lat) {
+            this(at, lon, lat, Optional.empty());
+        }
+    }
 
     /** A stay began and ended at other times. */
-    record RetimeStay(long at, long start, long end) implements Correction {}
+    record RetimeStay(long at, long start, long end, Optional<Span> within) implements Correction {
+        public RetimeStay(long at, long start, long end) {
+            this(at, start, end, Optional.empty());
+        }
+    }
 
     /** All stays from the one that contains a moment to the one that contains another are one. */
     record MergeStays(long first, long last) implements Correction {}
@@ -29,7 +37,11 @@ public sealed interface Correction {
     record SplitStay(long at) implements Correction {}
 
     /** There was no such stay. */
-    record HideStay(long at) implements Correction {}
+    record HideStay(long at, Optional<Span> within) implements Correction {
+        public HideStay(long at) {
+            this(at, Optional.empty());
+        }
+    }
 
     /** There was this stay, whatever is worked out later. */
     record ConfirmStay(long start, long end, int lon, int lat) implements Correction {}
@@ -58,7 +70,11 @@ public sealed interface Correction {
     record PreferPayload(String source, String payload, OptionalLong at) implements Correction {}
 
     /** How the person moved. @param mode such as {@code train} */
-    record SetMode(long at, String mode) implements Correction {}
+    record SetMode(long at, String mode, Optional<Span> within) implements Correction {
+        public SetMode(long at, String mode) {
+            this(at, mode, Optional.empty());
+        }
+    }
 
     /** The user never travels by this mode, so it is never inferred. @param mode such as {@code ferry} */
     record DisableMode(String mode) implements Correction {}
@@ -75,6 +91,24 @@ public sealed interface Correction {
     record AddMove(
             long start, long end, String mode, Optional<Position> from, Optional<Position> to, OptionalInt metres)
             implements Correction {}
+
+    /**
+     * The time that a corrected stay or move lay within. It keeps the correction on the same part of the day when a later
+     * derivation splits the entry or joins it with its neighbours.
+     *
+     * @param end exclusive
+     */
+    record Span(long start, long end) {
+        /** Milliseconds that it shares with another period; 0 if none. */
+        public long overlap(long from, long to) {
+            return Math.max(0, Math.min(end, to) - Math.max(start, from));
+        }
+
+        /** Whether it covers at least half of another period. */
+        public boolean coversMostOf(long from, long to) {
+            return overlap(from, to) > 0 && 2 * overlap(from, to) >= to - from;
+        }
+    }
 
     /** A position in 1e-7 degrees. */
     record Position(int lon, int lat) {}

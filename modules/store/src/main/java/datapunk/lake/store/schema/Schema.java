@@ -34,7 +34,8 @@ public final class Schema {
             "V020_read_options",
             "V021_deleted_originals",
             "V022_file_names",
-            "V023_sources_and_details");
+            "V023_sources_and_details",
+            "V024_editing");
 
     private Schema() {}
 

@@ -1,5 +1,6 @@
 package datapunk.lake.store.timeline;
 
+import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.correction.CorrectionJson;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.correction.Correction;
@@ -18,6 +19,9 @@ import datapunk.lake.model.correction.Correction.RetimeStay;
 import datapunk.lake.model.correction.Correction.SetMode;
 import datapunk.lake.model.correction.Correction.SetNote;
 import datapunk.lake.model.correction.Correction.SplitStay;
+import datapunk.lake.store.day.ChangeBuilder;
+import datapunk.lake.timeline.Timeline;
+import datapunk.lake.timeline.correct.AddedMoves;
 import io.vertx.core.json.JsonObject;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -30,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** The corrections of a person, which nothing but they themselves changes. */
 final class CorrectionRows {
@@ -55,7 +60,20 @@ final class CorrectionRows {
         return corrections;
     }
 
-    void add(UUID id, Correction correction) throws SQLException {
+    /** The corrections that were added or undone since these were read. */
+    List<Correction> changedSince(List<Correction> before) throws SQLException {
+        List<Correction> now = all();
+        if (now.equals(before)) {
+            return List.of();
+        }
+        return Stream.concat(before.stream(), now.stream())
+                .filter(c -> !before.contains(c) || !now.contains(c))
+                .toList();
+    }
+
+    /** Stores a correction; fault {@code move-impossible}. */
+    void add(UUID id, Correction sent) throws SQLException {
+        Correction correction = sent instanceof AddMove move ? complete(move) : sent;
         try (var s = connection.prepareStatement(
                 "insert into correction (shard_key, id, at, value) values (?, ?, ?, ?::jsonb)")) {
             s.setInt(1, shard);
@@ -68,6 +86,17 @@ final class CorrectionRows {
                             .orElse(null));
             s.setString(4, CorrectionJson.of(correction).encode());
             s.executeUpdate();
+        }
+    }
+
+    private AddMove complete(AddMove move) throws SQLException {
+        var rows = new TimelineRows(connection, shard, new ChangeBuilder());
+        Timeline around =
+                rows.read(rows.startBefore(move.start() - AddedMoves.NEIGHBOUR), move.end() + AddedMoves.NEIGHBOUR);
+        try {
+            return AddedMoves.complete(move, around.stays(), around.moves(), System.currentTimeMillis());
+        } catch (AddedMoves.Refused e) {
+            throw Fault.user("move-impossible", String.valueOf(e.getMessage())).exception();
         }
     }
 
@@ -111,18 +140,22 @@ final class CorrectionRows {
                 && moment <= Collections.max(times);
     }
 
+    private static List<Long> times(long at, Optional<Correction.Span> within) {
+        return within.map(span -> List.of(at, span.start(), span.end() - 1)).orElse(List.of(at));
+    }
+
     private static List<Long> times(Correction correction) {
         return switch (correction) {
             case NamePlace _, CarryDevice _, PreferPayload _, DisableMode _, SetNote _ -> List.of();
             case AddMove move -> List.of(move.start(), move.end());
             case ExcludePoints points -> List.of(points.start(), points.end());
-            case MoveStay stay -> List.of(stay.at());
+            case MoveStay stay -> times(stay.at(), stay.within());
             case RetimeStay stay -> List.of(stay.at(), stay.start(), stay.end());
             case MergeStays stays -> List.of(stays.first(), stays.last());
             case SplitStay stay -> List.of(stay.at());
             case HideStay stay -> List.of(stay.at());
             case ConfirmStay stay -> List.of(stay.start(), stay.end());
-            case SetMode move -> List.of(move.at());
+            case SetMode move -> times(move.at(), move.within());
             case Delete time -> List.of(time.start(), time.end());
         };
     }

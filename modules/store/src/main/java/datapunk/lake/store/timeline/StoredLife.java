@@ -18,7 +18,6 @@ import datapunk.lake.timeline.Timeline;
 import datapunk.lake.timeline.life.Life;
 import datapunk.lake.timeline.life.Localities;
 import datapunk.lake.timeline.move.Move;
-import datapunk.lake.timeline.stated.Statements;
 import datapunk.lake.timeline.stay.Stay;
 import datapunk.lake.timeline.track.Track;
 import java.sql.Connection;
@@ -95,6 +94,10 @@ final class StoredLife {
         corrections.forEach(c -> days.addAll(CorrectionRows.days(c)));
         if (corrections.stream().anyMatch(CarryDevice.class::isInstance)) {
             days.addAll(deviceDays.update(Map.of()));
+        }
+        if (corrections.stream().anyMatch(Correction.DisableMode.class::isInstance)) {
+            workOutAll();
+            return;
         }
         workOutSome(days, false);
         if (!days.isEmpty()) {
@@ -184,25 +187,14 @@ final class StoredLife {
             replace(window);
         }
         if (parts.isEmpty()) {
-            replace(Window.EMPTY);
+            replace(workOut(from, 0, corrections, habits, false).in(from, TimelineRows.LAST));
         }
         new HabitsRow(connection, shard).keep(habits, (System.nanoTime() - begin) / 1e9);
         new WayRows(connection, shard).replace(updatePlaces(corrections));
-        TreeSet<Integer> corrected = madeMeanwhile(corrections);
-        if (!corrected.isEmpty()) {
-            workOutSome(corrected, false);
+        List<Correction> meanwhile = new CorrectionRows(connection, shard).changedSince(corrections);
+        if (!meanwhile.isEmpty()) {
+            follow(meanwhile);
         }
-    }
-
-    /** The days of corrections that were made or taken back since these were read. */
-    private TreeSet<Integer> madeMeanwhile(List<Correction> corrections) throws SQLException {
-        List<Correction> now = new CorrectionRows(connection, shard).all();
-        TreeSet<Integer> days = new TreeSet<>();
-        List.of(corrections, now).stream()
-                .flatMap(List::stream)
-                .filter(c -> !corrections.contains(c) || !now.contains(c))
-                .forEach(c -> days.addAll(CorrectionRows.days(c)));
-        return days;
     }
 
     private Iterator<Track> read(List<Part> parts) {
@@ -220,14 +212,6 @@ final class StoredLife {
     /** What happened in some time, UTC milliseconds, and what is stated about it. */
     private record Window(
             long from, long to, int fixes, Timeline timeline, List<Filled> filled, StatementRows.Read stated) {
-        static final Window EMPTY = new Window(
-                TimelineRows.FIRST,
-                TimelineRows.LAST,
-                0,
-                Timeline.EMPTY,
-                List.of(),
-                new StatementRows.Read(Statements.NONE, List.of()));
-
         /** A part of it. */
         Window in(long newFrom, long newTo) {
             return new Window(newFrom, newTo, fixes, timeline.in(newFrom, newTo), filled, stated);
@@ -256,6 +240,7 @@ final class StoredLife {
 
     private void replace(Window window) throws SQLException {
         rows.replace(window.from, window.to, window.timeline);
+        new OutlierRows(connection, shard, shown).replace(window.from, window.to, window.timeline.outliers());
         fillings.replace(window.from, window.to, window.filled);
         statements.replace(window.from, window.to, window.stated.rows(), window.timeline.rules());
     }

@@ -102,7 +102,9 @@ public final class TimelineConsumer implements ChangeConsumer {
     /** Works out again what these corrections are about, which were added or taken back. */
     public void follow(Connection connection, int shard, List<Correction> corrections, ChangeBuilder shown)
             throws SQLException {
-        new StoredLife(connection, shard, shown).follow(corrections);
+        if (!corrections.stream().allMatch(Correction.SetNote.class::isInstance)) {
+            new StoredLife(connection, shard, shown).follow(corrections);
+        }
         shown.derived(TimelineRows.SHOWN_LIKE, 0, 0);
         if (corrections.stream().anyMatch(PreferPayload.class::isInstance)) {
             shown.derived(Set.of(ObservationKind.FIX), FIRST_DAY, LAST_DAY);

@@ -126,7 +126,8 @@ class LifeAnswerIT {
                 after = Optional.ofNullable(page.getString("next"));
             } while (after.isPresent());
             assertEquals(all, pages, part::code);
-            boolean mayBeEmpty = part == LifePart.TRIPS || part == LifePart.CORRECTIONS;
+            boolean mayBeEmpty = List.of(LifePart.TRIPS, LifePart.CORRECTIONS, LifePart.NOTES, LifePart.OUTLIERS)
+                    .contains(part);
             assertFalse(all.isEmpty() && !mayBeEmpty, part::code);
         }
     }

@@ -121,6 +121,7 @@ final class TestLake implements AutoCloseable {
                 "device_day",
                 "stay",
                 "move",
+                "outlier",
                 "way",
                 "place",
                 "stated",

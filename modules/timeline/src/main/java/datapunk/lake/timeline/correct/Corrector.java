@@ -15,19 +15,24 @@ import datapunk.lake.model.correction.Correction.PreferPayload;
 import datapunk.lake.model.correction.Correction.RetimeStay;
 import datapunk.lake.model.correction.Correction.SetMode;
 import datapunk.lake.model.correction.Correction.SetNote;
+import datapunk.lake.model.correction.Correction.Span;
 import datapunk.lake.model.correction.Correction.SplitStay;
 import datapunk.lake.timeline.move.Move;
-import datapunk.lake.timeline.move.TravelMode;
 import datapunk.lake.timeline.stay.Stay;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /** Applies corrections to stays and moves, in the order in which they were made. */
 public final class Corrector {
     /** What is left of a stay after another one took most of its time, and is shorter, goes; milliseconds. */
-    private static final long REST = 60_000;
+    static final long REST = 60_000;
     /** The same for a stay of which a part was deleted, because a minute at its edge would tell where it was. */
     private static final long REST_OF_DELETED = 600_000;
+
+    /** How far a boundary may shift past a correction's moment. Less than half of the shortest stay. */
+    private static final long TOLERANCE = 240_000;
 
     private final List<Stay> stays;
 
@@ -44,35 +49,14 @@ public final class Corrector {
 
     /** The corrected moves, in order. */
     public static List<Move> moves(List<Move> moves, List<Correction> corrections) {
-        List<Move> corrected = new ArrayList<>(moves);
-        for (Correction correction : corrections) {
-            if (correction instanceof SetMode(long at, String mode)) {
-                corrected.replaceAll(m -> m.start() <= at && m.end() > at ? m.by(TravelMode.ofCode(mode)) : m);
-            }
-            if (correction instanceof Delete(long start, long end)) {
-                corrected.removeIf(m -> m.start() + m.end() >= 2 * start && m.start() + m.end() < 2 * end);
-            }
-        }
-        return corrected;
+        return MoveCorrector.apply(moves, corrections);
     }
 
     private void apply(Correction correction) {
         switch (correction) {
-            case MoveStay(long at, int lon, int lat) -> {
-                int i = indexOf(at);
-                if (i >= 0) {
-                    Stay stay = stays.get(i);
-                    stays.set(i, Stay.corrected(stay.start(), stay.end(), lon, lat, stay));
-                }
-            }
-            case RetimeStay(long at, long start, long end) -> {
-                int i = indexOf(at);
-                if (i >= 0) {
-                    Stay stay = stays.remove(i);
-                    insert(Stay.corrected(start, end, stay.lon(), stay.lat(), stay));
-                }
-            }
-            case MergeStays(long first, long last) -> merge(indexOf(first), indexOf(last));
+            case MoveStay move -> relocate(move);
+            case RetimeStay retime -> retime(retime);
+            case MergeStays(long first, long last) -> merge(nearest(first), nearest(last));
             case SplitStay(long at) -> {
                 int i = indexOf(at);
                 if (i >= 0 && stays.get(i).start() < at) {
@@ -81,12 +65,7 @@ public final class Corrector {
                     stays.add(i + 1, Stay.corrected(at, stay.end(), stay.lon(), stay.lat(), stay));
                 }
             }
-            case HideStay(long at) -> {
-                int i = indexOf(at);
-                if (i >= 0) {
-                    stays.remove(i);
-                }
-            }
+            case HideStay hide -> stays.removeAll(targets(hide.at(), hide.within()));
             case ConfirmStay(long start, long end, int lon, int lat) -> {
                 int i = indexOf(start + (end - start) / 2);
                 insert(Stay.corrected(start, end, lon, lat, i < 0 ? new Stay(start, end, lon, lat, 0) : stays.get(i)));
@@ -95,6 +74,69 @@ public final class Corrector {
             case AddMove move -> clear(move.start(), move.end(), REST);
             case NamePlace _, CarryDevice _, SetMode _, PreferPayload _, DisableMode _, SetNote _, ExcludePoints _ -> {}
         }
+    }
+
+    private void relocate(MoveStay move) {
+        List<Stay> targets = targets(move.at(), move.within());
+        stays.replaceAll(s -> targets.contains(s) ? Stay.corrected(s.start(), s.end(), move.lon(), move.lat(), s) : s);
+        if (targets.isEmpty()) {
+            move.within().ifPresent(span -> apply(new ConfirmStay(span.start(), span.end(), move.lon(), move.lat())));
+        }
+    }
+
+    private void retime(RetimeStay retime) {
+        List<Stay> targets = targets(retime.at(), retime.within());
+        int i = nearest(retime.at());
+        if (i >= 0) {
+            Stay stay = stays.get(i);
+            if (targets.isEmpty()) {
+                // The stay has been joined with a neighbour, which keeps its own time.
+                retime.within().ifPresent(span -> clear(span.start(), span.end(), REST));
+            }
+            stays.removeAll(targets);
+            insert(Stay.corrected(retime.start(), retime.end(), stay.lon(), stay.lat(), stay));
+        }
+    }
+
+    /**
+     * The stays that a correction means: the one at its moment and, within its span, other parts of the same visit. None
+     * if that stay lies mostly outside the span, because then it is another stay than the one the user saw.
+     */
+    private List<Stay> targets(long at, Optional<Span> within) {
+        int i = nearest(at);
+        if (i < 0) {
+            return List.of();
+        }
+        Stay found = stays.get(i);
+        if (within.isEmpty()) {
+            return List.of(found);
+        }
+        if (!within.get().coversMostOf(found.start(), found.end())) {
+            return List.of();
+        }
+        return stays.stream()
+                .filter(s -> s.lon() == found.lon() && s.lat() == found.lat())
+                .filter(s -> within.get().coversMostOf(s.start(), s.end()))
+                .toList();
+    }
+
+    private int nearest(long at) {
+        return nearest(stays, Stay::start, Stay::end, at);
+    }
+
+    /** The entry that contains a moment, or else the nearest one within the tolerance, or -1. */
+    static <T> int nearest(List<T> entries, ToLongFunction<T> start, ToLongFunction<T> end, long at) {
+        int best = -1;
+        long least = TOLERANCE + 1;
+        for (int i = 0; i < entries.size() && least > 0; i++) {
+            T entry = entries.get(i);
+            long distance = Math.max(start.applyAsLong(entry) - at, at - (end.applyAsLong(entry) - 1));
+            if (distance < least) {
+                best = i;
+                least = distance;
+            }
+        }
+        return best;
     }
 
     /** The stay that contains a moment, or -1. */

@@ -11,11 +11,13 @@ import datapunk.lake.model.correction.Correction.MergeStays;
 import datapunk.lake.model.correction.Correction.MoveStay;
 import datapunk.lake.model.correction.Correction.RetimeStay;
 import datapunk.lake.model.correction.Correction.SetMode;
+import datapunk.lake.model.correction.Correction.Span;
 import datapunk.lake.model.correction.Correction.SplitStay;
 import datapunk.lake.timeline.move.Move;
 import datapunk.lake.timeline.move.TravelMode;
 import datapunk.lake.timeline.stay.Stay;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -95,5 +97,42 @@ class CorrectorTest {
                 .getFirst();
         assertEquals(TravelMode.BUS, corrected.mode());
         assertTrue(corrected.isCorrected());
+    }
+
+    private static Optional<Span> within(int start, int end) {
+        return Optional.of(new Span(start * MINUTE, end * MINUTE));
+    }
+
+    @Test
+    void aCorrectionFollowsABoundaryThatShiftedPastItsMoment() {
+        assertEquals("0-480 at 1, 980-1380 at 1", after(new HideStay(497 * MINUTE)));
+        assertEquals("0-960 at 1, 980-1380 at 1", after(new MergeStays(482 * MINUTE, 963 * MINUTE)));
+    }
+
+    @Test
+    void aHiddenStayThatBecamePartOfALongerOneDoesNotHideThatOne() {
+        assertEquals(after(), after(new HideStay(100 * MINUTE, within(80, 120))));
+    }
+
+    @Test
+    void aHiddenStayThatBecameTwoIsHiddenWhole() {
+        assertEquals("500-960 at 2", after(new HideStay(100 * MINUTE, within(0, 1380))));
+    }
+
+    @Test
+    void aRelocatedStayComesBackWhenItIsNoLongerDetected() {
+        assertEquals(
+                "0-80 at 1, 80-120 at 7, 120-480 at 1, 500-960 at 2, 980-1380 at 1",
+                after(new MoveStay(100 * MINUTE, 7, 7, within(80, 120))));
+        assertEquals(
+                "0-480 at 1, 485-495 at 7, 500-960 at 2, 980-1380 at 1",
+                after(new MoveStay(490 * MINUTE, 7, 7, within(485, 495))));
+    }
+
+    @Test
+    void retimingAStayThatWasJoinedWithItsNeighbourKeepsTheNeighbour() {
+        assertEquals(
+                "0-400 at 1, 420-470 at 1, 500-960 at 2, 980-1380 at 1",
+                after(new RetimeStay(440 * MINUTE, 420 * MINUTE, 470 * MINUTE, within(400, 500))));
     }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Lets people correct their own life, and take that back. */
 public final class CorrectionRoutes {
-    private static final int BODY_LIMIT = 1 << 16;
+    private static final int BODY_LIMIT = 1 << 20;
     private static final int MOST = 100;
 
     private final Bus bus;

@@ -54,6 +54,8 @@ public final class QuestionRoutes {
             life(LifePart.STATEMENTS),
             life(LifePart.RULES),
             life(LifePart.CARRIED),
+            life(LifePart.NOTES),
+            life(LifePart.OUTLIERS),
             life(LifePart.CORRECTIONS));
 
     private static final int MAX_ZOOM = 16;

@@ -3,6 +3,7 @@ package datapunk.lake.bus.store.correction;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.model.correction.Correction.Point;
 import datapunk.lake.model.correction.Correction.Position;
+import datapunk.lake.model.correction.Correction.Span;
 import datapunk.lake.model.correction.NoteSubject;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -38,6 +39,16 @@ final class CorrectionFields {
             case null -> Optional.empty();
             case JsonObject at -> Optional.of(new Position(degrees(at, "lon", 180), degrees(at, "lat", 90)));
             default -> throw malformed(name + " must be an object with lon and lat.");
+        };
+    }
+
+    static Optional<Span> within(JsonObject json) {
+        return switch (json.getValue("within")) {
+            case null -> Optional.empty();
+            case JsonObject span
+            when time(span, "start") <= time(json, "at") && time(json, "at") < time(span, "end") ->
+                Optional.of(new Span(time(span, "start"), time(span, "end")));
+            default -> throw malformed("within must be an object with a start and an end that enclose at.");
         };
     }
 

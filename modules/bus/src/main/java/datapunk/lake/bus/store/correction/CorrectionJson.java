@@ -15,6 +15,7 @@ import static datapunk.lake.bus.store.correction.CorrectionFields.requireOrder;
 import static datapunk.lake.bus.store.correction.CorrectionFields.source;
 import static datapunk.lake.bus.store.correction.CorrectionFields.subject;
 import static datapunk.lake.bus.store.correction.CorrectionFields.time;
+import static datapunk.lake.bus.store.correction.CorrectionFields.within;
 
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.Correction.AddMove;
@@ -32,6 +33,7 @@ import datapunk.lake.model.correction.Correction.PreferPayload;
 import datapunk.lake.model.correction.Correction.RetimeStay;
 import datapunk.lake.model.correction.Correction.SetMode;
 import datapunk.lake.model.correction.Correction.SetNote;
+import datapunk.lake.model.correction.Correction.Span;
 import datapunk.lake.model.correction.Correction.SplitStay;
 import datapunk.lake.model.correction.NoteSubject;
 import io.vertx.core.json.JsonArray;
@@ -39,6 +41,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Corrections as JSON, in the API and in the database. Positions are degrees, times instants of RFC 3339. */
@@ -50,17 +53,20 @@ public final class CorrectionJson {
         return switch (correction) {
             case NamePlace(int lon, int lat, String name) ->
                 position("name-place", lon, lat).put("name", name);
-            case MoveStay(long at, int lon, int lat) ->
-                position("move-stay", lon, lat).put("at", text(at));
-            case RetimeStay(long at, long start, long end) ->
-                kind("retime-stay")
-                        .put("at", text(at))
-                        .put("start", text(start))
-                        .put("end", text(end));
+            case MoveStay(long at, int lon, int lat, Optional<Span> within) ->
+                withSpan(position("move-stay", lon, lat).put("at", text(at)), within);
+            case RetimeStay(long at, long start, long end, Optional<Span> within) ->
+                withSpan(
+                        kind("retime-stay")
+                                .put("at", text(at))
+                                .put("start", text(start))
+                                .put("end", text(end)),
+                        within);
             case MergeStays(long first, long last) ->
                 kind("merge-stays").put("first", text(first)).put("last", text(last));
             case SplitStay(long at) -> kind("split-stay").put("at", text(at));
-            case HideStay(long at) -> kind("hide-stay").put("at", text(at));
+            case HideStay(long at, Optional<Span> within) ->
+                withSpan(kind("hide-stay").put("at", text(at)), within);
             case ConfirmStay(long start, long end, int lon, int lat) ->
                 position("confirm-stay", lon, lat).put("start", text(start)).put("end", text(end));
             case CarryDevice(long start, long end, String source, String device) ->
@@ -76,8 +82,8 @@ public final class CorrectionJson {
             }
             case Delete(long start, long end) ->
                 kind("delete").put("start", text(start)).put("end", text(end));
-            case SetMode(long at, String mode) ->
-                kind("set-mode").put("at", text(at)).put("mode", mode);
+            case SetMode(long at, String mode, Optional<Span> within) ->
+                withSpan(kind("set-mode").put("at", text(at)).put("mode", mode), within);
             case DisableMode(String mode) -> kind("disable-mode").put("mode", mode);
             case SetNote(NoteSubject subject, String text) ->
                 kind("set-note").mergeIn(of(subject)).put("text", text);
@@ -115,6 +121,12 @@ public final class CorrectionJson {
         return json;
     }
 
+    private static JsonObject withSpan(JsonObject json, Optional<Span> within) {
+        within.ifPresent(
+                span -> json.put("within", JsonObject.of("start", text(span.start()), "end", text(span.end()))));
+        return json;
+    }
+
     private static JsonObject kind(String kind) {
         return new JsonObject().put("kind", kind);
     }
@@ -135,17 +147,18 @@ public final class CorrectionJson {
     public static Correction read(JsonObject json) {
         return switch (String.valueOf(json.getValue("kind"))) {
             case "name-place" -> new NamePlace(degrees(json, "lon", 180), degrees(json, "lat", 90), name(json));
-            case "move-stay" -> new MoveStay(time(json, "at"), degrees(json, "lon", 180), degrees(json, "lat", 90));
+            case "move-stay" ->
+                new MoveStay(time(json, "at"), degrees(json, "lon", 180), degrees(json, "lat", 90), within(json));
             case "retime-stay" -> {
                 requireOrder(json, "start", "end");
-                yield new RetimeStay(time(json, "at"), time(json, "start"), time(json, "end"));
+                yield new RetimeStay(time(json, "at"), time(json, "start"), time(json, "end"), within(json));
             }
             case "merge-stays" -> {
                 requireOrder(json, "first", "last");
                 yield new MergeStays(time(json, "first"), time(json, "last"));
             }
             case "split-stay" -> new SplitStay(time(json, "at"));
-            case "hide-stay" -> new HideStay(time(json, "at"));
+            case "hide-stay" -> new HideStay(time(json, "at"), within(json));
             case "confirm-stay" -> {
                 requireOrder(json, "start", "end");
                 yield new ConfirmStay(
@@ -166,7 +179,7 @@ public final class CorrectionJson {
                 requireOrder(json, "start", "end");
                 yield new Delete(time(json, "start"), time(json, "end"));
             }
-            case "set-mode" -> new SetMode(time(json, "at"), mode(json));
+            case "set-mode" -> new SetMode(time(json, "at"), mode(json), within(json));
             case "disable-mode" -> disableMode(json);
             case "set-note" -> new SetNote(subject(json), note(json));
             case "add-move" -> addMove(json);

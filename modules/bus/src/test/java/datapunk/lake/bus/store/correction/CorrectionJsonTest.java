@@ -45,7 +45,7 @@ class CorrectionJsonTest {
                 new HideStay(8),
                 new ConfirmStay(5, 9, -1_800_000_000, 900_000_000),
                 new CarryDevice(5, 9, "google.records", "a1"),
-                new SetMode(5, "bus"),
+                new SetMode(5, "bus", Optional.of(new Correction.Span(4, 9))),
                 new Delete(5, 9),
                 new DisableMode("ferry"),
                 new SetNote(new NoteSubject.Day(LocalDate.of(2020, 1, 2)), "Two\nlines"),

@@ -53,6 +53,8 @@ public final class LifeAnswer {
             case STATEMENTS -> StatementsAnswer.of(snapshot, question);
             case CARRIED -> CarriedAnswer.of(snapshot, question);
             case CORRECTIONS -> corrections(snapshot, question);
+            case NOTES -> NotesAnswer.of(snapshot, question);
+            case OUTLIERS -> OutliersAnswer.of(snapshot, question);
             case RULES ->
                 Page.of(List.of(Rule.values()), Rule::code, question).answer(snapshot, question, (out, rule) -> {
                     out.writeStringField("name", rule.code());
