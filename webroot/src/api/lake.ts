@@ -1,6 +1,6 @@
 import { ApiError, generations, getJson, postJson, secret, send } from './http'
 import type {
-  Bin, Bounds, Browser, Correction, Day, DayCount, DiaryDay, Entry, Granularity, Health, ImportId, ImportList, Kind, Overview, Place, Reject, Rereadable, Session, Source, Statement, Summary, Table, WatchedFolder,
+  Bin, Bounds, Browser, Correction, Day, DayCount, DiaryDay, Entry, Granularity, Health, ImportId, ImportList, Kind, Overview, Place, Reject, Rereadable, Session, Source, Statement, Summary, Table, UnassignedDay, WatchedFolder,
 } from './types'
 import { w } from '../words'
 
@@ -57,6 +57,9 @@ const inWords = <T extends { name: string }>(place: T): T => ({ ...place, name: 
 /** The days of a period on which something is known, with their stays and moves. */
 export const diary = async (p: Period, signal?: AbortSignal): Promise<DiaryDay[]> =>
   (await getJson<{ diary: DiaryDay[] }>(`/api/diary${query({ from: p.from, to: p.to })}`, signal)).diary.map((d) => ({ ...d, stays: d.stays.map((s) => ({ ...s, place: inWords(s.place) })) }))
+
+/** The days of a period that have points but no stay or move. */
+export const unassigned = async (p: Period): Promise<UnassignedDay[]> => (await getJson<{ unassigned: UnassignedDay[] }>(`/api/unassigned${query({ ...p })}`)).unassigned
 
 /** What was read, written, seen and done in some days. @param zone time zone of times without one, on days when the user's is unknown */
 export const entries = async (p: Period, zone: string, signal?: AbortSignal): Promise<Entry[]> =>

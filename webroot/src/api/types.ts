@@ -225,8 +225,10 @@ export interface Overview {
   days: number
   towns: Town[]
   nights: [town: number, days: number][]
+  /** Days without a known night: their town is where the person was last seen. */
+  last_seen?: [first: number, days: number][]
   km: number[]
-  homes: { from: string; to: string; town: number }[]
+  homes: { from: string; to: string; town: number; place?: string }[]
   trips: { from: string; to: string; nights: number; stops: [town: number, nights: number][] }[]
   countries: { code: string; days: [first: number, days: number][] }[]
   years: Year[]
@@ -259,10 +261,23 @@ export interface Stay {
   sources: string[]
 }
 
+/** Where a move began or ended: the place of the adjoining stay, else the district or town. */
+interface MoveEnd {
+  name: string
+  town: string
+  lon: number
+  lat: number
+}
+
 export interface Move {
   start: string
   end: string
   mode: Mode
+  /** The vehicle or activity within the mode, such as `subway`. */
+  mode_detail?: string
+  start_zone?: string
+  from?: MoveEnd
+  to?: MoveEnd
   distance_m: number
   path: [number, number][]
   /** For each position of the path the seconds since the start. */
@@ -281,6 +296,17 @@ export interface DiaryDay {
   zone: string
   stays: Stay[]
   moves: Move[]
+  /** Times that no stay or move covers. */
+  gaps: { start: string; end: string }[]
+}
+
+/** A local day that has points but no stay or move. */
+export interface UnassignedDay {
+  date: string
+  start: string
+  end: string
+  zone: string
+  points: number
 }
 
 /** Something that was read, written, seen or done, as all its sources together tell it. */

@@ -22,6 +22,7 @@
   import { lake } from '../state/lake.svelte'
   import { places } from '../state/places.svelte'
   import { href } from '../state/router.svelte'
+  import { modeName } from '../logic/titles'
   import { w } from '../words'
   import DeleteForm from './DeleteForm.svelte'
   import TimeHandles from './TimeHandles.svelte'
@@ -61,7 +62,7 @@
   const whole = $derived({ from: Date.parse((stay ?? (part.kind === 'move' ? part.move : undefined))?.start ?? ''), to: Date.parse((stay ?? (part.kind === 'move' ? part.move : undefined))?.end ?? '') })
   /** How far one can move the times: half of the stay, but half an hour to two hours. */
   const room = $derived(Math.max(HOUR / 2, Math.min(2 * HOUR, (whole.to - whole.from) / 2)))
-  const title = $derived(part.kind === 'stay' ? part.stay.place.name : w.modes[part.move.mode])
+  const title = $derived(part.kind === 'stay' ? part.stay.place.name : modeName(part.move))
   const instant = (t: number) => new Date(t).toISOString()
   const at = $derived(instant(part.from + (part.to - part.from) / 2))
   const next = $derived(parts.find((p) => p.kind === 'stay' && p.from >= part.to))

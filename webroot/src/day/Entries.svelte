@@ -13,7 +13,8 @@
   import ShoppingBag from '@lucide/svelte/icons/shopping-bag'
   import type { Entry } from '../api/types'
   import { type Family, familyOf, nameOf, type Row, rowsOf } from '../logic/entries'
-  import { entryClock, entryZoneLabel } from '../logic/entry-time'
+  import { entryClock, entryDay, entryZoneLabel } from '../logic/entry-time'
+  import { shortDay } from '../logic/format'
   import { w } from '../words'
 
   interface Props {
@@ -21,12 +22,14 @@
     /** Whether this is a way, which tells sport and distance already. */
     isWay: boolean
     zone: string
+    /** When the day begins, UTC milliseconds. What began earlier shows its date. */
+    since: number | undefined
     /** The entry that is open. */
     open: Entry | undefined
     onopen: (entry: Entry, row: HTMLElement) => void
   }
   /** What was read, written, seen and done during a stay or way, in quiet rows. */
-  let { entries, isWay, zone, open, onopen }: Props = $props()
+  let { entries, isWay, zone, since, open, onopen }: Props = $props()
 
   /** So many are shown of an opened row at first. */
   const MOST = 50
@@ -49,9 +52,10 @@
     if (family === 'sleep') return w.entries.slept((e.end ?? e.start) - e.start)
     return title
   }
-  function zoneNote(e: Entry): string {
-    const label = entryZoneLabel(e, zone)
-    return label && ` (${label})`
+  function timeNote(e: Entry): string {
+    const isEarlier = since !== undefined && e.start < since && !e.wholeDay
+    const notes = [isEarlier ? w.day.began(shortDay(entryDay(e, zone))) : '', entryZoneLabel(e, zone)].filter(Boolean)
+    return notes.length ? ` (${notes.join(', ')})` : ''
   }
   const toggle = (row: Row) => (unfolded = unfolded.includes(row.family) ? unfolded.filter((f) => f !== row.family) : [...unfolded, row.family])
 </script>
@@ -60,7 +64,7 @@
   {@const Icon = ICONS[familyOf(e)]}
   <li class:inner={isInner} class:open={open?.id === e.id}>
     <button onclick={(event) => onopen(e, event.currentTarget)} aria-haspopup="dialog" data-testid="entry">
-      <time>{e.wholeDay ? '' : entryClock(e, zone)}</time><Icon size={18} strokeWidth={1.75} aria-hidden="true" /><span>{tell(e)}{zoneNote(e)}</span>
+      <time>{e.wholeDay ? '' : entryClock(e, zone)}</time><Icon size={18} strokeWidth={1.75} aria-hidden="true" /><span>{tell(e)}{timeNote(e)}</span>
     </button>
   </li>
 {/snippet}
@@ -75,7 +79,7 @@
       {@const isOpen = unfolded.includes(row.family)}
       <li>
         <button onclick={() => toggle(row)} aria-expanded={isOpen} data-testid="folded">
-          <time>{first ? entryClock(first, zone) : ''}</time><Icon size={18} strokeWidth={1.75} aria-hidden="true" /><span>{w.entries.many[row.family](row.entries.length)}{first ? zoneNote(first) : ''}</span>
+          <time>{first ? entryClock(first, zone) : ''}</time><Icon size={18} strokeWidth={1.75} aria-hidden="true" /><span>{w.entries.many[row.family](row.entries.length)}{first ? timeNote(first) : ''}</span>
         </button>
       </li>
       {#if isOpen}

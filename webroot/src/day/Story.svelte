@@ -6,7 +6,8 @@
   import { type DeviceKind, type Teller, tellerOf } from '../logic/devices'
   import { entriesOf } from '../logic/entries'
   import { clock, distanceText, spanText } from '../logic/format'
-  import type { Part } from '../logic/story'
+  import { isKnown, metresOf, overhang, type Part } from '../logic/story'
+  import { modeName } from '../logic/titles'
   import { offsetOf } from '../logic/zones'
   import { w } from '../words'
   import Entries from './Entries.svelte'
@@ -34,15 +35,28 @@
   const others = $derived(tellers.filter((t) => t.kind !== tellers[0]?.kind))
   const during = $derived(entriesOf(parts, entries))
 
-  /** Hours by which the clocks differ after a way, or 0. */
+  /** Hours by which the clocks differ after a row, or 0. */
   function change(i: number): number {
     const [part, next] = [parts[i], parts[i + 1]]
-    if (part?.kind !== 'move' || next?.kind !== 'stay' || next.zone === part.zone) return 0
+    if (!part || !isKnown(next) || next.zone === part.zone) return 0
     return (offsetOf(next.from, next.zone) - offsetOf(next.from, part.zone)) / 60
   }
   /** Ways are told as a whole, also when they go on after midnight. */
   const lengthOf = (p: Part): number => (p.kind === 'move' ? Date.parse(p.move.end) - Date.parse(p.move.start) : p.to - p.from)
-  const town = (p: Part | undefined): string => (p?.kind === 'stay' ? p.stay.town : '')
+  const town = (p: Part | undefined): string => (p?.kind === 'stay' ? p.stay.town : p?.kind === 'move' ? (p.move.from?.town ?? '') : '')
+  /** A move has a time of its own where no stay or move before it gives one. */
+  const hasClock = (p: Part, i: number): boolean => p.kind !== 'move' || (!isKnown(parts[i - 1]) && !overhang(p).before)
+
+  /** What the rows around a move do not say: where it meets a gap, and how much of it belongs to this day. */
+  function remarks(p: Part & { kind: 'move' }, i: number): string[] {
+    const { before, after } = overhang(p)
+    const from = !before && !isKnown(parts[i - 1]) ? p.move.from?.name : undefined
+    const to = !after && !isKnown(parts[i + 1]) ? p.move.to?.name : undefined
+    return [
+      ...(from || to ? [w.day.ends(from && w.placeName(from), to && w.placeName(to))] : []),
+      ...(before || after ? [w.day.overMidnight(before, after, metresOf([p]))] : []),
+    ]
+  }
 </script>
 
 {#snippet sign(p: Part)}
@@ -60,17 +74,17 @@
       <li class="{p.kind === 'gap' && p.metres ? 'move' : p.kind} {p.kind === 'move' ? p.move.mode : ''}" class:calm={p.kind === 'stay' && p.stay.town === home} class:now class:open={open?.kind === p.kind && open.from === p.from}
         style:--c={p.kind === 'stay' ? `var(--town${p.stay.hue})` : undefined} style:--h={p.kind === 'stay' ? `var(--home${p.stay.hue})` : undefined}>
         <button onclick={(e) => onopen(p, e.currentTarget)} onpointerenter={() => onpoint(p)} onfocus={() => onpoint(p)} aria-haspopup={p.kind === 'gap' ? undefined : 'menu'} disabled={p.kind === 'gap'}>
-          <time>{p.kind === 'stay' || p.kind === 'gap' ? clock(p.from, p.zone) : ''}</time><i aria-hidden="true"></i>
+          <time>{hasClock(p, i) ? clock(p.from, p.zone) : ''}</time><i aria-hidden="true"></i>
           {#if p.kind === 'stay'}<strong>{p.stay.place.name}{@render sign(p)}</strong>
-          {:else if p.kind === 'move'}<span>{w.modes[p.move.mode]}, {distanceText(p.move.distance_m)}{@render sign(p)}</span>
+          {:else if p.kind === 'move'}<span>{modeName(p.move)}, {distanceText(p.move.distance_m)}{@render sign(p)}{#each remarks(p, i) as remark (remark)}<small class="small">{remark}</small>{/each}</span>
           {:else if p.metres}<span>{w.day.onTheWay}, {distanceText(p.metres)}</span>
-          {:else}<span>{w.day.nothing}</span>{/if}
+          {:else}<span>{w.day.gap(isKnown(parts[i + 1]) ? clock(p.to, p.zone) : undefined)}</span>{/if}
           <span class="long num">{spanText(lengthOf(p))}</span>
         </button>
-        {#if during[i]?.length}<Entries entries={during[i]} isWay={p.kind === 'move'} zone={p.zone} open={entry} onopen={(e, row) => onentry(e, p.zone, row)} />{/if}
+        {#if during[i]?.length}<Entries entries={during[i]} since={parts[0]?.from} isWay={p.kind === 'move'} zone={p.zone} open={entry} onopen={(e, row) => onentry(e, p.zone, row)} />{/if}
       </li>
       {#if change(i)}
-        <li class="move {p.kind === 'move' ? p.move.mode : ''}"><p><time></time><i aria-hidden="true"></i><span>{w.day.zone(town(parts[i + 1]), change(i))}</span></p></li>
+        <li class="{p.kind === 'gap' ? 'gap' : 'move'} {p.kind === 'move' ? p.move.mode : ''}"><p><time></time><i aria-hidden="true"></i><span>{w.day.zone(town(parts[i + 1]), change(i))}</span></p></li>
       {/if}
     {/if}
   {/each}
@@ -120,6 +134,10 @@
   .move span,
   .gap span {
     white-space: normal;
+  }
+
+  small {
+    display: block;
   }
 
   .sign {

@@ -1,21 +1,19 @@
 import type { Bounds } from '../api/types'
 import { boundsOf, type LonLat } from '../logic/geo'
-import { type Part, pieces, positionAt } from '../logic/story'
+import { breaksOf, type Part, pieces, positionAt } from '../logic/story'
 import type { Colour, Disc, Marks, Way } from '../map/scene'
 
-/** The ways of a day. After a silence nobody knows how somebody went on: such ends are open. */
+/** The routes of a day. Where a line stops at a silence or a gap, its end is an open ring. */
 export function waysOf(parts: Part[]): { ways: Way[]; ends: LonLat[] } {
   const ways: Way[] = []
   const ends: LonLat[] = []
-  for (const p of parts) {
-    if (p.kind !== 'move') continue
-    const known = pieces(p.move)
-    ways.push(...known.map((piece) => ({ ...piece, mode: p.move.mode })))
-    known.slice(1).forEach((piece, i) => {
-      const [end, next] = [known[i]?.path.at(-1), piece.path[0]]
-      if (end && next && (end[0] !== next[0] || end[1] !== next[1]) && piece.thin === known[i]?.thin) ends.push(end, next)
-    })
-  }
+  parts.forEach((p, i) => {
+    if (p.kind !== 'move') return
+    ways.push(...pieces(p.move).map((piece) => ({ ...piece, mode: p.move.mode })))
+    ends.push(...breaksOf(p.move))
+    if (parts[i - 1]?.kind === 'gap') ends.push(...p.move.path.slice(0, 1))
+    if (parts[i + 1]?.kind === 'gap') ends.push(...p.move.path.slice(-1))
+  })
   return { ways, ends }
 }
 

@@ -1,4 +1,4 @@
-import { clock } from './format'
+import { clock, type DayNumber } from './format'
 import { offsetOf } from './zones'
 
 /** An entry's start, and the zone it happened in if that is known: an IANA name, or an offset such as `+05:30`. */
@@ -23,6 +23,9 @@ function localOffset(entry: Zoned, dayZone: string, at: number): number {
 
 /** The local time of an entry, or of another instant during it. */
 export const entryClock = (entry: Zoned, dayZone: string, at: number = entry.start): string => clock(at + localOffset(entry, dayZone, at) * MINUTE, 'UTC')
+
+/** The local day on which an entry began. */
+export const entryDay = (entry: Zoned, dayZone: string): DayNumber => Math.floor((entry.start + localOffset(entry, dayZone, entry.start) * MINUTE) / 86_400_000)
 
 /** The entry's offset, such as `UTC−8`, if it differs from that of the day around it; otherwise empty. */
 export function entryZoneLabel(entry: Zoned, dayZone: string): string {

@@ -27,10 +27,11 @@ export class Life {
   readonly last: DayNumber
   readonly towns: Town[]
   readonly trips: Trip[]
-  readonly homes: { from: DayNumber; to: DayNumber; town: number }[]
+  readonly homes: { from: DayNumber; to: DayNumber; town: number; place: string | undefined }[]
   /** Kilometres travelled on each day since the first. */
   readonly km: number[]
   readonly #nights: Int16Array
+  readonly #lastSeen: Uint8Array
   readonly #homeOf: Int16Array
   readonly #tripOf: Int16Array
 
@@ -45,8 +46,10 @@ export class Life {
       this.#nights.fill(town, at, at + days)
       at += days
     }
-    this.homes = overview.homes.map((h) => ({ from: dayOf(h.from), to: dayOf(h.to), town: h.town }))
-    this.#homeOf = this.#nights.slice()
+    this.homes = overview.homes.map((h) => ({ from: dayOf(h.from), to: dayOf(h.to), town: h.town, place: h.place }))
+    this.#lastSeen = new Uint8Array(overview.days)
+    for (const [first, days] of overview.last_seen ?? []) this.#lastSeen.fill(1, first, first + days)
+    this.#homeOf = new Int16Array(overview.days).fill(UNKNOWN)
     for (const h of this.homes) this.#homeOf.fill(h.town, h.from - this.first, h.to - this.first + 1)
     this.#tripOf = new Int16Array(overview.days).fill(-1)
     this.trips = overview.trips.map((t, i) => {
@@ -90,7 +93,17 @@ export class Life {
     return this.#nights[day - this.first] ?? UNKNOWN
   }
 
-  /** The town in which one lived. */
+  /** Whether the night after a day is known. If not, `night` is the town where one was last seen on that day. */
+  slept(day: DayNumber): boolean {
+    return this.night(day) !== UNKNOWN && !this.#lastSeen[day - this.first]
+  }
+
+  /** The id of the place that was home. */
+  homePlace(day: DayNumber): string | undefined {
+    return this.homes.find((h) => h.from <= day && day <= h.to)?.place
+  }
+
+  /** The town in which one lived, or UNKNOWN. */
   home(day: DayNumber): number {
     return this.#homeOf[day - this.first] ?? UNKNOWN
   }
@@ -111,12 +124,20 @@ export class Life {
 
   /** Number of nights in each town, the town with most of them first. */
   nightsIn(p: Period): { town: number; nights: number }[] {
-    const counts = new Map<number, number>()
+    return this.#count(p, (day) => this.night(day) !== UNKNOWN)
+  }
+
+  /** The same, without the days on which one was only seen in a town. */
+  sleptIn(p: Period): { town: number; nights: number }[] {
+    return this.#count(p, (day) => this.slept(day))
+  }
+
+  #count(p: Period, counts: (day: DayNumber) => boolean): { town: number; nights: number }[] {
+    const nights = new Map<number, number>()
     for (let day = Math.max(p.from, this.first); day <= Math.min(p.to, this.last); day++) {
-      const town = this.night(day)
-      if (town !== UNKNOWN) counts.set(town, (counts.get(town) ?? 0) + 1)
+      if (counts(day)) nights.set(this.night(day), (nights.get(this.night(day)) ?? 0) + 1)
     }
-    return [...counts].map(([town, nights]) => ({ town, nights })).sort((a, b) => b.nights - a.nights)
+    return [...nights].map(([town, n]) => ({ town, nights: n })).sort((a, b) => b.nights - a.nights)
   }
 
   /** Codes of the countries in which the person was. */

@@ -4,7 +4,7 @@ import { w } from '../words'
 import { clock, type DayNumber, recentDay, spanText, today, words } from './format'
 import { distance, type LonLat } from './geo'
 import { locale } from './locale'
-import { GAP, type Part } from './story'
+import { GAP, isKnown, type Part } from './story'
 import { type Track, trackOf } from './track'
 import { offsetOf } from './zones'
 
@@ -56,7 +56,7 @@ export function dayAt(p: Position): DayNumber {
   return p.timeZone ? Math.floor((time + offsetOf(time, p.timeZone) * MINUTE) / DAY) : today(time)
 }
 
-export const lastKnown = (parts: Part[]): Part | undefined => parts.findLast((part) => part.kind === 'stay' || part.kind === 'move')
+export const lastKnown = (parts: Part[]): Part | undefined => parts.findLast(isKnown)
 
 /** A way that has led to no stay yet. Times are UTC milliseconds. */
 export type OpenWay = Track & { from: number; to: number }

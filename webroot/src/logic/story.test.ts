@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { DiaryDay } from '../api/types'
 import { distance, type LonLat } from './geo'
 import { diaryOf, moveOf, stayOf } from './lives'
-import { greatCircle, metresOf, type Part, partsOf, pieces, positionAt, smooth, topicOf } from './story'
+import { breaksOf, greatCircle, metresOf, type Part, partsOf, pieces, positionAt, smooth, topicOf } from './story'
 
 const LATER = Date.parse('2030-01-01')
 const HOUR = 3_600_000
@@ -56,6 +56,11 @@ describe('a way is drawn as well as it is known', () => {
   const way = (seconds: number[], path: LonLat[] = seconds.map((_, i) => [i / 100, 52])) => pieces(moveOf(at('10:00'), at('12:00'), 'car', 9000, path, seconds)).map((p) => [p.thin ? 'thin' : 'dense', p.path[0]?.[0], p.path.at(-1)?.[0]])
   test('dense up to a minute, thin up to a quarter of an hour, and beyond not at all', () =>
     expect(way([0, 60, 120, 1020, 1921, 1950])).toEqual([['dense', 0, 0.02], ['thin', 0.02, 0.03], ['dense', 0.04, 0.05]]))
+  test('a silence has two open ends, unless the move is a crossing or is reported without points', () => {
+    const move = moveOf(at('10:00'), at('12:00'), 'car', 9000, [[5, 52], [6, 52]], [0, 7200])
+    expect([pieces(move), breaksOf(move)]).toEqual([[], move.path])
+    for (const known of [{ ...move, mode: 'ferry' as const }, { ...move, points: 0 }]) expect([pieces(known), breaksOf(known)]).toEqual([[{ path: move.path, thin: true }], []])
+  })
   test('one position is no way', () => expect(way([0])).toEqual([]))
   test('a ferry over the date line does not sail around the map', () => expect(way([0, 30, 60], [[179.9, -17], [-179.9, -17], [-179.7, -17]])[0]?.map((x) => (typeof x === 'number' ? Number(x.toFixed(3)) : x))).toEqual(['dense', 179.9, 180.3]))
   test('smooth lines keep their ends and stay between their points', () => {
@@ -81,7 +86,7 @@ describe('what a day was about', () => {
   const topic = (stays: DiaryDay['stays'], moves: DiaryDay['moves'] = [], night?: string) => topicOf(partsOf(day(stays, moves), LATER), night)
   test('the two places with most time, but neither the beds nor a short errand', () =>
     expect(topic([home('00:00', '08:00'), stayOf(at('08:10'), at('08:25'), 'Bakery', 'Utrecht'), stayOf(at('09:00'), at('10:00'), 'Gym', 'Utrecht'), stayOf(at('10:10'), at('10:40'), 'Café', 'Utrecht'), stayOf(at('11:00'), at('17:00'), 'Office', 'Utrecht'), home('18:00', '23:59')]))
-      .toEqual({ places: ['Office', 'Gym'], from: 'Utrecht', to: 'Utrecht', isJourney: false }))
+      .toEqual({ places: ['Office', 'Gym'], from: 'Utrecht', to: 'Utrecht', isJourney: false, began: false, continues: false }))
   test('a journey, if it was far', () => {
     const to = (metres: number) => topic([home('00:00', '08:00')], [moveOf(at('08:00'), at('23:59'), 'train', metres)], 'Rome')
     expect([to(1.6e6), to(60_000)]).toMatchObject([{ from: 'Utrecht', to: 'Rome', isJourney: true }, { isJourney: false }])

@@ -1,5 +1,5 @@
 import type { DiaryDay, Mode, Move, Stay } from '../api/types'
-import { type LonLat, unbroken } from './geo'
+import { distance, type LonLat, unbroken } from './geo'
 
 /** What happened in some time of a day. All times are UTC milliseconds, cut to the day. */
 export type Part = { from: number; to: number; zone: string } & (
@@ -12,45 +12,45 @@ export type Part = { from: number; to: number; zone: string } & (
 )
 
 const MINUTE = 60_000
-/** Shorter silences are not worth a word. */
+/** A phone may send this late, so a silence that began more recently is not shown yet. */
 export const GAP = 15 * MINUTE
 
-/** The story of a day, without holes: what is not known is a gap, and what is still to come is ahead. */
+/** The stays, moves and gaps of a day in order. What is still to come is ahead. */
 export function partsOf(day: DiaryDay, now: number = Date.now()): Part[] {
   const [start, end] = [Date.parse(day.start), Date.parse(day.end)]
-  const cut = (x: Stay | Move) => ({ from: Math.max(start, Date.parse(x.start)), to: Math.min(end, Date.parse(x.end)) })
-  const known: Part[] = [
-    ...day.stays.map((stay) => ({ kind: 'stay' as const, ...cut(stay), zone: stay.zone, stay })),
-    ...day.moves.map((move) => ({ kind: 'move' as const, ...cut(move), zone: '', move })),
-  ].sort((a, b) => a.from - b.from)
-  const out: Part[] = []
-  let [at, zone] = [start, day.zone]
-  const silence = (to: number) => {
-    const until = Math.max(at, Math.min(to, now))
-    if (until - at > GAP) out.push({ kind: 'gap', from: at, to: until, zone })
-    if (to > until) out.push({ kind: 'ahead', from: until, to, zone })
-  }
-  for (const part of known) {
-    silence(part.from)
-    zone = part.zone || zone
-    out.push({ ...part, zone })
-    at = Math.max(at, part.to)
-  }
-  silence(end)
-  return joined(out.filter((p) => p.to > p.from))
+  const cut = (x: { start: string; end: string }) => ({ from: Math.max(start, Date.parse(x.start)), to: Math.min(end, Date.parse(x.end)) })
+  const parts: Part[] = [
+    ...day.stays.map((stay): Part => ({ kind: 'stay', ...cut(stay), zone: stay.zone, stay })),
+    ...day.moves.map((move): Part => ({ kind: 'move', ...cut(move), zone: (Date.parse(move.start) > start && move.start_zone) || '', move })),
+    ...day.gaps.map(cut).flatMap(({ from, to }): Part[] => {
+      const until = Math.max(from, Math.min(to, now))
+      return [...(now - from > GAP ? [{ kind: 'gap' as const, from, to: until, zone: '' }] : []), { kind: 'ahead', from: until, to, zone: '' }]
+    }),
+  ]
+  let zone = day.zone
+  return joined(parts.filter((p) => p.to > p.from).sort((a, b) => a.from - b.from).map((p) => ({ ...p, zone: (zone = p.zone || zone) })))
 }
+
+/** Whether a stay or move began before the day that shows it, and whether it ends after it. */
+export function overhang(p: Part): { before: boolean; after: boolean } {
+  const whole = p.kind === 'stay' ? p.stay : p.kind === 'move' ? p.move : undefined
+  return { before: !!whole && Date.parse(whole.start) < p.from, after: !!whole && Date.parse(whole.end) > p.to }
+}
+
+/** Whether a part is a stay or a move. */
+export const isKnown = (p: Part | undefined): p is Part & { kind: 'stay' | 'move' } => p?.kind === 'stay' || p?.kind === 'move'
 
 /** Pieces of the same way by the same means become one. */
 function joined(parts: Part[]): Part[] {
   const out: Part[] = []
   for (const part of parts) {
     const before = out.at(-1)
-    if (part.kind === 'move' && before?.kind === 'move' && before.move.mode === part.move.mode && part.from - before.to < MINUTE) {
+    if (part.kind === 'move' && before?.kind === 'move' && before.move.mode === part.move.mode && before.move.mode_detail === part.move.mode_detail && part.from - before.to < MINUTE) {
       const later = (Date.parse(part.move.start) - Date.parse(before.move.start)) / 1000
       const move: Move = {
         ...before.move, end: part.move.end, distance_m: before.move.distance_m + part.move.distance_m,
         path: [...before.move.path, ...part.move.path], seconds: [...before.move.seconds, ...part.move.seconds.map((s) => s + later)],
-        points: before.move.points + part.move.points,
+        points: before.move.points + part.move.points, ...(part.move.to && { to: part.move.to }),
       }
       out[out.length - 1] = { ...before, to: part.to, move }
     } else out.push(part)
@@ -95,16 +95,25 @@ export interface Piece {
 const DENSE = 60
 const JOINED = 900
 
+type Route = Pick<Move, 'mode' | 'path' | 'seconds'> & { points?: number }
+
+/** Whether no line is drawn from a position to the next. Flights, crossings and reported moves are known without points. */
+const breaksAfter = (move: Route, i: number): boolean =>
+  move.mode !== 'plane' && move.mode !== 'ferry' && move.points !== 0 && (move.seconds[i + 1] ?? 0) - (move.seconds[i] ?? 0) > JOINED
+
+/** The positions before and after each silence that breaks the line of a move. */
+export const breaksOf = (move: Route): LonLat[] => move.path.filter((_, i) => breaksAfter(move, i) || (i > 0 && breaksAfter(move, i - 1)))
+
 /** Cuts a way into what is known well, what is known roughly, and what is not known at all. */
-export function pieces(move: Pick<Move, 'mode' | 'path' | 'seconds'>): Piece[] {
+export function pieces(move: Route): Piece[] {
   if (move.mode === 'plane') return [{ path: greatCircle(move.path), thin: false }]
   const out: Piece[] = []
   const path = unbroken(move.path)
   path.slice(1).forEach((to, i) => {
     const from = path[i]
     const apart = (move.seconds[i + 1] ?? 0) - (move.seconds[i] ?? 0)
-    if (!from || apart > JOINED) return
-    const thin = apart > DENSE
+    if (!from || breaksAfter(move, i)) return
+    const thin = apart > DENSE || move.points === 0
     const before = out.at(-1)
     if (before?.thin === thin && before.path.at(-1) === from) before.path.push(to)
     else out.push({ path: [from, to], thin })
@@ -150,23 +159,37 @@ interface DayTopic {
   to: string
   /** Whether these lie so far apart that the journey was the day. */
   isJourney: boolean
+  /** Whether the journey began on the day before, and whether it ends on the next. */
+  began: boolean
+  continues: boolean
 }
 
 const JOURNEY = 100_000
+/** A day is named after its ends only if the straight line between them is at least this share of its distance. */
+const DIRECT = 1 / 3
 
-/** What a day was about. @param night the town in which one slept after it, for days that end on a journey */
-export function topicOf(parts: Part[], night: string | undefined): DayTopic {
+function endOf(p: Part | undefined, end: 'from' | 'to'): { town: string; lon: number; lat: number } | undefined {
+  return p?.kind === 'stay' ? p.stay : p?.kind === 'move' ? p.move[end] : undefined
+}
+
+/** What a day was about. @param night the town of the night after it, for days that end on a journey @param home the id of the home */
+export function topicOf(parts: Part[], night: string | undefined, home?: string): DayTopic {
   const stays = parts.flatMap((p) => (p.kind === 'stay' ? [p] : []))
-  const [first, last] = [stays[0], stays.at(-1)]
-  const beds = new Set([first?.stay.place.id, last?.stay.place.id])
+  const beds = new Set([home, ...[parts[0], parts.at(-1)].map((p) => (p?.kind === 'stay' ? p.stay.place.id : undefined))])
   const time = new Map<string, number>()
   for (const s of stays) {
     if (!beds.has(s.stay.place.id) && s.to - s.from >= 20 * MINUTE) time.set(s.stay.place.name, (time.get(s.stay.place.name) ?? 0) + s.to - s.from)
   }
   const places = [...time].sort((a, b) => b[1] - a[1]).slice(0, 2).map(([name]) => name)
+  const [first, last] = [parts.find(isKnown), parts.findLast(isKnown)]
+  const [a, b] = [endOf(first, 'from') ?? stays[0]?.stay, endOf(last, 'to') ?? stays.at(-1)?.stay]
   const isUnderWay = parts.at(-1)?.kind === 'move'
-  const [from, to] = [first?.stay.town ?? '', (isUnderWay && night) || last?.stay.town || '']
-  return { places, from, to, isJourney: from !== '' && from !== to && metresOf(parts) >= JOURNEY }
+  const [from, to] = [a?.town ?? '', (isUnderWay && night) || b?.town || '']
+  const metres = metresOf(parts)
+  const isDirect = isUnderWay || !a || !b || distance([a.lon, a.lat], [b.lon, b.lat]) >= DIRECT * metres
+  const began = first?.kind === 'move' && overhang(first).before
+  const continues = last?.kind === 'move' && overhang(last).after
+  return { places, from, to, isJourney: (began || from !== '') && from !== to && metres >= JOURNEY && isDirect, began, continues }
 }
 
 export const MODES: Mode[] = ['walk', 'run', 'cycle', 'car', 'bus', 'train', 'ferry', 'plane']

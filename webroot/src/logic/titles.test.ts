@@ -4,7 +4,7 @@ import { dayOf } from './format'
 import { UNKNOWN } from './life'
 import { BOLOGNA, COPENHAGEN, diaryOf, GHENT, lifeOf, moveOf, NAPLES, ROME, SEA, stayOf, UTRECHT } from './lives'
 import { type Part, partsOf } from './story'
-import { country, dayTitle, todayTitle, tripTitle, workoutTitle } from './titles'
+import { country, dayTitle, modeName, todayTitle, tripTitle, workoutTitle } from './titles'
 
 const plain = (text: string) => text.replaceAll('\u00a0', ' ')
 
@@ -25,6 +25,9 @@ describe('a trip is called', () => {
   })
 })
 
+test('a mode is named by its detail, if the page knows that', () =>
+  expect(['subway', 'hovercraft'].map((mode_detail) => modeName({ mode: 'train', mode_detail }))).toEqual(['Subway', 'Train']))
+
 test('countries have names; without one it was at sea', () => expect(['DK', 'US', ''].map(country)).toEqual(['Denmark', 'United States', 'At sea']))
 
 describe('a day is called', () => {
@@ -33,6 +36,7 @@ describe('a day is called', () => {
   const stay = (from: string, to: string, name: string, town: string) => stayOf(at(from), at(to), name, town)
   const home = (from: string, to: string) => stay(from, to, 'Home', 'Utrecht')
   const hotel = (from: string, to: string) => stay(from, to, 'Hotel', 'Rome')
+  const end = (town: string, lon = 12.5) => ({ name: town, town, lon, lat: 41.9 })
   const way = (from: string, to: string, metres: number) => moveOf(at(from), at(to), 'ferry', metres)
   test.each<[string, string, DiaryDay['stays'], DiaryDay['moves']]>([
     ['Nothing recorded', '2020-01-01', [], []],
@@ -44,6 +48,13 @@ describe('a day is called', () => {
     ['In Rome, 900 km', '2020-01-04', [], [way('00:00', '23:59', 900_000)]],
     ['Ferry, 900 km', '2030-01-04', [], [way('00:00', '23:59', 900_000)]],
     ['Gym, 9 km run', '2020-01-01', [home('00:00', '08:00'), stay('09:00', '15:00', 'Gym', 'Utrecht'), home('18:00', '23:00')], [way('08:00', '09:00', 1_000), moveOf(at('15:00'), at('18:00'), 'run', 9_000)]],
+    ['In Utrecht', '2020-01-01', [stay('10:00', '10:15', 'Bakery', 'Utrecht')], []],
+    ['Square and Park', '2030-01-04', [stay('10:00', '12:00', 'Square', 'Rome'), stay('12:00', '13:00', 'Park', 'Rome')], []],
+    ['Walk in Rome, 5 km', '2030-01-04', [], [{ ...moveOf(at('10:00'), at('11:00'), 'walk', 5000), from: end('Rome'), to: end('Rome') }]],
+    ['Run from Ostia to Rome, 25 km', '2030-01-04', [], [{ ...moveOf(at('10:00'), at('12:00'), 'run', 25_000), from: end('Ostia'), to: end('Rome') }]],
+    ['Arriving in Rome, 1,060 km', '2020-01-04', [stay('01:00', '02:00', 'Airport', 'Fiumicino'), hotel('03:00', '23:00')], [{ ...moveOf('2019-12-31T17:00:00Z', at('01:00'), 'plane', 8e6), from: end('Tokyo', 139.7) }, way('02:00', '03:00', 60_000)]],
+    ['On the way to Rome, 400 km', '2020-01-04', [home('00:00', '20:00')], [moveOf(at('20:00'), '2020-01-02T12:00:00Z', 'train', 1.6e6)]],
+    ['Beach and Inn, 400 km', '2020-01-01', [home('00:00', '08:00'), stay('10:00', '18:00', 'Beach', 'Texel'), stay('20:00', '23:00', 'Inn', 'Zeist')], [way('08:00', '10:00', 200_000), way('18:00', '20:00', 200_000)]],
     ['At sea', '2030-01-04', [stay('00:00', '23:00', 'Ship', '')], []],
   ])('%s', (title, date, stays, moves) => {
     const parts = partsOf(diaryOf(date, at('00:00'), '2020-01-02T00:00:00Z', stays, moves))

@@ -1,4 +1,4 @@
-import type { Entry } from '../api/types'
+import type { Entry, Move } from '../api/types'
 import { w } from '../words'
 import { familyOf } from './entries'
 import { type DayNumber, distanceText } from './format'
@@ -31,24 +31,30 @@ export function tripTitle(life: Life, t: Trip): string {
   return [...new Set(towns.map((town) => country(town.country)))].slice(0, MOST_TOWNS).join(', ')
 }
 
+/** The name of a move's travel mode, as exact as it is known. */
+export const modeName = (move: Pick<Move, 'mode' | 'mode_detail'>): string => w.modeDetails[move.mode_detail ?? ''] ?? w.modes[move.mode]
+
 /** What a day was about, in a few words. */
 export function dayTopic(life: Life | null | undefined, day: DayNumber, parts: Part[]): string {
   const home = life?.towns[life.home(day)]?.name
-  const topic = topicOf(parts, life?.towns[life.night(day)]?.name)
-  if (!topic.to) {
-    const [longest] = metresByMode(parts)
-    return longest ? w.modes[longest[0]] : parts.some((p) => p.kind === 'stay') ? w.atSea : w.day.nothing
-  }
+  const homePlace = life?.homePlace(day)
+  const topic = topicOf(parts, life?.towns[life.night(day)]?.name, homePlace)
+  const stays = parts.flatMap((p) => (p.kind === 'stay' ? [p.stay] : []))
+  const [longest] = metresByMode(parts)
+  if (!topic.to) return longest ? w.modes[longest[0]] : stays.length ? w.atSea : w.day.nothing
+  if (topic.isJourney && topic.continues) return topic.to === home ? w.day.headingHome : w.day.heading(topic.to)
+  if (topic.isJourney && topic.began) return topic.to === home ? w.day.arrivingHome : w.day.arriving(topic.to)
+  if (!stays.length && longest && topic.from) return w.day.outing(longest[0], topic.from, topic.to)
   if (topic.isJourney) return topic.to === home ? w.day.homeFrom(topic.from) : w.day.journey(topic.from, topic.to)
   if (topic.places.length) return w.list(topic.places)
-  return topic.to === home ? w.day.home : w.day.inTown(topic.to)
+  return topic.to === home && stays.some((s) => s.place.id === homePlace) ? w.day.home : w.day.inTown(topic.to)
 }
 
 /** The same with the distance travelled, or with the run if that was most of it. */
 export function dayTitle(life: Life | null | undefined, day: DayNumber, parts: Part[]): string {
   const metres = metresOf(parts)
   const run = metresOf(parts.filter((p) => p.kind === 'move' && p.move.mode === 'run'))
-  if (run > metres / 2) return `${dayTopic(life, day, parts)}, ${w.day.run(run)}`
+  if (run > metres / 2 && parts.some((p) => p.kind === 'stay')) return `${dayTopic(life, day, parts)}, ${w.day.run(run)}`
   return metres > FEW_METRES ? `${dayTopic(life, day, parts)}, ${distanceText(metres)}` : dayTopic(life, day, parts)
 }
 

@@ -1,10 +1,12 @@
-import type { Bounds, Day, Mode } from '../api/types'
+import type { Bounds, Day } from '../api/types'
 import { boundsOf, distance, type LonLat } from './geo'
-import { type Piece, pieces } from './story'
+import { breaksOf, GAP, type Piece, pieces } from './story'
 
 /** The recorded points of a day as lines, for days without a story. */
 export interface Track {
   pieces: Piece[]
+  /** Points before and after each silence, and a point that is alone. */
+  ends: LonLat[]
   points: number
   metres: number
   /** Of its lines, or of its points if they make none. */
@@ -27,7 +29,8 @@ export function trackOf(day: Pick<Day, 'fixes'>, others: string[]): Track {
     .sort((a, b) => a.time - b.time)
   const start = all[0]?.time ?? 0
   const path = all.map((p) => p.at)
-  const known = path.length > 1 ? pieces({ mode: 'cycle' satisfies Mode, path, seconds: all.map((p) => (p.time - start) / 1000) }) : []
-  const metres = path.reduce((sum, p, i) => sum + (i ? distance(path[i - 1] ?? p, p) : 0), 0)
-  return { pieces: known, points: rows.length, metres, bounds: boundsOf(known.length ? known.flatMap((p) => p.path) : path) }
+  const route = { mode: 'cycle' as const, path, seconds: all.map((p) => (p.time - start) / 1000) }
+  const known = pieces(route)
+  const metres = all.reduce((sum, p, i) => sum + (p.time - (all[i - 1]?.time ?? -Infinity) <= GAP ? distance(path[i - 1] ?? p.at, p.at) : 0), 0)
+  return { pieces: known, ends: path.length === 1 ? path : breaksOf(route), points: rows.length, metres, bounds: boundsOf(known.length ? known.flatMap((p) => p.path) : path) }
 }

@@ -1,4 +1,4 @@
-import type { DiaryDay, Mode } from '../api/types'
+import type { DiaryDay, Mode, Move } from '../api/types'
 import { type DayNumber, dayOf } from './format'
 import { type Life, type Trip, UNKNOWN } from './life'
 import { metresOf, type Part, partsOf } from './story'
@@ -10,7 +10,7 @@ export interface Stop {
   isReturn: boolean
   days: { day: DayNumber; parts: Part[]; metres: number }[]
   /** The longest journey on the first day, and the town where one had slept before. Undefined if one did not travel far. */
-  arrival: { from: string; mode: Mode; milliseconds: number } | undefined
+  arrival: (Pick<Move, 'mode' | 'mode_detail'> & { from: string; milliseconds: number }) | undefined
 }
 
 /** Shorter ways are no journey, in metres. */
@@ -21,7 +21,8 @@ function arrivalOf(parts: Part[], from: string): Stop['arrival'] {
   const longest = moves.toSorted((a, b) => b.move.distance_m - a.move.distance_m)[0]
   if (!longest) return undefined
   const milliseconds = Date.parse(longest.move.end) - Date.parse(longest.move.start)
-  return { from, mode: longest.move.mode, milliseconds }
+  const { mode, mode_detail } = longest.move
+  return { from, mode, ...(mode_detail && { mode_detail }), milliseconds }
 }
 
 /** The days of a trip, by the town in which one slept. */

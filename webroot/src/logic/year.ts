@@ -12,7 +12,7 @@ export function weekendsAway(life: Life, p: Period): { town: number; weekends: n
   const counts = new Map<number, number>()
   for (let day = p.from; day <= p.to; day++) {
     const isSaturday = new Date(day * 86_400_000).getUTCDay() === 6
-    if (isSaturday && life.isAway(day)) counts.set(life.night(day), (counts.get(life.night(day)) ?? 0) + 1)
+    if (isSaturday && life.isAway(day) && life.slept(day)) counts.set(life.night(day), (counts.get(life.night(day)) ?? 0) + 1)
   }
   const most = [...counts].sort((a, b) => b[1] - a[1])[0]
   return most && { town: most[0], weekends: most[1] }

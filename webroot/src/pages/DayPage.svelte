@@ -3,7 +3,7 @@
   import { untrack } from 'svelte'
   import * as api from '../api/lake'
   import { type Device, devices as recorders } from '../api/settings'
-  import type { DiaryDay, Entry } from '../api/types'
+  import type { DiaryDay, Entry, UnassignedDay } from '../api/types'
   import { boundsOfDay, discsOf, ringAt, waysOf } from '../day/scene'
   import Actions from '../day/Actions.svelte'
   import Entries from '../day/Entries.svelte'
@@ -37,7 +37,7 @@
 
   const life = $derived(lake.life)
   const day = $derived<DayNumber>(dayOf(router.route.id ?? isoOf(0)))
-  let shown = $state.raw<{ day: DayNumber; diary: DiaryDay | undefined; track?: Track } | undefined>()
+  let shown = $state.raw<{ day: DayNumber; diary: DiaryDay | undefined; track?: Track; loose?: UnassignedDay } | undefined>()
   let moment = $state<number | undefined>()
   let calendarOpen = $state(false)
   /** Where somebody clicked on the map to say that they were there. */
@@ -52,11 +52,12 @@
     void lake.dataVersion
     diary.day(wanted).then(
       async (found) => {
-        const track = found ? undefined : trackOf(await api.day(isoOf(wanted)), devices.others)
+        const [loose] = found ? [] : await api.unassigned({ from: isoOf(wanted), to: isoOf(wanted + 1) })
+        const track = loose && trackOf({ fixes: await api.points({ from: loose.start, to: loose.end }) }, devices.others)
         if (wanted !== untrack(() => day)) return
         const before = untrack(() => shown)
         const isSame = JSON.stringify(found) === JSON.stringify(before?.diary) && Date.parse(found?.end ?? '') < Date.now()
-        shown = { day: wanted, diary: isSame ? before?.diary : found, ...(track?.points && { track }) }
+        shown = { day: wanted, diary: isSame ? before?.diary : found, ...(loose && track && { track, loose }) }
         if (before?.day === wanted) return
         moment = undefined
         for (const near of [wanted - 1, wanted + 1]) if (untrack(() => life)?.has(near)) void diary.day(near).catch(() => {})
@@ -69,7 +70,7 @@
   let told = $state.raw<{ day: DayNumber; entries: Entry[]; steps: number } | undefined>()
   $effect(() => {
     if (!shown) return
-    const [of, { start, end, zone }] = [shown.day, shown.diary ?? hereOn(shown.day)]
+    const [of, { start, end, zone }] = [shown.day, shown.diary ?? shown.loose ?? hereOn(shown.day)]
     const stop = new AbortController()
     Promise.all([api.entries({ from: start, to: end }, zone, stop.signal), api.counted('steps', { from: start, to: end }, stop.signal)]).then(
       ([entries, steps]) => (told = { day: of, entries, steps }),
@@ -106,14 +107,14 @@
   const homeTown = $derived(life?.towns[life.home(day)]?.name)
   const trip = $derived(life?.trip(day))
   const track = $derived(shown?.track)
-  const title = $derived(!shown ? '' : parts.length || !(track || here || entries.length) ? (here ? todayTitle : dayTitle)(life, shown.day, parts) : (workoutTitle(entries) ?? (here ? here.town || w.atSea : track ? w.day.onTheWay : w.day.noPlaces)))
+  const title = $derived(!shown ? '' : parts.length || !(track || here || entries.length) ? (here ? todayTitle : dayTitle)(life, shown.day, parts) : (workoutTitle(entries) ?? (here ? here.town || w.atSea : w.day.noPlaces)))
   const hours = $derived(shown?.diary ? Math.round((Date.parse(shown.diary.end) - Date.parse(shown.diary.start)) / 3_600_000) : 24)
   const isPhone = $derived(width <= 700)
 
   const discs = $derived(discsOf(parts))
   const ways = $derived.by(() => {
     const known = waysOf(worked)
-    return { ...known, ways: [...known.ways, ...((track ?? openWay)?.pieces ?? []).map((p) => ({ ...p, mode: 'cycle' as const }))] }
+    return { ends: track?.ends ?? known.ends, ways: [...known.ways, ...((track ?? openWay)?.pieces ?? []).map((p) => ({ ...p, mode: 'cycle' as const }))] }
   })
   const marks = $derived(picked ? { rings: [{ at: picked, radius: 9 }], lines: [] } : ringAt(parts, discs, moment))
   const scene = $derived<Scene>({ ...EMPTY_SCENE, ...ways, discs, marks, names: true, theme: look.theme, tiles: { show: 'ways', url: `${location.origin}/api/ways/{z}/{x}/{y}.mvt`, faint: true } })
@@ -199,14 +200,14 @@
       {#if here}<Here {here} />{/if}
       {#if tellers.length > 1}<Tellers {tellers} {parts} />{/if}
     {:else if shown}
-      {@const { zone } = shown.diary ?? hereOn(shown.day)}
-      {#if track}
-        <p class="dim">{w.day.onlyPoints(track.points, track.metres)}</p>
+      {@const { start, zone } = shown.diary ?? shown.loose ?? hereOn(shown.day)}
+      {#if shown.loose}
+        <p class="dim">{w.day.onlyPoints(shown.loose.points)}</p>
       {:else if told?.day === shown.day && !entries.length && !told.steps && !here}
         <p class="dim">{w.day.nearest}</p>
       {/if}
       {#if here}<Here {here} />{/if}
-      {#if entries.length}<Entries {entries} isWay={false} {zone} open={entry?.entry} onopen={(e, row) => openEntry(e, zone, row)} />{/if}
+      {#if entries.length}<Entries {entries} since={Date.parse(start)} isWay={false} {zone} open={entry?.entry} onopen={(e, row) => openEntry(e, zone, row)} />{/if}
     {/if}
     {#if told?.steps && told.day === shown?.day}<p class="dim steps num">{w.entries.steps(told.steps)}</p>{/if}
   </Sheet>

@@ -4,7 +4,7 @@
   import { boundsOfDay, discsOf, waysOf } from '../day/scene'
   import { dayOf, dayRange, distanceText, isoOf, spanText, weekdayAndDay } from '../logic/format'
   import { boundsOf, type LonLat, viewOf } from '../logic/geo'
-  import { dayTopic, tripTitle } from '../logic/titles'
+  import { dayTopic, modeName, tripTitle } from '../logic/titles'
   import { metresByMode, stopsOf } from '../logic/trail'
   import MapView from '../map/MapView.svelte'
   import { type Colour, type Disc, EMPTY_SCENE, type Scene } from '../map/scene'
@@ -88,7 +88,7 @@
             <div class="stop">
               <h2>{stop.isReturn ? w.trip.back : life.towns[stop.town]?.name || w.atSea}</h2>
               {#if !stop.isReturn}<span class="dim">{w.nights(stop.nights)}</span>{/if}
-              {#if stop.arrival}<em class="dim">{stop.arrival.mode === 'plane' && stop.arrival.from ? w.trip.from(stop.arrival.from, spanText(stop.arrival.milliseconds)) : `${w.modes[stop.arrival.mode]}, ${spanText(stop.arrival.milliseconds)}`}</em>{/if}
+              {#if stop.arrival}<em class="dim">{stop.arrival.mode === 'plane' && stop.arrival.from ? w.trip.from(stop.arrival.from, spanText(stop.arrival.milliseconds)) : `${modeName(stop.arrival)}, ${spanText(stop.arrival.milliseconds)}`}</em>{/if}
             </div>
             {#each stop.days as d (d.day)}
               <a href={href('day', isoOf(d.day))} onpointerenter={() => (pointed = d.day)} onpointerleave={() => (pointed = undefined)} onfocus={() => (pointed = d.day)} data-testid="trip-day">

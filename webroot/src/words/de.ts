@@ -14,6 +14,7 @@ const spelled = (n: number): string => NUMBERS[n] ?? count(n)
 const list = (all: string[]): string => (all.length < 2 ? (all[0] ?? '') : `${all.slice(0, -1).join(', ')} und ${all.at(-1)}`)
 
 const WEEKDAYS = ['sonntags', 'montags', 'dienstags', 'mittwochs', 'donnerstags', 'freitags', 'samstags']
+const OUTINGS: Record<Mode, string> = { walk: 'Zu Fuß', run: 'Lauf', cycle: 'Radfahrt', car: 'Autofahrt', bus: 'Busfahrt', train: 'Zugfahrt', ferry: 'Schifffahrt', plane: 'Flug' }
 const ROLES: Record<string, string> = { Home: 'Zuhause', Work: 'Arbeit', Place: 'Ort' }
 const HABITS: Record<string, string | undefined> = {
   ...Object.fromEntries(['Sundays', 'Mondays', 'Tuesdays', 'Wednesdays', 'Thursdays', 'Fridays', 'Saturdays'].map((day, i) => [day, WEEKDAYS[i]])),
@@ -21,9 +22,10 @@ const HABITS: Record<string, string | undefined> = {
 }
 
 function placeName(name: string): string {
-  const [, role = '', town, habit] = /^(Home|Work|Place) (?:at sea|in (.+?))(?:, mostly (\w+))?$/.exec(name) ?? []
+  const [, role = '', number = '', town, habit] = /^(Home|Work|Place)( \d+)? (?:at sea|in (.+?))(?:, mostly (\w+))?$/.exec(name) ?? []
+  if (name === 'At sea') return 'Auf See'
   if (!role || (habit && !HABITS[habit])) return name
-  return `${ROLES[role]} ${town ? `in ${town}` : 'auf See'}${habit ? `, meist ${HABITS[habit]}` : ''}`
+  return `${ROLES[role]}${number} ${town ? `in ${town}` : 'auf See'}${habit ? `, meist ${HABITS[habit]}` : ''}`
 }
 
 /** All text of the page in German. */
@@ -130,12 +132,26 @@ export const de: Words = {
   modes: {
     walk: 'Zu Fuß', run: 'Gelaufen', cycle: 'Fahrrad', car: 'Auto', bus: 'Bus', train: 'Zug', ferry: 'Fähre', plane: 'Flugzeug',
   } satisfies Record<Mode, string>,
+  modeDetails: {
+    subway: 'U-Bahn', tram: 'Straßenbahn', light_rail: 'Stadtbahn', funicular: 'Standseilbahn', cable_car: 'Seilbahn', taxi: 'Taxi', motorcycle: 'Motorrad',
+    hiking: 'Wandern', wheelchair: 'Rollstuhl', e_bike: 'E-Bike', scooter: 'Roller', boat: 'Boot',
+  },
 
   day: {
     before: 'Tag davor',
     next: 'Nächster Tag',
     pick: 'Tag wählen',
     nothing: 'Nichts aufgezeichnet',
+    gap: (until) => (until ? `Keine Daten bis ${until}` : 'Keine Daten'),
+    ends: (from, to) => (from === to ? `In ${from}` : from ? `Von ${from}${to ? ` nach ${to}` : ''}` : `Nach ${to}`),
+    overMidnight: (before, after, metres) =>
+      `${before && after ? 'Dauerte den ganzen Tag' : before ? 'Begann vor Mitternacht' : 'Geht nach Mitternacht weiter'}; ${distanceText(metres)} an diesem Tag`,
+    began: (date) => `Beginn am ${date}`,
+    outing: (mode, from, to) => `${OUTINGS[mode]} ${from === to ? `in ${to}` : `von ${from} nach ${to}`}`,
+    heading: (town) => `Unterwegs nach ${town}`,
+    headingHome: 'Auf dem Heimweg',
+    arriving: (town) => `Ankunft in ${town}`,
+    arrivingHome: 'Ankunft zu Hause',
     hours: (n) => `Dieser Tag hatte ${count(n)} Stunden.`,
     home: 'Zuhause',
     run: (metres) => `${distanceText(metres)} gelaufen`,
@@ -145,9 +161,9 @@ export const de: Words = {
     homeFrom: (from) => `Heim aus ${from}`,
     partOf: (trip) => `Teil der Reise ${trip}`,
     zone: (town, hours) => `Zeit von ${town}, ${many(Math.abs(hours), 'Stunde', 'Stunden')} ${hours < 0 ? 'früher' : 'später'}`,
-    nearest: 'Von diesem Tag ist nichts bekannt.',
+    nearest: 'Keine Standortdaten für diesen Tag.',
     noPlaces: 'Keine Orte bekannt',
-    onlyPoints: (points, metres) => `${many(points, 'Punkt', 'Punkte')}${metres ? ` auf ${distanceText(metres)}` : ''}, und kein Aufenthalt.`,
+    onlyPoints: (points) => `${many(points, 'Punkt', 'Punkte')}, aber kein Aufenthalt und keine Strecke.`,
     onTheWay: 'Unterwegs',
     soFar: (distance: string) => `bisher ${distance}`,
     story: 'Was an diesem Tag geschah',

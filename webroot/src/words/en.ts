@@ -10,6 +10,7 @@ const many = (n: number, one: string, more = `${one}s`): string => `${count(n)} 
 const bold = (n: number, one: string, more = `${one}s`): string => `*${count(n)}* ${n === 1 ? one : more}`
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten', 'eleven', 'twelve']
 const WEEKDAYS = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday']
+const OUTINGS: Record<Mode, string> = { walk: 'Walk', run: 'Run', cycle: 'Bike ride', car: 'Drive', bus: 'Bus ride', train: 'Train ride', ferry: 'Boat ride', plane: 'Flight' }
 const spelled = (n: number): string => NUMBERS[n] ?? count(n)
 
 /** "Ghent, Bologna and Utrecht" */
@@ -124,12 +125,27 @@ export const en = {
   modes: {
     walk: 'On foot', run: 'Running', cycle: 'Bicycle', car: 'Car', bus: 'Bus', train: 'Train', ferry: 'Ferry', plane: 'Plane',
   } satisfies Record<Mode, string>,
+  /** Names of the values of `mode_detail`. */
+  modeDetails: {
+    subway: 'Subway', tram: 'Tram', light_rail: 'Light rail', funicular: 'Funicular', cable_car: 'Cable car', taxi: 'Taxi', motorcycle: 'Motorcycle',
+    hiking: 'Hiking', wheelchair: 'Wheelchair', e_bike: 'E-bike', scooter: 'Scooter', boat: 'Boat',
+  } as Record<string, string>,
 
   day: {
     before: 'Day before',
     next: 'Next day',
     pick: 'Pick a day',
     nothing: 'Nothing recorded',
+    gap: (until: string | undefined) => (until ? `No data until ${until}` : 'No data'),
+    ends: (from: string | undefined, to: string | undefined) => (from === to ? `In ${from}` : from ? `From ${from}${to ? ` to ${to}` : ''}` : `To ${to}`),
+    overMidnight: (before: boolean, after: boolean, metres: number) =>
+      `${before && after ? 'Lasted all day' : before ? 'Began before midnight' : 'Continues after midnight'}; ${distanceText(metres)} on this day`,
+    began: (date: string) => `began ${date}`,
+    outing: (mode: Mode, from: string, to: string) => `${OUTINGS[mode]} ${from === to ? `in ${to}` : `from ${from} to ${to}`}`,
+    heading: (town: string) => `On the way to ${town}`,
+    headingHome: 'On the way home',
+    arriving: (town: string) => `Arriving in ${town}`,
+    arrivingHome: 'Arriving home',
     hours: (n: number) => `This day had ${spelled(n)} hours.`,
     home: 'At home',
     run: (metres: number) => `${distanceText(metres)} run`,
@@ -139,9 +155,9 @@ export const en = {
     homeFrom: (from: string) => `Home from ${from}`,
     partOf: (trip: string) => `Trip to ${trip}`,
     zone: (town: string, hours: number) => `${town} time, ${many(Math.abs(hours), 'hour')} ${hours < 0 ? 'earlier' : 'later'}`,
-    nearest: 'Nothing is known of this day.',
+    nearest: 'No location data for this day.',
     noPlaces: 'No places known',
-    onlyPoints: (points: number, metres: number) => `${many(points, 'point')}${metres ? ` along ${distanceText(metres)}` : ''}, and no stay.`,
+    onlyPoints: (points: number) => `${many(points, 'point')}, but no stay or move.`,
     onTheWay: 'On the way',
     soFar: (distance: string) => `${distance} so far`,
     story: 'What happened on this day',

@@ -4,7 +4,7 @@ import { en } from './en'
 
 /** Texts that are the same in German, and functions that only put values together. */
 const SAME = [
-  'add.percent', 'Apple Health', 'Bus', 'Café Jules', 'day.inTown', 'day.title', 'Details', 'entries.kcal', 'entries.metres', 'entries.workout', 'Garmin', 'Google Earth (KML)', 'Google Takeout', 'GPSLogger', 'Index', 'live.name', 'Mails', 'OwnTracks', 'Pipeline', 'Polarsteps', 'Redis', 'Samsung Health', 'settings.healthPage.version', 'Strava', 'System', 'Version',
+  'add.percent', 'Apple Health', 'Bus', 'Café Jules', 'day.inTown', 'day.title', 'Details', 'entries.kcal', 'entries.metres', 'entries.workout', 'Garmin', 'Google Earth (KML)', 'Google Takeout', 'GPSLogger', 'Index', 'live.name', 'Mails', 'OwnTracks', 'Pipeline', 'Polarsteps', 'Redis', 'Samsung Health', 'settings.healthPage.version', 'Strava', 'System', 'Taxi', 'Version',
 ]
 
 /** The text of each entry by its name; of a function it is the source. */
@@ -19,7 +19,7 @@ test('German has no text that was left in English', () => {
 })
 
 test('names that the lake makes up are German on a German page, all others stay', () => {
-  expect(['Home in Utrecht', 'Place at sea', 'Place in Delft, mostly Saturdays', 'Work in Den Haag', 'Homeland', 'Place in Delft, mostly harmless'].map(de.placeName)).toEqual([
-    'Zuhause in Utrecht', 'Ort auf See', 'Ort in Delft, meist samstags', 'Arbeit in Den Haag', 'Homeland', 'Place in Delft, mostly harmless',
+  expect(['Home in Utrecht', 'Place at sea', 'Place in Delft, mostly Saturdays', 'Work 2 in Den Haag', 'Homeland', 'Place in Delft, mostly harmless'].map(de.placeName)).toEqual([
+    'Zuhause in Utrecht', 'Ort auf See', 'Ort in Delft, meist samstags', 'Arbeit 2 in Den Haag', 'Homeland', 'Place in Delft, mostly harmless',
   ])
 })

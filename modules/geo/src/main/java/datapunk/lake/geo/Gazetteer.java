@@ -26,6 +26,9 @@ public final class Gazetteer {
     /** Up to this distance from the nearest town, a cell at sea belongs to the country of that town. */
     private static final double COAST_KM = 10;
 
+    /** Up to this distance from its centre, a district names a position. */
+    private static final double DISTRICT_KM = 2;
+
     private static final String TAB = "\t";
 
     /** A region; all of its cells share this object. */
@@ -41,6 +44,7 @@ public final class Gazetteer {
     private final RangeTable regionCells;
     private final RangeTable zoneCells;
     private final TownTree towns;
+    private final TownTree districts;
 
     private Gazetteer() throws IOException {
         countries = new HashMap<>();
@@ -54,6 +58,7 @@ public final class Gazetteer {
         regionCells = RangeTable.read(resource("regions.bin"));
         zoneCells = RangeTable.read(resource("zones.bin"));
         towns = TownTree.read(resource("towns.bin"));
+        districts = TownTree.read(resource("districts.bin"));
     }
 
     /** Holds the only gazetteer; the JVM creates it at the first use. */
@@ -83,6 +88,13 @@ public final class Gazetteer {
         int region = regionOf(level16Cell);
         String zone = timeZoneOfCell(level16Cell);
         return region == 0 ? atSea(lon, lat, zone) : onLand(regions.get(region - 1), lon, lat, zone);
+    }
+
+    /** The part of a town at a position in degrees, such as Neukölln; empty if none is known nearby. */
+    public String districtAt(double lon, double lat) {
+        int district = districts.nearest(lon, lat);
+        boolean isNear = district != TownTree.NONE && districts.kilometresTo(district, lon, lat) <= DISTRICT_KM;
+        return isNear ? districts.nameOf(district) : "";
     }
 
     /** The IANA time zone of a level-16 cell; on the open sea Etc/GMT±n by longitude. */
@@ -187,6 +199,6 @@ public final class Gazetteer {
 
     /** Approximate heap size of the tables in bytes. */
     long heapBytes() {
-        return regionCells.heapBytes() + zoneCells.heapBytes() + towns.heapBytes();
+        return regionCells.heapBytes() + zoneCells.heapBytes() + towns.heapBytes() + districts.heapBytes();
     }
 }

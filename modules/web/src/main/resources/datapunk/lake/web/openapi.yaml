@@ -500,7 +500,7 @@ paths:
     get:
       tags: [life]
       operationId: moves
-      summary: How the person moved from one stay to the next.
+      summary: How the person moved. A move needs no stay before or after it.
       parameters:
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
@@ -525,7 +525,7 @@ paths:
     get:
       tags: [life]
       operationId: diary
-      summary: Local days with their stays and moves. A day begins at midnight where the person was.
+      summary: Local days with their stays, moves and gaps. A day begins at midnight where the person was.
       parameters:
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
@@ -544,6 +544,31 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Diary'}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/unassigned:
+    get:
+      tags: [life]
+      operationId: unassigned
+      summary: Local days that have points but no stay or move, and so are not in the diary.
+      parameters:
+        - {$ref: '#/components/parameters/From'}
+        - {$ref: '#/components/parameters/To'}
+        - {$ref: '#/components/parameters/After'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/Format'}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+        - {$ref: '#/components/parameters/LakeGeneration'}
+      responses:
+        '200':
+          description: The days, the earliest first. From and to are dates.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+            Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
+            Lake-Stale-Since: {$ref: '#/components/headers/LakeStaleSince'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Unassigned'}
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
   /api/nights:
@@ -2621,14 +2646,17 @@ components:
         why: {type: string, description: 'Why it is shown, for people.'}
         sources: {type: array, description: The sources that tell of it., items: {type: string}}
         recorded_by: {$ref: '#/components/schemas/Recorder'}
-        duration_s: {type: integer, description: 'Only in `/api/moves`, like `from` and `to`.'}
+        mode_detail: {type: string, description: 'The vehicle or activity within the mode, if known: subway, tram, light_rail, funicular, cable_car, taxi, motorcycle, hiking, wheelchair, e_bike, scooter or boat. More may be added.'}
+        start_zone: {type: string, description: 'The time zone in which it began; missing on the open sea.'}
+        duration_s: {type: integer}
         from: {$ref: '#/components/schemas/MoveEnd'}
         to: {$ref: '#/components/schemas/MoveEnd'}
     MoveEnd:
       type: object
       required: [name, lon, lat]
       properties:
-        name: {type: string, description: 'The place of the adjoining stay, else the town.'}
+        name: {type: string, description: 'The place of the adjoining stay, else the district or town.'}
+        town: {type: string, description: Empty far out at sea.}
         lon: {type: number}
         lat: {type: number}
     Recorder:
@@ -2682,6 +2710,30 @@ components:
               zone: {type: string, description: The time zone in which the day began.}
               stays: {type: array, items: {$ref: '#/components/schemas/Stay'}}
               moves: {type: array, items: {$ref: '#/components/schemas/Move'}}
+              gaps:
+                type: array
+                description: "Times of more than 15 minutes that no stay or move covers. Today's last gap runs to the end of the day."
+                items: {type: object, required: [start, end], properties: {start: {type: string, format: date-time}, end: {type: string, format: date-time}}}
+              distance_m: {type: integer, description: Metres travelled on this day. A move across midnight is shared between its days by time.}
+        next: {$ref: '#/components/schemas/Next'}
+        generation: {$ref: '#/components/schemas/WorkedOut'}
+    Unassigned:
+      type: object
+      examples:
+        - {"unassigned": [{"date": "2019-05-07", "start": "2019-05-06T22:00:00Z", "end": "2019-05-07T22:00:00Z", "zone": "Europe/Copenhagen", "points": 2}], "generation": 7}
+      required: [unassigned, generation]
+      properties:
+        unassigned:
+          type: array
+          items:
+            type: object
+            required: [date, start, end, zone, points]
+            properties:
+              date: {type: string, format: date}
+              start: {type: string, format: date-time}
+              end: {type: string, format: date-time}
+              zone: {type: string, description: The time zone of its first point.}
+              points: {type: integer, description: Without those of other people's devices.}
         next: {$ref: '#/components/schemas/Next'}
         generation: {$ref: '#/components/schemas/WorkedOut'}
     Nights:
@@ -2766,10 +2818,14 @@ components:
               type: array
               description: 'Where the person slept after each day: number of the town, or -1 if nobody knows, and for how many days that holds.'
               items: {$ref: '#/components/schemas/Pair'}
+            last_seen:
+              type: array
+              description: 'Days after which no night is known, so that `nights` has the town where the person was last seen: number of the first day, and how many follow each other.'
+              items: {$ref: '#/components/schemas/Pair'}
             km: {type: array, description: Kilometres travelled on each day., items: {type: number}}
             homes:
               type: array
-              items: {type: object, required: [from, to, town], properties: {from: {type: string, format: date}, to: {type: string, format: date}, town: {type: integer}}}
+              items: {type: object, required: [from, to, town], properties: {from: {type: string, format: date}, to: {type: string, format: date}, town: {type: integer}, place: {type: string, description: Its id in /api/places.}}}
             trips:
               type: array
               items: {type: object, required: [from, to, nights, stops], properties: {from: {type: string, format: date}, to: {type: string, format: date}, nights: {type: integer}, stops: {type: array, description: Town and nights., items: {$ref: '#/components/schemas/Pair'}}}}

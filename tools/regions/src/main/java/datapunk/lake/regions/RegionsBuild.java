@@ -21,6 +21,8 @@ public final class RegionsBuild {
 
         Towns.read(from.resolve("towns.tsv")).write(to.resolve("towns.bin"));
         report(to.resolve("towns.bin"));
+        Towns.read(from.resolve("districts.tsv")).write(to.resolve("districts.bin"));
+        report(to.resolve("districts.bin"));
 
         Regions regions = Regions.read(from.resolve("regions.txt"));
         writeLines(to.resolve("regions.tsv"), regions.names());

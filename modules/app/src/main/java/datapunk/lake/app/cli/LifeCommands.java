@@ -5,6 +5,7 @@ import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.output.LifeText;
 import io.vertx.core.json.JsonObject;
 import java.time.DateTimeException;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -30,11 +31,14 @@ final class LifeCommands {
             LocalDate day = parse(date);
             try (var lake = options.requireRunning()) {
                 JsonObject diary = lake.life("diary", day, day.plusDays(1));
+                diary.put(
+                        "unassigned",
+                        lake.life("unassigned", day, day.plusDays(1)).getJsonArray("unassigned"));
                 if (options.json) {
                     System.out.println(diary.encode());
                     return 0;
                 }
-                LifeText.day(day, diary).forEach(options.terminal()::say);
+                LifeText.day(day, diary, Instant.now()).forEach(options.terminal()::say);
                 return 0;
             }
         }

@@ -12,6 +12,8 @@ public enum LifePart {
     MOVES,
     /** Local days with their stays and moves. */
     DIARY,
+    /** Local days that have points but no stay or move. */
+    UNASSIGNED,
     /** The town of each night. */
     NIGHTS,
     /** Nights away from home. */
@@ -44,6 +46,8 @@ public enum LifePart {
     }
 
     Scope scope() {
-        return SCOPE;
+        return this == UNASSIGNED
+                ? Scope.of(Period.ALWAYS, Set.of(ObservationKind.STAY, ObservationKind.MOVE, ObservationKind.FIX))
+                : SCOPE;
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.store.day.ChangeBuilder;
+import datapunk.lake.store.ways.PlaceId;
 import datapunk.lake.timeline.life.BestDay;
 import datapunk.lake.timeline.life.Countries;
 import datapunk.lake.timeline.life.Home;
@@ -97,6 +98,7 @@ final class OverviewRow {
             out.writeNumberField("days", overview.nights().length);
             towns(out, overview, hues);
             nights(out, overview.nights());
+            runs(out, "last_seen", overview.lastSeen());
             out.writeArrayFieldStart("km");
             for (long metres : overview.metres()) {
                 out.writeNumber(BigDecimal.valueOf(Math.round(metres / 100.0), 1)
@@ -157,6 +159,7 @@ final class OverviewRow {
                 out.writeStringField("from", home.from().toString());
                 out.writeStringField("to", home.to().toString());
                 out.writeNumberField("town", town);
+                out.writeStringField("place", PlaceId.of(home.lon(), home.lat()));
                 out.writeEndObject();
             }
         }
@@ -185,15 +188,19 @@ final class OverviewRow {
         for (Map.Entry<String, BitSet> country : overview.countries().entrySet()) {
             out.writeStartObject();
             out.writeStringField("code", country.getKey());
-            out.writeArrayFieldStart("days");
-            BitSet days = country.getValue();
-            for (int from = days.nextSetBit(0); from >= 0; ) {
-                int end = days.nextClearBit(from);
-                pair(out, from, end - from);
-                from = days.nextSetBit(end);
-            }
-            out.writeEndArray();
+            runs(out, "days", country.getValue());
             out.writeEndObject();
+        }
+        out.writeEndArray();
+    }
+
+    /** Writes days as pairs of the first one and the number that follow each other. */
+    private static void runs(JsonGenerator out, String name, BitSet days) throws IOException {
+        out.writeArrayFieldStart(name);
+        for (int from = days.nextSetBit(0); from >= 0; ) {
+            int end = days.nextClearBit(from);
+            pair(out, from, end - from);
+            from = days.nextSetBit(end);
         }
         out.writeEndArray();
     }

@@ -1,10 +1,14 @@
 package datapunk.lake.store.ways;
 
 import datapunk.lake.geo.ZOrder;
+import datapunk.lake.timeline.life.Journey;
 import datapunk.lake.timeline.life.Life;
 import datapunk.lake.timeline.move.Move;
+import datapunk.lake.timeline.move.TravelMode;
 import datapunk.lake.timeline.stay.Stay;
-import java.util.List;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Objects;
 
 /** Makes traces of the moves and stays of a life. */
 final class Tracer {
@@ -23,30 +27,33 @@ final class Tracer {
     private final Life life;
     private final Trace whole = new Trace();
     private final Trace thinned = new Trace();
-    private int stay;
+    private final Map<Move, Journey> journeys = new IdentityHashMap<>();
 
     Tracer(Life life) {
         this.life = life;
+        for (Journey journey : Journey.of(life.stays(), life.moves())) {
+            journey.moves().forEach(move -> journeys.put(move, journey));
+        }
     }
 
-    /** Takes a move, later than all before. Its places are those of the stays before and after it. */
+    /** Takes a move of the life. Its places are those that its journey leaves and reaches, never one beyond a gap. */
     void take(Move move) {
-        List<Stay> stays = life.stays();
-        while (stay + 1 < stays.size() && stays.get(stay + 1).start() <= move.start()) {
-            stay++;
-        }
+        Journey journey = Objects.requireNonNull(journeys.get(move));
         begin(move.mode().ordinal(), move.start(), move.start());
-        whole.from = stay < stays.size() ? place(stays.get(stay)) : 0;
-        whole.to = stay + 1 < stays.size() ? place(stays.get(stay + 1)) : 0;
+        whole.from = journey.from().map(Tracer::place).orElse(0L);
+        whole.to = journey.to().map(Tracer::place).orElse(0L);
         int[] path = move.path().lonLats();
         int[] seconds = move.path().seconds();
         for (int i = 0; 2 * i + 1 < path.length; i++) {
             int silence = i == 0 || seconds.length <= i ? 0 : seconds[i] - seconds[i - 1];
-            add(
-                    path[2 * i],
-                    path[2 * i + 1],
-                    silence > SILENT ? Trace.SILENT : silence > THIN ? Trace.THIN : Trace.KNOWN);
+            boolean isBreak = silence > SILENT && !isUnrecorded(move);
+            add(path[2 * i], path[2 * i + 1], isBreak ? Trace.SILENT : silence > THIN ? Trace.THIN : Trace.KNOWN);
         }
+    }
+
+    /** Whether a move is known without points along it: a crossing, or one that a source or the user reports. */
+    private static boolean isUnrecorded(Move move) {
+        return move.mode() == TravelMode.FERRY || move.fixes() == 0;
     }
 
     /** Takes a stay. */

@@ -39,6 +39,8 @@ class LifeAnswerIT {
     private static final int DAYS = 42;
     private static final int HOME = 124_921_000;
     private static final int WORK = 125_900_000;
+    private static final int ROSKILDE = 120_800_000;
+    private static final int HOLBAEK = 117_200_000;
     private static final int LAT = 556_867_000;
 
     private static KnownLake lake;
@@ -58,6 +60,8 @@ class LifeAnswerIT {
                 }
             }
         }
+        fixes.add(fix(Instant.parse("2019-06-25T22:30:00Z").toEpochMilli(), ROSKILDE));
+        fixes.add(fix(Instant.parse("2019-06-26T12:00:00Z").toEpochMilli(), HOLBAEK));
         lake.load(OWNER, "a phone", fixes, List.of(visit()));
         lake.updateIndex(OWNER);
     }
@@ -149,6 +153,27 @@ class LifeAnswerIT {
         assertEquals(2, day.getJsonArray("moves").size());
         JsonObject work = day.getJsonArray("stays").getJsonObject(1);
         assertEquals("The Bakery", work.getJsonObject("place").getString("name"), "one visit names the place for all");
+    }
+
+    @Test
+    void aDayHasItsGapsAndItsDistance() {
+        JsonObject first = ask(LifePart.DIARY, day("2019-05-06", "2019-05-07")).getJsonObject(0);
+        String firstStay = first.getJsonArray("stays").getJsonObject(0).getString("start");
+        assertEquals(
+                JsonArray.of(JsonObject.of("start", "2019-05-05T22:00:00Z", "end", firstStay)),
+                first.getJsonArray("gaps"));
+        JsonArray moves = first.getJsonArray("moves");
+        assertEquals(
+                moves.getJsonObject(0).getInteger("distance_m")
+                        + moves.getJsonObject(1).getInteger("distance_m"),
+                first.getInteger("distance_m"));
+    }
+
+    @Test
+    void lonePointsCountOnTheirLocalDay() {
+        assertEquals(new JsonArray("""
+                [{"date": "2019-06-26", "start": "2019-06-25T22:00:00Z", "end": "2019-06-26T22:00:00Z",
+                  "zone": "Europe/Copenhagen", "points": 2}]"""), ask(LifePart.UNASSIGNED, Period.ALWAYS));
     }
 
     @Test

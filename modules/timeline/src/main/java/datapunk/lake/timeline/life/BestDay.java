@@ -48,11 +48,22 @@ public record BestDay(Kind kind, LocalDate date, String town, long value) {
                 add(days, new BestDay(Kind.NEW_PLACES, date, town, 1), BestDay::plus);
             }
         }
+        for (Journey journey : Journey.of(life.stays(), life.moves())) {
+            for (Stay end : journey.openEnds()) {
+                LocalDate date = life.dateOf(end.start());
+                String town = life.localities().of(end).town();
+                towns.putIfAbsent(date, town);
+                farthest(life, end, date)
+                        .ifPresent(
+                                metres -> add(days, new BestDay(Kind.FARTHEST, date, town, metres), BestDay::longer));
+            }
+        }
         for (Move move : life.moves()) {
             if (move.mode() == TravelMode.WALK) {
-                LocalDate date = life.dateOf(move.start());
-                String town = towns.getOrDefault(date, "");
-                add(days, new BestDay(Kind.WALKED, date, town, move.metres()), BestDay::plus);
+                for (LocalDay day : life.daysOf(move)) {
+                    String town = towns.getOrDefault(day.date(), "");
+                    add(days, new BestDay(Kind.WALKED, day.date(), town, day.metresOf(move)), BestDay::plus);
+                }
             }
         }
         Map<Integer, List<BestDay>> best = new TreeMap<>();

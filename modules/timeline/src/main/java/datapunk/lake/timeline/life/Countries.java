@@ -5,11 +5,15 @@ import datapunk.lake.timeline.move.TravelMode;
 import datapunk.lake.timeline.stay.Stay;
 import datapunk.lake.timeline.track.Metres;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Decides which stays count for a country: those of at least half an hour that are no change of planes. */
+/**
+ * Decides what counts for a country: a stay of at least half an hour that is no change of planes, and the place where
+ * a journey of that length without a flight begins or ends with no stay.
+ */
 public final class Countries {
     private static final long SHORTEST = 1_800_000;
     private static final long LONGEST_CHANGE = 24 * 3_600_000L;
@@ -26,10 +30,16 @@ public final class Countries {
                 .collect(Collectors.toSet());
     }
 
-    /** The stays that count. Both lists are in order. */
+    /** The stays and open ends of journeys that count, in order. Both lists are in order. */
     public static List<Stay> counted(List<Stay> stays, List<Move> moves) {
         List<Stay> counted = withoutChanges(stays, moves);
         counted.removeIf(s -> s.end() - s.start() < SHORTEST);
+        for (Journey journey : Journey.of(stays, moves)) {
+            if (journey.millis() >= SHORTEST && journey.moves().stream().noneMatch(m -> m.mode() == TravelMode.PLANE)) {
+                counted.addAll(journey.openEnds());
+            }
+        }
+        counted.sort(Comparator.comparingLong(Stay::start));
         return counted;
     }
 

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,29 +32,28 @@ public record Home(Role role, LocalDate from, LocalDate to, int lon, int lat) {
     private static final double WORK = 1.5;
     /** Longer stays are no work but visits with a bed, hours. */
     private static final double LONGEST_SHIFT = 14;
+    /** Least hours between midnight and six that make a night at a place. */
+    private static final double NIGHT = 2;
 
     /** What a place is to somebody. */
     public enum Role {
-        /** Where they spend most of their time. */
+        /** Of the places where they spent a night, the one where they spend most of their time. */
         HOME,
         /** Where they spend most of the rest, at least one and a half hours a day on average. */
         WORK
     }
 
-    private record Position(int lon, int lat) {
-        static final Comparator<Position> ORDER =
-                Comparator.comparingInt(Position::lon).thenComparingInt(Position::lat);
-    }
-
     /** All homes and places of work, in order of role and time. Both lists are in order. */
     public static List<Home> of(List<LocalDay> days, List<Stay> stays) {
-        List<Map<Position, Double>> hours = hours(days, stays);
+        List<Map<Position, Double>> hours = hours(days, stays, Home::hoursOfDay);
+        List<Map<Position, Double>> nights = hours(days, stays, Home::hoursOfNight);
         List<Stay> shifts = stays.stream()
                 .filter(stay -> stay.end() - stay.start() < LONGEST_SHIFT * HOUR)
                 .toList();
-        List<Map<Position, Double>> shiftHours = hours(days, shifts);
+        List<Map<Position, Double>> shiftHours = hours(days, shifts, Home::hoursOfDay);
         Map<Position, Double> near = new TreeMap<>(Position.ORDER);
         Map<Position, Double> shiftsNear = new TreeMap<>(Position.ORDER);
+        Map<Position, Double> nightsNear = new HashMap<>();
         List<Home> found = new ArrayList<>();
         Map<Role, Home> current = new HashMap<>();
         for (int i = -NEAR; i < days.size(); i++) {
@@ -60,11 +61,14 @@ public record Home(Role role, LocalDate from, LocalDate to, int lon, int lat) {
             add(near, hours, i - NEAR - 1, -1);
             add(shiftsNear, shiftHours, i + NEAR, 1);
             add(shiftsNear, shiftHours, i - NEAR - 1, -1);
+            add(nightsNear, nights, i + NEAR, 1);
+            add(nightsNear, nights, i - NEAR - 1, -1);
             if (i >= 0) {
                 LocalDate date = days.get(i).date();
-                Optional<Position> home = most(near, Optional.empty(), 0);
+                Optional<Position> home = most(near, nightsNear::containsKey, 0);
                 home.ifPresent(p -> extend(found, current, Role.HOME, date, p));
-                most(shiftsNear, home, WORK * 2 * NEAR).ifPresent(p -> extend(found, current, Role.WORK, date, p));
+                most(shiftsNear, p -> !home.equals(Optional.of(p)), WORK * 2 * NEAR)
+                        .ifPresent(p -> extend(found, current, Role.WORK, date, p));
             }
         }
         found.addAll(current.values());
@@ -94,7 +98,8 @@ public record Home(Role role, LocalDate from, LocalDate to, int lon, int lat) {
     }
 
     /** Hours spent at each place on each day. */
-    private static List<Map<Position, Double>> hours(List<LocalDay> days, List<Stay> stays) {
+    private static List<Map<Position, Double>> hours(
+            List<LocalDay> days, List<Stay> stays, ToDoubleBiFunction<Stay, LocalDay> counted) {
         List<Map<Position, Double>> hours = new ArrayList<>();
         int first = 0;
         for (LocalDay day : days) {
@@ -104,12 +109,23 @@ public record Home(Role role, LocalDate from, LocalDate to, int lon, int lat) {
             Map<Position, Double> places = new HashMap<>();
             for (int i = first; i < stays.size() && stays.get(i).start() < day.end(); i++) {
                 Stay stay = stays.get(i);
-                long millis = Math.min(stay.end(), day.end()) - Math.max(stay.start(), day.start());
-                places.merge(new Position(stay.lon(), stay.lat()), millis / HOUR, Double::sum);
+                double spent = counted.applyAsDouble(stay, day);
+                if (spent > 0) {
+                    places.merge(Position.of(stay), spent, Double::sum);
+                }
             }
             hours.add(places);
         }
         return hours;
+    }
+
+    private static double hoursOfDay(Stay stay, LocalDay day) {
+        return (Math.min(stay.end(), day.end()) - Math.max(stay.start(), day.start())) / HOUR;
+    }
+
+    private static double hoursOfNight(Stay stay, LocalDay day) {
+        double hours = Night.millisOf(stay, day) / HOUR;
+        return hours < NIGHT ? 0 : hours;
     }
 
     private static void add(Map<Position, Double> near, List<Map<Position, Double>> hours, int day, int sign) {
@@ -122,22 +138,22 @@ public record Home(Role role, LocalDate from, LocalDate to, int lon, int lat) {
         return a + b < 0.01 ? null : a + b;
     }
 
-    private static Optional<Position> most(Map<Position, Double> near, Optional<Position> except, double least) {
+    private static Optional<Position> most(Map<Position, Double> near, Predicate<Position> isEligible, double least) {
         return near.entrySet().stream()
-                .filter(e -> e.getValue() > least && !except.equals(Optional.of(e.getKey())))
+                .filter(e -> e.getValue() > least && isEligible.test(e.getKey()))
                 .max(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey);
     }
 
     private static void extend(List<Home> found, Map<Role, Home> current, Role role, LocalDate date, Position place) {
         Home now = current.get(role);
-        if (now != null && now.lon == place.lon && now.lat == place.lat) {
+        if (now != null && now.lon == place.lon() && now.lat == place.lat()) {
             current.put(role, new Home(role, now.from, date, now.lon, now.lat));
             return;
         }
         if (now != null) {
             found.add(now);
         }
-        current.put(role, new Home(role, date, date, place.lon, place.lat));
+        current.put(role, new Home(role, date, date, place.lon(), place.lat()));
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * All that the stays and moves of a person add up to.
  *
- * @param days from the first stay to the last
+ * @param days those with a stay or a move
  * @param homes homes and places of work, by period
  */
 public record Life(
@@ -25,6 +25,11 @@ public record Life(
         return LocalDays.at(days, moment);
     }
 
+    /** The days on which a move takes place. */
+    List<LocalDay> daysOf(Move move) {
+        return LocalDays.during(days, move.start(), move.end());
+    }
+
     /** The date on which a moment (UTC milliseconds) lies where the person was. */
     public LocalDate dateOf(long moment) {
         return dayOf(moment).date();
@@ -32,7 +37,7 @@ public record Life(
 
     /** Adds up stays and moves, which are both in order. */
     public static Life of(List<Stay> stays, List<Move> moves, Localities localities) {
-        List<LocalDay> days = LocalDays.of(stays, localities);
+        List<LocalDay> days = LocalDays.of(stays, moves, localities);
         List<Night> nights = Night.of(days, stays, moves, localities);
         List<Home> homes = Home.of(days, stays);
         List<Trip> trips = Trip.of(days, nights, homes, stays, localities);

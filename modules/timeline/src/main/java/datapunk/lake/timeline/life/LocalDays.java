@@ -1,61 +1,83 @@
 package datapunk.lake.timeline.life;
 
+import datapunk.lake.timeline.move.Move;
 import datapunk.lake.timeline.stay.Stay;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
-/** Cuts a life into local days. A time zone holds until the first stay in another one. */
+/** Cuts a life into local days. A time zone holds until the first stay or move that begins in another one. */
 public final class LocalDays {
-    /** Between stays that are farther apart there are days of which nothing is known, milliseconds. */
-    private static final long UNKNOWN = 3 * 86_400_000L;
-
     private LocalDays() {}
 
-    /** All days of which something is known. @param stays in order */
-    public static List<LocalDay> of(List<Stay> stays, Localities localities) {
-        TreeMap<LocalDate, Long> starts = new TreeMap<>();
-        Map<LocalDate, ZoneId> zones = new TreeMap<>();
-        int next;
-        for (int i = 0; i < stays.size(); i = next) {
-            ZoneId zone = localities.zone(stays.get(i));
-            boolean isBeginning = i == 0 || isUnknown(stays, i);
-            long from = isBeginning
-                    ? startOfDay(date(stays.get(i).start(), zone), zone)
-                    : stays.get(i).start();
-            next = i + 1;
-            while (next < stays.size()
-                    && !isUnknown(stays, next)
-                    && localities.zone(stays.get(next)).equals(zone)) {
-                next++;
-            }
-            boolean isEnd = next == stays.size() || isUnknown(stays, next);
-            long to = isEnd ? stays.get(next - 1).end() : stays.get(next).start();
-            LocalDate last = date(Math.max(from, to - 1), zone);
-            for (LocalDate date = date(from, zone); !date.isAfter(last); date = date.plusDays(1)) {
-                if (starts.isEmpty() || date.isAfter(starts.lastKey())) {
-                    starts.put(date, Math.max(from, startOfDay(date, zone)));
-                    zones.put(date, zone);
-                }
-            }
-        }
+    /** All days with a stay or a move. Both lists are in order. */
+    public static List<LocalDay> of(List<Stay> stays, List<Move> moves, Localities localities) {
+        List<Span> spans = Span.of(stays, moves, localities);
         List<LocalDay> days = new ArrayList<>();
-        starts.forEach((date, start) -> {
-            ZoneId zone = zones.getOrDefault(date, ZoneId.of("UTC"));
-            Map.Entry<LocalDate, Long> following = starts.higherEntry(date);
-            long midnight = startOfDay(date.plusDays(1), zone);
-            boolean isFollowed = following != null && following.getValue() - midnight < UNKNOWN;
-            days.add(new LocalDay(date, start, isFollowed ? following.getValue() : midnight, zone));
-        });
-        return days;
+        long covered = Long.MIN_VALUE;
+        for (Span span : spans) {
+            add(days, span, covered);
+            covered = Math.max(covered, span.end());
+        }
+        return withGaps(days, spans);
+    }
+
+    /** Adds the days that begin with a span or during it. @param covered when the spans before it end */
+    private static void add(List<LocalDay> days, Span span, long covered) {
+        ZoneId zone = span.zone();
+        LocalDate date = date(span.start(), zone);
+        if (!days.isEmpty() && !date.isAfter(days.getLast().date())) {
+            date = days.getLast().date().plusDays(1);
+            endLast(days, startOfDay(date, zone));
+        }
+        for (; startOfDay(date, zone) < span.end(); date = date.plusDays(1)) {
+            long start = Math.max(startOfDay(date, zone), Math.min(covered, span.start()));
+            if (!days.isEmpty()
+                    && (start < days.getLast().end()
+                            || days.getLast().date().plusDays(1).equals(date))) {
+                endLast(days, start);
+            }
+            days.add(new LocalDay(date, start, startOfDay(date.plusDays(1), zone), zone, List.of()));
+        }
+    }
+
+    private static void endLast(List<LocalDay> days, long end) {
+        LocalDay last = days.getLast();
+        if (last.end() != end) {
+            days.set(days.size() - 1, new LocalDay(last.date(), last.start(), end, last.zone(), List.of()));
+        }
+    }
+
+    private static List<LocalDay> withGaps(List<LocalDay> days, List<Span> spans) {
+        List<LocalDay> found = new ArrayList<>(days.size());
+        int first = 0;
+        for (LocalDay day : days) {
+            while (first < spans.size() && spans.get(first).end() <= day.start()) {
+                first++;
+            }
+            int end = first;
+            while (end < spans.size() && spans.get(end).start() < day.end()) {
+                end++;
+            }
+            List<Gap> gaps = Gap.of(day, spans.subList(first, end));
+            found.add(new LocalDay(day.date(), day.start(), day.end(), day.zone(), gaps));
+        }
+        return found;
     }
 
     /** The one of these days that contains a moment (UTC milliseconds), or the last one before it. */
     static LocalDay at(List<LocalDay> days, long moment) {
+        return days.get(indexAt(days, moment));
+    }
+
+    /** The days that overlap a period of a stay or move, UTC milliseconds. */
+    static List<LocalDay> during(List<LocalDay> days, long start, long end) {
+        return days.subList(indexAt(days, start), indexAt(days, Math.max(start, end - 1)) + 1);
+    }
+
+    private static int indexAt(List<LocalDay> days, long moment) {
         int from = 0;
         int to = days.size() - 1;
         while (from < to) {
@@ -66,11 +88,7 @@ public final class LocalDays {
                 to = middle - 1;
             }
         }
-        return days.get(from);
-    }
-
-    private static boolean isUnknown(List<Stay> stays, int i) {
-        return stays.get(i).start() - stays.get(i - 1).end() > UNKNOWN;
+        return from;
     }
 
     private static LocalDate date(long millis, ZoneId zone) {

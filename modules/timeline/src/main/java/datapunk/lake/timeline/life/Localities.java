@@ -7,6 +7,7 @@ import datapunk.lake.timeline.stay.Stay;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** Country, town and time zone of stays; each place is looked up once. Not thread-safe. */
 public final class Localities {
@@ -25,6 +26,12 @@ public final class Localities {
         return known.computeIfAbsent(cell, gazetteer::localityOfCell);
     }
 
+    /** The district at a position (1e-7 degrees) if one is known, else the town; empty far out at sea. */
+    public String area(int lon, int lat) {
+        String district = gazetteer.districtAt(lon / 1e7, lat / 1e7);
+        return district.isEmpty() ? at(lon, lat).town() : district;
+    }
+
     /** The locality of a stay. */
     public Locality of(Stay stay) {
         return at(stay.lon(), stay.lat());
@@ -32,6 +39,19 @@ public final class Localities {
 
     /** The time zone of a stay. */
     public ZoneId zone(Stay stay) {
-        return zones.computeIfAbsent(of(stay).timeZone(), ZoneId::of);
+        return zone(Position.of(stay));
+    }
+
+    /** The time zone of a position, unless it is on the open sea, where travellers keep the time of their departure. */
+    public Optional<ZoneId> zoneOnLand(Position position) {
+        return at(position).countryCode().isEmpty() ? Optional.empty() : Optional.of(zone(position));
+    }
+
+    ZoneId zone(Position position) {
+        return zones.computeIfAbsent(at(position).timeZone(), ZoneId::of);
+    }
+
+    Locality at(Position position) {
+        return at(position.lon(), position.lat());
     }
 }

@@ -51,6 +51,11 @@ public record Night(LocalDate date, Stay stay) {
         return town > otherTown || town == otherTown && common(stay, start, end) > common(than, start, end);
     }
 
+    /** How long a stay lasts in the night with which a day begins, milliseconds; negative if not at all. */
+    static long millisOf(Stay stay, LocalDay day) {
+        return common(stay, day.start(), day.start() + SIX_HOURS);
+    }
+
     private static long common(Stay stay, long start, long end) {
         return Math.min(stay.end(), end) - Math.max(stay.start(), start);
     }

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -20,14 +21,22 @@ import java.util.TreeMap;
  *
  * @param first the first day; the lists have one element for each day from then on
  * @param nights for each day the town in which the person slept after it, as an index of towns, or {@link #UNKNOWN}
+ * @param lastSeen the days after which no night is known; their town is where the person was last seen on them
  * @param metres for each day the distance travelled
  * @param countries for each country that counts, by code, the days on which the person was there
  */
-public record Overview(LocalDate first, List<Town> towns, int[] nights, long[] metres, Map<String, BitSet> countries) {
+public record Overview(
+        LocalDate first,
+        List<Town> towns,
+        int[] nights,
+        BitSet lastSeen,
+        long[] metres,
+        Map<String, BitSet> countries) {
     /** Nobody knows where the person slept. */
     public static final int UNKNOWN = -1;
 
-    private static final Overview EMPTY = new Overview(LocalDate.EPOCH, List.of(), new int[0], new long[0], Map.of());
+    private static final Overview EMPTY =
+            new Overview(LocalDate.EPOCH, List.of(), new int[0], new BitSet(), new long[0], Map.of());
 
     /**
      * A town in which the person slept.
@@ -49,42 +58,45 @@ public record Overview(LocalDate first, List<Town> towns, int[] nights, long[] m
         }
         LocalDate first = life.days().getFirst().date();
         int length = index(first, life.days().getLast().date()) + 1;
-        Stay[] beds = new Stay[length];
+        Position[] beds = new Position[length];
         addNights(life, first, beds);
-        addOtherNights(life, first, beds);
-        Map<TownName, Map<Long, Integer>> slept = new LinkedHashMap<>();
+        BitSet lastSeen = addOtherNights(life, first, beds);
+        Map<TownName, Map<Position, Integer>> slept = new LinkedHashMap<>();
         Map<TownName, Integer> numbers = new HashMap<>();
         int[] nights = new int[length];
         for (int day = 0; day < length; day++) {
             nights[day] = UNKNOWN;
             if (beds[day] != null) {
-                TownName name = TownName.of(life.localities().of(beds[day]));
+                TownName name = TownName.of(life.localities().at(beds[day]));
                 nights[day] = numbers.computeIfAbsent(name, n -> numbers.size());
-                slept.computeIfAbsent(name, n -> new LinkedHashMap<>())
-                        .merge((long) beds[day].lon() << 32 | beds[day].lat() & 0xFFFFFFFFL, 1, Integer::sum);
+                slept.computeIfAbsent(name, n -> new LinkedHashMap<>()).merge(beds[day], 1, Integer::sum);
             }
         }
         List<Town> towns = slept.values().stream()
                 .map(places -> town(places, life.localities()))
                 .toList();
-        return new Overview(first, towns, nights, metres(life, first, length), countries(life, first));
+        return new Overview(first, towns, nights, lastSeen, metres(life, first, length), countries(life, first));
     }
 
     private static int index(LocalDate first, LocalDate date) {
         return (int) ChronoUnit.DAYS.between(first, date);
     }
 
-    private static void addNights(Life life, LocalDate first, Stay[] beds) {
+    private static void addNights(Life life, LocalDate first, Position[] beds) {
         for (Night night : life.nights()) {
             int day = index(first, night.date()) - 1;
             if (day >= 0) {
-                beds[day] = night.stay();
+                beds[day] = Position.of(night.stay());
             }
         }
     }
 
-    /** A night on a journey counts for the town of the next night, and the last one for the last stay. */
-    private static void addOtherNights(Life life, LocalDate first, Stay[] beds) {
+    /**
+     * A night on a journey counts for the town of the next night. Any other day ends where the person was last seen.
+     *
+     * @return the days that got their town without a known night
+     */
+    private static BitSet addOtherNights(Life life, LocalDate first, Position[] beds) {
         List<Stay> stays = Countries.withoutChanges(life.stays(), life.moves());
         TreeMap<Long, Stay> starts = new TreeMap<>();
         stays.forEach(stay -> starts.put(stay.start(), stay));
@@ -93,35 +105,58 @@ public record Overview(LocalDate first, List<Town> towns, int[] nights, long[] m
         life.stays().stream()
                 .filter(stay -> !starts.containsKey(stay.start()))
                 .forEach(change -> journeys.put(change.start(), change.end()));
+        TreeMap<Long, Move> moves = new TreeMap<>();
+        life.moves().forEach(move -> moves.put(move.start(), move));
+        BitSet lastSeen = new BitSet();
         for (LocalDay day : life.days().reversed()) {
             int index = index(first, day.date());
-            var journey = journeys.lowerEntry(day.end());
-            var last = starts.lowerEntry(day.end());
             if (beds[index] != null) {
                 continue;
             }
-            if (journey != null && journey.getValue() >= day.end() && index + 1 < beds.length) {
+            var journey = journeys.lowerEntry(day.end());
+            if (journey != null
+                    && journey.getValue() >= day.end()
+                    && index + 1 < beds.length
+                    && beds[index + 1] != null) {
                 beds[index] = beds[index + 1];
-            } else if (last != null && last.getValue().end() > day.start()) {
-                beds[index] = last.getValue();
+                lastSeen.set(index, lastSeen.get(index + 1));
+            } else {
+                lastPosition(day, starts, moves).ifPresent(position -> {
+                    beds[index] = position;
+                    lastSeen.set(index);
+                });
             }
         }
+        return lastSeen;
     }
 
-    private static Town town(Map<Long, Integer> places, Localities localities) {
-        long most = places.entrySet().stream()
+    /** Where the last stay or move of a day ends. Both maps are by start. */
+    private static Optional<Position> lastPosition(LocalDay day, TreeMap<Long, Stay> stays, TreeMap<Long, Move> moves) {
+        Optional<Stay> stay = Optional.ofNullable(stays.lowerEntry(day.end()))
+                .map(Map.Entry::getValue)
+                .filter(last -> last.end() > day.start());
+        long since = stay.map(Stay::end).orElse(day.start());
+        return Optional.ofNullable(moves.lowerEntry(day.end()))
+                .map(Map.Entry::getValue)
+                .filter(move -> move.end() > since)
+                .flatMap(Position::endOf)
+                .or(() -> stay.map(Position::of));
+    }
+
+    private static Town town(Map<Position, Integer> places, Localities localities) {
+        Position most = places.entrySet().stream()
                 .max(Map.Entry.comparingByValue())
                 .orElseThrow()
                 .getKey();
-        int lon = (int) (most >> 32);
-        int lat = (int) most;
-        return new Town(localities.at(lon, lat), lon, lat);
+        return new Town(localities.at(most), most.lon(), most.lat());
     }
 
     private static long[] metres(Life life, LocalDate first, int length) {
         long[] metres = new long[length];
         for (Move move : life.moves()) {
-            metres[Math.clamp(index(first, life.dateOf(move.start())), 0, length - 1)] += move.metres();
+            for (LocalDay day : life.daysOf(move)) {
+                metres[index(first, day.date())] += day.metresOf(move);
+            }
         }
         return metres;
     }
@@ -139,7 +174,7 @@ public record Overview(LocalDate first, List<Town> towns, int[] nights, long[] m
         return countries;
     }
 
-    /** All towns with a stay, as they want a hue: homes choose first, then those in which the person slept. */
+    /** All towns with a stay or a day, as they want a hue: homes choose first, then those in which the person slept. */
     public List<TownHues.Visited> visited(Life life) {
         List<TownName> homes = life.homes().stream()
                 .filter(home -> home.role() == Role.HOME)
@@ -148,9 +183,19 @@ public record Overview(LocalDate first, List<Town> towns, int[] nights, long[] m
         List<TownName> slept = towns.stream().map(Town::name).toList();
         Map<TownName, Visits> visits = new LinkedHashMap<>();
         for (Stay stay : life.stays()) {
-            visits.computeIfAbsent(TownName.of(life.localities().of(stay)), name -> new Visits(stay, new BitSet()))
+            visits.computeIfAbsent(
+                            TownName.of(life.localities().of(stay)),
+                            name -> new Visits(Position.of(stay), new BitSet()))
                     .days
                     .set(index(first, life.dateOf(stay.start())), index(first, life.dateOf(stay.end() - 1)) + 1);
+        }
+        for (int day = 0; day < nights.length; day++) {
+            if (nights[day] != UNKNOWN && lastSeen.get(day)) {
+                Town town = towns.get(nights[day]);
+                visits.computeIfAbsent(town.name(), name -> new Visits(new Position(town.lon, town.lat), new BitSet()))
+                        .days
+                        .set(day);
+            }
         }
         List<TownHues.Visited> visited = new ArrayList<>();
         visits.forEach((name, town) -> visited.add(new TownHues.Visited(
@@ -162,8 +207,8 @@ public record Overview(LocalDate first, List<Town> towns, int[] nights, long[] m
         return visited;
     }
 
-    /** The first stay in a town, and all days with one. */
-    private record Visits(Stay first, BitSet days) {}
+    /** Where the person first was in a town, and all days there. */
+    private record Visits(Position first, BitSet days) {}
 
     private static int[] beginnings(BitSet days) {
         return days.stream().filter(day -> day == 0 || !days.get(day - 1)).toArray();
@@ -175,6 +220,7 @@ public record Overview(LocalDate first, List<Town> towns, int[] nights, long[] m
                 && first.equals(o.first)
                 && towns.equals(o.towns)
                 && Arrays.equals(nights, o.nights)
+                && lastSeen.equals(o.lastSeen)
                 && Arrays.equals(metres, o.metres)
                 && countries.equals(o.countries);
     }

@@ -1,25 +1,20 @@
 package datapunk.lake.timeline.life;
 
-import datapunk.lake.model.Locality;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.Correction.NamePlace;
 import datapunk.lake.timeline.life.Home.Role;
 import datapunk.lake.timeline.stay.Stay;
 import datapunk.lake.timeline.track.Metres;
-import java.time.DayOfWeek;
-import java.time.Instant;
-import java.time.ZonedDateTime;
-import java.time.format.TextStyle;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A place with all its stays.
@@ -44,16 +39,12 @@ public record VisitedPlace(
         String name,
         boolean isNamed,
         String address) {
-    private static final int LEAST_VISITS = 4;
-    private static final double MOSTLY = 0.6;
     private static final int LEAST_DAYS_AT_HOME = 30;
     /** The middle of a place may move so far when it is worked out again, metres. */
     private static final double SAME_PLACE = 100;
 
     /** What a source calls a place. @param address empty if it does not say */
     public record StatedName(String name, String address) {}
-
-    private record Position(int lon, int lat) {}
 
     /** All places of a life. @param names by id of the item that states it */
     public static List<VisitedPlace> of(Life life, Map<UUID, StatedName> names) {
@@ -64,8 +55,9 @@ public record VisitedPlace(
         }
         Map<Position, Role> roles = roles(life);
         List<VisitedPlace> found = new ArrayList<>();
-        places.forEach((position, stays) ->
-                found.add(place(position, stays, life.localities(), Optional.ofNullable(roles.get(position)), names)));
+        var labels = new PlaceLabels(life.localities());
+        places.forEach((position, stays) -> found.add(
+                place(position, stays, () -> labels.next(stays, Optional.ofNullable(roles.get(position))), names)));
         return found;
     }
 
@@ -102,11 +94,7 @@ public record VisitedPlace(
     }
 
     private static VisitedPlace place(
-            Position position,
-            List<Stay> stays,
-            Localities localities,
-            Optional<Role> role,
-            Map<UUID, StatedName> names) {
+            Position position, List<Stay> stays, Supplier<String> label, Map<UUID, StatedName> names) {
         List<StatedName> stated = stays.stream()
                 .flatMap(s -> s.statedBy().stream())
                 .map(names::get)
@@ -116,13 +104,13 @@ public record VisitedPlace(
         long minutes =
                 stays.stream().mapToLong(s -> (s.end() - s.start()) / 60_000).sum();
         return new VisitedPlace(
-                position.lon,
-                position.lat,
+                position.lon(),
+                position.lat(),
                 stays.size(),
                 (int) Math.min(Integer.MAX_VALUE, minutes),
                 stays.getFirst().start(),
                 stays.getLast().end(),
-                name.orElseGet(() -> words(stays, localities, role)),
+                name.orElseGet(label),
                 name.isPresent(),
                 most(stated, StatedName::address).orElse(""));
     }
@@ -135,41 +123,5 @@ public record VisitedPlace(
                 .max(Map.Entry.<String, Integer>comparingByValue()
                         .thenComparing(Map.Entry.comparingByKey(Comparator.reverseOrder())))
                 .map(Map.Entry::getKey);
-    }
-
-    private static String words(List<Stay> stays, Localities localities, Optional<Role> role) {
-        Locality locality = localities.of(stays.getFirst());
-        String where = locality.town().isEmpty() ? " at sea" : " in " + locality.town();
-        return switch (role.orElse(null)) {
-            case HOME -> "Home" + where;
-            case WORK -> "Work" + where;
-            case null -> "Place" + where + habit(stays, localities);
-        };
-    }
-
-    /** When somebody is there, such as {@code , mostly Saturdays}; empty if there is no habit. */
-    private static String habit(List<Stay> stays, Localities localities) {
-        int[] weekdays = new int[8];
-        int evenings = 0;
-        for (Stay stay : stays) {
-            long middle = stay.start() + (stay.end() - stay.start()) / 2;
-            ZonedDateTime time = Instant.ofEpochMilli(middle).atZone(localities.zone(stay));
-            weekdays[time.getDayOfWeek().getValue()]++;
-            evenings += time.getHour() >= 18 && time.getHour() < 24 ? 1 : 0;
-        }
-        double enough = MOSTLY * stays.size();
-        if (stays.size() < LEAST_VISITS) {
-            return "";
-        }
-        for (DayOfWeek day : DayOfWeek.values()) {
-            if (weekdays[day.getValue()] >= enough) {
-                return ", mostly " + day.getDisplayName(TextStyle.FULL, Locale.ENGLISH) + "s";
-            }
-        }
-        int weekend = weekdays[DayOfWeek.SATURDAY.getValue()] + weekdays[DayOfWeek.SUNDAY.getValue()];
-        if (weekend >= enough) {
-            return ", mostly weekends";
-        }
-        return evenings >= enough ? ", mostly evenings" : "";
     }
 }

@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * @param minutes time on the way by each mode
  * @param nightsAway nights away from home
  * @param countries names of the countries that count, in the order of the first stay
- * @param towns number of towns with a stay of at least half an hour
+ * @param towns number of towns that count as countries do, see {@link Countries}
  * @param places number of places with a stay
  */
 public record Year(
@@ -36,12 +36,12 @@ public record Year(
 
     /** Collects one year. */
     private static final class Sum {
-        final Set<Long> days = new LinkedHashSet<>();
         final Map<TravelMode, Long> metres = new EnumMap<>(TravelMode.class);
         final Map<TravelMode, Long> minutes = new EnumMap<>(TravelMode.class);
         final Set<String> countries = new LinkedHashSet<>();
         final Set<String> towns = new LinkedHashSet<>();
-        final Set<Long> places = new LinkedHashSet<>();
+        final Set<Position> places = new LinkedHashSet<>();
+        int days;
         int nightsAway;
         int trips;
     }
@@ -49,14 +49,10 @@ public record Year(
     /** All years of a life, the first one first. */
     public static List<Year> of(Life life) {
         TreeMap<Integer, Sum> sums = new TreeMap<>();
-        TreeMap<Long, LocalDay> days = new TreeMap<>();
-        life.days().forEach(day -> days.put(day.start(), day));
+        life.days().forEach(day -> sum(sums, day).days++);
         for (Stay stay : life.stays()) {
-            Map.Entry<Long, LocalDay> first = days.floorEntry(stay.start());
-            for (var day = first; day != null && day.getKey() < stay.end(); day = days.higherEntry(day.getKey())) {
-                Sum sum = sum(sums, day.getValue());
-                sum.days.add(day.getKey());
-                sum.places.add((long) stay.lon() << 32 | stay.lat() & 0xFFFFFFFFL);
+            for (LocalDay day : LocalDays.during(life.days(), stay.start(), stay.end())) {
+                sum(sums, day).places.add(Position.of(stay));
             }
         }
         for (Stay stay : Countries.counted(life.stays(), life.moves())) {
@@ -68,9 +64,12 @@ public record Year(
             }
         }
         for (Move move : life.moves()) {
-            Sum sum = sum(sums, life.dayOf(move.start()));
-            sum.metres.merge(move.mode(), (long) move.metres(), Long::sum);
-            sum.minutes.merge(move.mode(), (move.end() - move.start()) / 60_000, Long::sum);
+            for (LocalDay day : life.daysOf(move)) {
+                sum(sums, day).metres.merge(move.mode(), day.metresOf(move), Long::sum);
+            }
+            sum(sums, life.dayOf(move.start()))
+                    .minutes
+                    .merge(move.mode(), (move.end() - move.start()) / 60_000, Long::sum);
         }
         for (Trip trip : life.trips()) {
             Sum sum = sum(sums, life.dayOf(trip.start()));
@@ -80,7 +79,7 @@ public record Year(
         List<Year> years = new ArrayList<>();
         sums.forEach((year, sum) -> years.add(new Year(
                 year,
-                sum.days.size(),
+                sum.days,
                 sum.metres,
                 sum.minutes,
                 sum.nightsAway,

@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import datapunk.lake.geo.Gazetteer;
 import datapunk.lake.timeline.life.Home.Role;
 import datapunk.lake.timeline.move.Move;
+import datapunk.lake.timeline.move.Path;
 import datapunk.lake.timeline.move.TravelMode;
 import datapunk.lake.timeline.stay.Stay;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Days, nights, homes, trips and years, as people count them. */
@@ -43,6 +46,12 @@ class LifeTest {
 
     private LifeTest go(TravelMode mode, String until, int metres) {
         moves.add(new Move(now, at(until), mode, metres, 3));
+        now = at(until);
+        return this;
+    }
+
+    private LifeTest walk(int[] from, int[] to, String until, int metres) {
+        moves.add(new Move(now, at(until), TravelMode.WALK, metres, 3, false, Path.of(from[0], from[1], to[0], to[1])));
         now = at(until);
         return this;
     }
@@ -266,7 +275,8 @@ class LifeTest {
                 .life());
         assertEquals("Copenhagen", town(overview, "2019-05-06"));
         assertEquals("Tokyo", town(overview, "2019-05-07"));
-        assertEquals(8_700_000, overview.metres()[1]);
+        assertEquals(3_480_000, overview.metres()[1], "four of ten hours are before midnight");
+        assertEquals(5_220_000, overview.metres()[2]);
     }
 
     @Test
@@ -278,6 +288,72 @@ class LifeTest {
                 .life());
         assertEquals("", town(overview, "2019-05-20"));
         assertEquals("Copenhagen", town(overview, "2019-06-06"));
+    }
+
+    @Test
+    void aWalkAloneMakesADayInItsOwnTimeZone() {
+        Life life = from("2019-05-06T22:00:00Z")
+                .walk(TOKYO, TOKYO, "2019-05-06T23:00:00Z", 5_000)
+                .life();
+        LocalDay day = life.days().getFirst();
+        assertEquals(
+                List.of(LocalDate.parse("2019-05-07")),
+                life.days().stream().map(LocalDay::date).toList());
+        assertEquals(
+                List.of(
+                        new Gap(day.start(), at("2019-05-06T22:00:00Z")),
+                        new Gap(at("2019-05-06T23:00:00Z"), day.end())),
+                day.gaps());
+        assertEquals(List.of("Japan"), Year.of(life).getFirst().countries());
+        assertEquals(
+                List.of(new BestDay(BestDay.Kind.WALKED, day.date(), "Tokyo", 5_000)),
+                BestDay.of(life).get(2019));
+        Overview overview = Overview.of(life);
+        assertEquals("Tokyo", town(overview, "2019-05-07"));
+        assertEquals("{0}", overview.lastSeen().toString());
+        assertEquals(List.of(), life.nights());
+    }
+
+    @Test
+    void aDayEndsAtMidnightThoughTheNextRecordingIsDaysLater() {
+        Life life = from("2019-05-06T07:00:00Z")
+                .stay(COPENHAGEN, "2019-05-06T08:00:00Z")
+                .from("2019-05-09T10:00:00Z")
+                .stay(COPENHAGEN, "2019-05-09T11:00:00Z")
+                .life();
+        assertEquals(
+                List.of(24.0, 24.0), life.days().stream().map(LifeTest::hours).toList());
+    }
+
+    @Test
+    void thereIsNoHomeWithoutANight() {
+        from("2019-05-06T07:00:00Z").stay(OFFICE, "2019-05-06T20:00:00Z");
+        assertEquals(List.of(), life().homes());
+        stay(COPENHAGEN, "2019-05-07T04:00:00Z");
+        assertEquals(
+                List.of(COPENHAGEN[0]), life().homes().stream().map(Home::lon).toList());
+    }
+
+    @Test
+    void aJourneyReachesNoPlaceBeyondAGap() {
+        from("2019-05-06T07:00:00Z").stay(COPENHAGEN, "2019-05-06T08:00:00Z");
+        walk(COPENHAGEN, OFFICE, "2019-05-06T09:00:00Z", 6_000);
+        from("2019-05-06T20:00:00Z").stay(ODENSE, "2019-05-06T21:00:00Z");
+        assertEquals(
+                List.of(new Journey(moves, Optional.of(stays.getFirst()), Optional.empty())), Journey.of(stays, moves));
+    }
+
+    @Test
+    void unnamedPlacesAreToldApartByDistrictAndNumber() {
+        from("2025-12-06T07:00:00Z").stay(new int[] {134_300_000, 524_800_000}, "2025-12-06T08:00:00Z");
+        stay(new int[] {134_030_000, 524_990_000}, "2025-12-06T09:00:00Z");
+        stay(new int[] {134_330_000, 524_780_000}, "2025-12-06T10:00:00Z");
+        stay(ODENSE, "2025-12-06T11:00:00Z");
+        assertEquals(
+                List.of("Place in Neukölln", "Place in Kreuzberg", "Place 2 in Neukölln", "Place in Odense"),
+                VisitedPlace.of(life(), Map.of()).stream()
+                        .map(VisitedPlace::name)
+                        .toList());
     }
 
     @Test

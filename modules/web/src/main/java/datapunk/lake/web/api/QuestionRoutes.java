@@ -46,6 +46,7 @@ public final class QuestionRoutes {
             life(LifePart.STAYS),
             life(LifePart.MOVES),
             life(LifePart.DIARY),
+            life(LifePart.UNASSIGNED),
             life(LifePart.NIGHTS),
             life(LifePart.TRIPS),
             life(LifePart.YEARS),

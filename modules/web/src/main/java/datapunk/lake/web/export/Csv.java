@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** One row for each element (RFC 4180), with a column for every field that any of them has. */
@@ -19,8 +20,11 @@ final class Csv implements ExportFormat {
 
     private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",\r\n]");
 
-    /** Columns that stand after all others, whose positions programs rely on. */
-    private static final Pattern APPENDED = Pattern.compile("duration_s|(from|to)\\..*");
+    /** Groups of columns that stand after all others, oldest first, because programs rely on their positions. */
+    private static final List<Pattern> APPENDED = List.of(
+            Pattern.compile("duration_s|(from|to)\\.(name|lon|lat)"),
+            Pattern.compile("(from|to)\\.town|start_zone"),
+            Pattern.compile("mode_detail"));
 
     private final Set<String> found = new LinkedHashSet<>();
     private List<String> columns = List.of();
@@ -47,10 +51,15 @@ final class Csv implements ExportFormat {
 
     @Override
     public String header(String name) {
-        columns = found.stream()
-                .sorted(Comparator.comparing(column -> APPENDED.matcher(column).matches()))
-                .toList();
+        columns = found.stream().sorted(Comparator.comparingInt(Csv::group)).toList();
         return columns.stream().map(Csv::cell).collect(Collectors.joining(",", "", "\r\n"));
+    }
+
+    private static int group(String column) {
+        return IntStream.range(0, APPENDED.size())
+                .filter(i -> APPENDED.get(i).matcher(column).matches())
+                .findFirst()
+                .orElse(-1);
     }
 
     @Override

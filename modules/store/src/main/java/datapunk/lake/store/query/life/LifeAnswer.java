@@ -7,7 +7,6 @@ import datapunk.lake.model.Fix;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.store.query.scan.LifeScan;
 import datapunk.lake.timeline.life.Life;
-import datapunk.lake.timeline.life.LocalDay;
 import datapunk.lake.timeline.life.LocalDays;
 import datapunk.lake.timeline.life.Localities;
 import datapunk.lake.timeline.life.Night;
@@ -21,7 +20,6 @@ import io.vertx.sqlclient.Row;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Answers what the person did. */
 public final class LifeAnswer {
@@ -41,11 +39,10 @@ public final class LifeAnswer {
                 new Page<>(stays(snapshot, question), LifeScan::cursor)
                         .answer(snapshot, question, (out, row) -> LifeJson.stay(out, row, towns));
             case MOVES ->
-                new Page<>(moves(snapshot, question), LifeScan::cursor).answer(snapshot, question, (out, row) -> {
-                    LifeJson.move(out, row);
-                    LifeJson.ends(out, row, towns);
-                });
-            case DIARY -> diary(snapshot, question, towns);
+                new Page<>(moves(snapshot, question), LifeScan::cursor)
+                        .answer(snapshot, question, (out, row) -> LifeJson.move(out, row, towns));
+            case DIARY -> DiaryAnswer.of(snapshot, question, towns);
+            case UNASSIGNED -> UnassignedAnswer.of(snapshot, question, towns.localities());
             case NIGHTS -> nights(snapshot, question, towns.localities());
             case TRIPS -> trips(snapshot, question, towns.localities());
             case YEARS -> years(snapshot, question);
@@ -70,58 +67,11 @@ public final class LifeAnswer {
 
     private static List<Row> moves(LakeSnapshot snapshot, Question.Life question) {
         return LifeScan.rows(
-                snapshot, "move", LifeJson.MOVE_AND_END_COLUMNS, question.period(), question.limit(), question.after());
+                snapshot, "move", LifeJson.MOVE_COLUMNS, question.period(), question.limit(), question.after());
     }
 
-    /** Days on which something is known. Those of the page are found first, and then what happened on them. */
-    private static Answer diary(LakeSnapshot snapshot, Question.Life question, Towns towns) {
-        Period period = question.period();
-        List<Stay> around = LifeScan.stays(snapshot, around(period));
-        List<LocalDay> days = LocalDays.of(around, towns.localities()).stream()
-                .filter(day -> isIn(day.date(), period) && isKnown(around, day))
-                .toList();
-        Page<LocalDay> page = Page.of(days, day -> day.date().toString(), question);
-        List<LocalDay> shown = page.elements()
-                .subList(0, Math.min(question.limit(), page.elements().size()));
-        Period time = shown.isEmpty()
-                ? new Period(0, 0)
-                : new Period(shown.getFirst().start(), shown.getLast().end());
-        List<Row> stays = details(snapshot, "stay", LifeJson.STAY_COLUMNS, time);
-        List<Row> moves = details(snapshot, "move", LifeJson.MOVE_COLUMNS, time);
-        return page.answer(snapshot, question, (out, day) -> {
-            out.writeStringField("date", day.date().toString());
-            out.writeStringField("start", LifeJson.text(day.start()));
-            out.writeStringField("end", LifeJson.text(day.end()));
-            out.writeStringField("zone", day.zone().getId());
-            out.writeArrayFieldStart("stays");
-            for (Row row : LifeJson.during(stays, day)) {
-                out.writeStartObject();
-                LifeJson.stay(out, row, towns);
-                out.writeEndObject();
-            }
-            out.writeEndArray();
-            out.writeArrayFieldStart("moves");
-            for (Row row : LifeJson.during(moves, day)) {
-                out.writeStartObject();
-                LifeJson.move(out, row);
-                out.writeEndObject();
-            }
-            out.writeEndArray();
-        });
-    }
-
-    private static List<Row> details(LakeSnapshot snapshot, String table, String columns, Period period) {
-        return period.from() == period.to()
-                ? List.of()
-                : LifeScan.rows(snapshot, table, columns, period, Integer.MAX_VALUE - 1, Optional.empty());
-    }
-
-    private static boolean isKnown(List<Stay> stays, LocalDay day) {
-        int first = LifeJson.firstAfter(stays, Stay::end, day.start());
-        return first < stays.size() && stays.get(first).start() < day.end();
-    }
-
-    private static Period around(Period period) {
+    /** A period with the days before and after it that decide when its own days begin and end. */
+    static Period around(Period period) {
         return new Period(
                 period.from() == Long.MIN_VALUE ? period.from() : period.from() - CONTEXT,
                 period.to() == Long.MAX_VALUE ? period.to() : period.to() + CONTEXT);
@@ -134,7 +84,7 @@ public final class LifeAnswer {
     private static Answer nights(LakeSnapshot snapshot, Question.Life question, Localities localities) {
         List<Stay> around = LifeScan.stays(snapshot, around(question.period()));
         List<Move> moves = LifeScan.moves(snapshot, around(question.period()));
-        List<Night> nights = Night.of(LocalDays.of(around, localities), around, moves, localities).stream()
+        List<Night> nights = Night.of(LocalDays.of(around, moves, localities), around, moves, localities).stream()
                 .filter(night -> isIn(night.date(), question.period()))
                 .toList();
         return Page.of(nights, night -> night.date().toString(), question).answer(snapshot, question, (out, night) -> {
@@ -204,7 +154,7 @@ public final class LifeAnswer {
         return LocalDate.ofEpochDay(Math.max(period.firstDay(), FIRST_DAY));
     }
 
-    private static boolean isIn(LocalDate date, Period period) {
+    static boolean isIn(LocalDate date, Period period) {
         return date.toEpochDay() >= period.firstDay() && date.toEpochDay() < period.endDay();
     }
 }

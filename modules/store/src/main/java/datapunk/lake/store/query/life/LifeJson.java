@@ -6,12 +6,15 @@ import datapunk.lake.pg.Sql;
 import datapunk.lake.store.query.scan.LifeScan;
 import datapunk.lake.store.ways.PlaceId;
 import datapunk.lake.timeline.life.LocalDay;
+import datapunk.lake.timeline.life.Position;
 import io.vertx.sqlclient.Row;
 import java.io.IOException;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -34,11 +37,8 @@ final class LifeJson {
             + " join stream f on f.shard_key = d.shard_key and f.id = d.stream order by f.feed)"
             + RECORDED_BY;
     /** Columns of a move that {@link #move} writes. */
-    static final String MOVE_COLUMNS =
-            SOURCES + "s.mode, s.metres, s.fixes, s.corrected, s.path, s.seconds" + RECORDED_BY;
-
-    /** The same, and those that {@link #ends} writes. */
-    static final String MOVE_AND_END_COLUMNS = MOVE_COLUMNS + ", " + Sql.of(LifeJson.class, "move_ends");
+    static final String MOVE_COLUMNS = SOURCES + "s.mode, s.metres, s.fixes, s.corrected, s.path, s.seconds"
+            + RECORDED_BY + ", " + Sql.of(LifeJson.class, "move_ends") + ", s.detail";
 
     private static final int FEEDS = LifeScan.OWN;
     private static final int LON = LifeScan.OWN + 1;
@@ -57,6 +57,7 @@ final class LifeJson {
     private static final int MOVE_RECORDER = LifeScan.OWN + 7;
     private static final int FROM_NAME = LifeScan.OWN + 8;
     private static final int TO_NAME = LifeScan.OWN + 9;
+    private static final int DETAIL = LifeScan.OWN + 10;
 
     private LifeJson() {}
 
@@ -77,7 +78,7 @@ final class LifeJson {
                 List.of(row.getArrayOfStrings(STATED_BY)));
     }
 
-    static void move(JsonGenerator out, Row row) throws IOException {
+    static void move(JsonGenerator out, Row row, Towns towns) throws IOException {
         times(out, row);
         out.writeStringField("mode", row.getString(MODE));
         out.writeNumberField("distance_m", row.getInteger(METRES));
@@ -102,24 +103,33 @@ final class LifeJson {
                 row.getInteger(MOVE_FIXES),
                 row.getArrayOfStrings(MOVE_RECORDER),
                 List.of());
+        ends(out, row, path, towns);
+        String detail = row.getString(DETAIL);
+        if (!detail.isEmpty()) {
+            out.writeStringField("mode_detail", detail);
+        }
     }
 
-    /** Writes the duration of a move and where it began and ended. */
-    static void ends(JsonGenerator out, Row row, Towns towns) throws IOException {
+    /** Writes the duration of a move, where it began and ended, and the time zone in which it began. */
+    private static void ends(JsonGenerator out, Row row, Integer[] path, Towns towns) throws IOException {
         out.writeNumberField("duration_s", (millis(row, LifeScan.END) - millis(row, LifeScan.START)) / 1000);
-        Integer[] path = row.getArrayOfIntegers(PATH);
         if (path.length >= 2) {
             end(out, "from", row.getString(FROM_NAME), path[0], path[1], towns);
             end(out, "to", row.getString(TO_NAME), path[path.length - 2], path[path.length - 1], towns);
+            Optional<ZoneId> zone = towns.localities().zoneOnLand(new Position(path[0], path[1]));
+            if (zone.isPresent()) {
+                out.writeStringField("start_zone", zone.get().getId());
+            }
         }
     }
 
     private static void end(JsonGenerator out, String field, @Nullable String place, int lon, int lat, Towns towns)
             throws IOException {
         out.writeObjectFieldStart(field);
-        out.writeStringField(
-                "name", place == null ? towns.localities().at(lon, lat).town() : place);
+        String name = place == null ? towns.localities().area(lon, lat) : place;
+        out.writeStringField("name", name.isEmpty() ? "At sea" : name);
         position(out, lon, lat);
+        out.writeStringField("town", towns.localities().at(lon, lat).town());
         out.writeEndObject();
     }
 

@@ -4,6 +4,7 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.timeline.move.Move;
+import datapunk.lake.timeline.move.Path;
 import datapunk.lake.timeline.move.TravelMode;
 import datapunk.lake.timeline.stay.Stay;
 import io.vertx.sqlclient.Row;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -54,15 +56,20 @@ public final class LifeScan {
                 .toList();
     }
 
-    /** All moves of a period, without their number of fixes. */
+    /** All moves of a period, without their number of fixes and with only the ends of their paths. */
     public static List<Move> moves(LakeSnapshot snapshot, Period period) {
-        return rows(snapshot, "move", "s.mode, s.metres", period, ALL, Optional.empty()).stream()
+        String columns = "s.mode, s.metres, s.path[1:2] || s.path[cardinality(s.path) - 1:]";
+        return rows(snapshot, "move", columns, period, ALL, Optional.empty()).stream()
                 .map(row -> new Move(
                         millis(row, START),
                         millis(row, END),
                         TravelMode.ofCode(row.getString(OWN)),
                         row.getInteger(OWN + 1),
-                        0))
+                        0,
+                        false,
+                        Path.of(Arrays.stream(row.getArrayOfIntegers(OWN + 2))
+                                .mapToInt(Integer::intValue)
+                                .toArray())))
                 .toList();
     }
 
