@@ -188,13 +188,6 @@ class TimelineTest {
                 old.track.size() + fresh.track.size(), own(old, fresh, 1L, 2L).size());
     }
 
-    @Test
-    void onesOwnTabletThatWasLeftAtHomeDoesNotTellTheDaysOnWhichThePhoneIsSilent() {
-        Phone phone = workingDay(workingDay(new Phone(MONDAY, HOME)));
-        Phone tablet = new Phone(MONDAY, HOME).stay(5 * 24 * HOUR, 5);
-        assertEquals(phone.track.size(), own(phone, tablet, 1L, 2L).size());
-    }
-
     private static Phone workingDay(Phone phone) {
         return phone.stay(8 * HOUR, 15)
                 .go(WORK, 20)

@@ -1,24 +1,26 @@
 package datapunk.lake.store.timeline;
 
-import datapunk.lake.model.Fix;
-import datapunk.lake.model.correction.Correction;
-import datapunk.lake.model.correction.Correction.CarryDevice;
-import datapunk.lake.model.hash.Hash64;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.table.DayTable;
 import datapunk.lake.pg.CopyReader;
 import datapunk.lake.pg.CopyWriter;
+import datapunk.lake.pg.RowBytes;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.store.day.Stream;
 import datapunk.lake.timeline.track.DeviceDay;
-import datapunk.lake.timeline.track.PersonalDevice;
+import datapunk.lake.timeline.track.Role;
+import datapunk.lake.timeline.track.Sighting;
+import datapunk.lake.timeline.track.Track;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -26,6 +28,11 @@ import java.util.TreeSet;
 /** What each device recorded on each day, and which of them the person had with them. */
 final class DeviceDays {
     private static final int DAYS_AT_ONCE = 100;
+    /** More new fixes than this are an upload, not a phone that reports as it goes. */
+    private static final int FEW_FIXES = 60;
+
+    private static final String COLUMNS =
+            "stream,device,day,metres,hours,fixes,recording,t_first,lon_first,lat_first,t_last,lon_last,lat_last";
 
     private final Connection connection;
     private final int shard;
@@ -45,54 +52,149 @@ final class DeviceDays {
         }
     }
 
+    /** One day of a device. @param role empty if the person's track does not use it */
+    record Row(Device device, DeviceDay day, Optional<Role> role) {}
+
     /**
-     * Brings these days up to date and chooses the person's device anew.
+     * Brings these days up to date and chooses the sources of all days again.
      *
      * @param changed days by stream; some may hold nothing any more
      * @return the days on which the person's track is another one than before
      */
     TreeSet<Integer> update(Map<Stream, List<Integer>> changed) throws SQLException {
-        Map<Integer, List<Device>> before = used();
-        Set<Long> ofOthers = ids("select id from stream_of_others where shard_key = " + shard);
-        for (var days : changed.entrySet()) {
+        Set<Long> ofOthers = ofOthers();
+        TreeSet<Integer> touched = new TreeSet<>();
+        for (var days : fixDays(changed).entrySet()) {
+            long stream = days.getKey().id();
+            List<Integer> all = List.copyOf(days.getValue());
             int atOnce = days.getKey().daysAtOnce(DAYS_AT_ONCE);
-            for (int from = 0; from < days.getValue().size(); from += atOnce) {
-                int to = Math.min(from + atOnce, days.getValue().size());
-                List<Integer> some = days.getValue().subList(from, to);
-                delete(days.getKey().id(), some);
-                if (!ofOthers.contains(days.getKey().id())) {
-                    insert(days.getKey().id(), some);
+            for (int from = 0; from < all.size(); from += atOnce) {
+                List<Integer> some = all.subList(from, Math.min(from + atOnce, all.size()));
+                touched.addAll(delete(stream, some));
+                if (!ofOthers.contains(stream)) {
+                    insert(stream, some);
                 }
             }
         }
-        choose();
-        Map<Integer, List<Device>> after = used();
-        TreeSet<Integer> touched = new TreeSet<>(before.keySet());
-        touched.addAll(after.keySet());
-        touched.removeIf(day -> before.containsKey(day) && before.get(day).equals(after.get(day)));
-        changed.forEach((stream, days) -> {
-            for (int day : days) {
-                if (after.getOrDefault(day, List.of()).stream().anyMatch(device -> device.stream == stream.id())) {
-                    touched.add(day);
-                }
-            }
-        });
+        touched.addAll(new DeviceChoice(connection, shard).update(read("true")));
         return touched;
     }
 
-    private Set<Long> ids(String query) throws SQLException {
+    /** The changed days of fixes, and the days whose fixes a changed workout may reveal as virtual. */
+    private Map<Stream, TreeSet<Integer>> fixDays(Map<Stream, List<Integer>> changed) throws SQLException {
+        Map<Stream, TreeSet<Integer>> fixDays = new HashMap<>();
+        for (var days : changed.entrySet()) {
+            Stream stream = days.getKey();
+            if (stream.kind() == ObservationKind.FIX) {
+                fixDays.computeIfAbsent(stream, _ -> new TreeSet<>()).addAll(days.getValue());
+            } else if (stream.kind() != ObservationKind.STAY) {
+                for (Stream fixes : fixesDescribedBy(stream)) {
+                    TreeSet<Integer> all = fixDays.computeIfAbsent(fixes, _ -> new TreeSet<>());
+                    days.getValue().stream()
+                            .filter(day -> day != DayTable.TIMELESS)
+                            .forEach(day -> all.addAll(List.of(day - 1, day, day + 1)));
+                }
+            }
+        }
+        return fixDays;
+    }
+
+    private List<Stream> fixesDescribedBy(Stream activities) throws SQLException {
+        List<Stream> found = new ArrayList<>();
+        CopyReader.read(
+                connection,
+                "select f.id, f.feed, f.feed = a.feed from stream f join stream a on a.shard_key = f.shard_key"
+                        + " where f.kind = 'fix' and (a.kind = 'workout' or a.feed not like 'google.%') and a.id = "
+                        + activities.id() + " and f.shard_key = " + shard,
+                row -> {
+                    Stream fixes = Stream.of(row.int8(), ObservationKind.FIX.code(), row.text());
+                    if (row.bool() || VirtualActivities.WORKOUT_FILES.contains(fixes.id())) {
+                        found.add(fixes);
+                    }
+                });
+        return found;
+    }
+
+    /**
+     * Takes the usual change of a live phone: a few fixes at the end of its day, too few to affect the choice of sources.
+     *
+     * @return the time (UTC milliseconds) after which the person's track has changed, {@link TimelineRows#LAST} if it has
+     *     not; empty for any other change, which needs {@link #update}
+     */
+    OptionalLong append(Map<Stream, List<Integer>> changed) throws SQLException {
+        Set<Long> ofOthers = ofOthers();
+        long since = TimelineRows.LAST;
+        for (var days : changed.entrySet()) {
+            Stream stream = days.getKey();
+            if (stream.kind() != ObservationKind.FIX
+                    || !stream.live()
+                    || days.getValue().size() > 1) {
+                return OptionalLong.empty();
+            }
+            List<Row> known = read(
+                    "stream = " + stream.id() + " and day = " + days.getValue().getFirst());
+            Map<Long, Track> now =
+                    ofOthers.contains(stream.id()) ? Map.of() : tracks.byDevice(stream.id(), days.getValue());
+            if (now.size() != known.size()) {
+                return OptionalLong.empty();
+            }
+            for (Row row : known) {
+                Track track = now.get(row.device.id);
+                if (track == null || !append(row, track)) {
+                    return OptionalLong.empty();
+                }
+                if (row.role.isPresent()) {
+                    since = Math.min(since, row.day.last().time());
+                }
+            }
+        }
+        return OptionalLong.of(since);
+    }
+
+    private boolean append(Row row, Track track) throws SQLException {
+        DeviceDay before = row.day;
+        DeviceDay now = DeviceDay.of(before.device(), track).getFirst();
+        if (track.firstFrom(before.last().time() + 1) != before.fixes()
+                || now.fixes() == before.fixes()
+                || now.fixes() > before.fixes() + FEW_FIXES
+                || !now.isLike(before)) {
+            return false;
+        }
+        try (var s = connection.prepareStatement(Sql.of(DeviceDays.class, "day_grown"))) {
+            s.setInt(1, (int) now.metres());
+            s.setInt(2, now.fixes());
+            s.setObject(3, StatementRows.time(now.last().time()));
+            s.setInt(4, now.last().lon());
+            s.setInt(5, now.last().lat());
+            s.setInt(6, shard);
+            s.setInt(7, now.day());
+            s.setLong(8, row.device.stream);
+            s.setLong(9, row.device.id);
+            s.executeUpdate();
+        }
+        return true;
+    }
+
+    private Set<Long> ofOthers() throws SQLException {
         Set<Long> ids = new HashSet<>();
-        CopyReader.read(connection, query, row -> ids.add(row.int8()));
+        try (var s = connection.prepareStatement("select id from stream_of_others where shard_key = ?")) {
+            s.setInt(1, shard);
+            try (var rows = s.executeQuery()) {
+                while (rows.next()) {
+                    ids.add(rows.getLong(1));
+                }
+            }
+        }
         return ids;
     }
 
-    /** Number of fixes of the person's own device on each day. */
+    /** Number of fixes from which the track of each day is made. */
     TreeMap<Integer, Integer> fixes() throws SQLException {
         TreeMap<Integer, Integer> fixes = new TreeMap<>();
         CopyReader.read(
                 connection,
-                "select day, fixes from device_day where own and shard_key = " + shard,
-                row -> fixes.put(row.int4(), row.int4()));
+                "select day, fixes from device_day where (own or fills) and shard_key = " + shard,
+                row -> fixes.merge(row.int4(), row.int4(), Integer::sum));
         return fixes;
     }
 
@@ -109,104 +211,85 @@ final class DeviceDays {
         }
     }
 
-    /** The devices from which the track of each day is made, the person's own first. */
-    private Map<Integer, List<Device>> used() throws SQLException {
-        Map<Integer, List<Device>> used = new HashMap<>();
-        CopyReader.read(
-                connection,
-                "select day, stream, device from device_day where (own or fills) and shard_key = " + shard
-                        + " order by day, own desc",
-                row -> used.computeIfAbsent(row.int4(), _ -> new ArrayList<>())
-                        .add(new Device(row.int8(), row.int8())));
-        return used;
+    /** Some days. @param end the day after the last */
+    record Days(int first, int end) {}
+
+    /** These days with a margin on both sides, in which days without fixes do not count. */
+    Days widen(Days days, int margin) throws SQLException {
+        try (var s = connection.prepareStatement(Sql.of(DeviceDays.class, "days_around"))) {
+            s.setInt(1, shard);
+            s.setInt(2, days.first);
+            s.setInt(3, days.end - 1);
+            s.setInt(4, margin);
+            try (var found = s.executeQuery()) {
+                found.next();
+                Integer first = found.getObject(1, Integer.class);
+                Integer last = found.getObject(2, Integer.class);
+                return new Days(
+                        Math.min(days.first - margin, first == null ? days.first : first),
+                        Math.max(days.end + margin, last == null ? days.end : last + 1));
+            }
+        }
     }
 
-    private void delete(long stream, Collection<Integer> days) throws SQLException {
-        try (var delete = connection.prepareStatement(
-                "delete from device_day where shard_key = ? and stream = ? and day = any (?)")) {
+    private List<Row> read(String condition) throws SQLException {
+        List<Row> rows = new ArrayList<>();
+        CopyReader.read(
+                connection,
+                "select " + COLUMNS + ",own or fills,role from device_day where shard_key = " + shard + " and "
+                        + condition,
+                row -> {
+                    var device = new Device(row.int8(), row.int8());
+                    var day = new DeviceDay(
+                            device.number(),
+                            row.int4(),
+                            row.int4(),
+                            row.int4(),
+                            row.int4(),
+                            row.bool(),
+                            sighting(row),
+                            sighting(row));
+                    boolean isUsed = row.bool();
+                    rows.add(new Row(
+                            device, day, Optional.of(Role.values()[row.int4()]).filter(_ -> isUsed)));
+                });
+        return rows;
+    }
+
+    private static Sighting sighting(RowBytes row) {
+        return new Sighting(row.instant(), row.int4(), row.int4());
+    }
+
+    /** @return the days among these that the person's track used */
+    private List<Integer> delete(long stream, Collection<Integer> days) throws SQLException {
+        List<Integer> used = new ArrayList<>();
+        try (var delete = connection.prepareStatement("delete from device_day"
+                + " where shard_key = ? and stream = ? and day = any (?) returning day, own or fills")) {
             delete.setInt(1, shard);
             delete.setLong(2, stream);
             delete.setArray(3, connection.createArrayOf("int", days.toArray()));
-            delete.executeUpdate();
+            try (var rows = delete.executeQuery()) {
+                while (rows.next()) {
+                    if (rows.getBoolean(2)) {
+                        used.add(rows.getInt(1));
+                    }
+                }
+            }
         }
+        return used;
     }
 
     private void insert(long stream, Collection<Integer> days) throws SQLException {
-        Map<Long, List<DeviceDay>> found = new TreeMap<>();
-        tracks.byDevice(stream, days).forEach((device, track) -> found.put(device, DeviceDay.of(device, track)));
-        var copy = new CopyWriter(
-                connection,
-                "copy device_day(shard_key,day,stream,device,metres,hours,fixes) from stdin (format binary)");
-        for (List<DeviceDay> deviceDays : found.values()) {
-            for (DeviceDay day : deviceDays) {
-                copy.row(7).int4(shard).int4(day.day()).int8(stream).int8(day.device());
-                copy.int4((int) Math.min(Integer.MAX_VALUE, day.metres()))
-                        .int4(day.hours())
-                        .int4(day.fixes());
+        List<DeviceDay> found = new ArrayList<>();
+        new TreeMap<>(tracks.byDevice(stream, days)).forEach((id, track) -> found.addAll(DeviceDay.of(id, track)));
+        var copy = new CopyWriter(connection, "copy device_day(shard_key," + COLUMNS + ") from stdin (format binary)");
+        for (DeviceDay day : found) {
+            copy.row(14).int4(shard).int8(stream).int8(day.device()).int4(day.day());
+            copy.int4((int) day.metres()).int4(day.hours()).int4(day.fixes()).bool(day.isRecording());
+            for (Sighting seen : List.of(day.first(), day.last())) {
+                copy.instant(seen.time()).int4(seen.lon()).int4(seen.lat());
             }
         }
         copy.end();
-    }
-
-    private static boolean isIn(int day, CarryDevice carried) {
-        return (day + 1) * Fix.DAY > carried.start() && day * Fix.DAY < carried.end();
-    }
-
-    private void choose() throws SQLException {
-        Set<Long> live = ids("select id from stream where feed like 'live.%' and shard_key = " + shard);
-        Set<Long> claimed = new HashSet<>();
-        Map<Long, Device> devices = new HashMap<>();
-        List<DeviceDay> days = new ArrayList<>();
-        CopyReader.read(
-                connection,
-                "select day, stream, device, metres, hours, fixes from device_day where shard_key = " + shard,
-                row -> {
-                    int day = row.int4();
-                    Device device = new Device(row.int8(), row.int8());
-                    devices.put(device.number(), device);
-                    if (live.contains(device.stream)) {
-                        claimed.add(device.number());
-                    }
-                    days.add(new DeviceDay(device.number(), day, row.int4(), row.int4(), row.int4()));
-                });
-        Map<Integer, List<Long>> chosen =
-                new TreeMap<>(PersonalDevice.choose(days, claimed).byDay());
-        for (Correction correction : new CorrectionRows(connection, shard).all()) {
-            if (correction instanceof CarryDevice carried) {
-                long number = new Device(Hash64.of(carried.source()), HexFormat.fromHexDigitsToLong(carried.device()))
-                        .number();
-                days.stream()
-                        .filter(d -> d.device() == number && isIn(d.day(), carried))
-                        .forEach(d -> chosen.put(d.day(), List.of(number)));
-            }
-        }
-        mark(chosen, devices);
-    }
-
-    /** Marks the devices from which the track of each day is made, and no others. */
-    private void mark(Map<Integer, List<Long>> chosen, Map<Long, Device> devices) throws SQLException {
-        List<Object> days = new ArrayList<>();
-        List<Object> streams = new ArrayList<>();
-        List<Object> ids = new ArrayList<>();
-        List<Object> fills = new ArrayList<>();
-        chosen.forEach((day, numbers) -> {
-            for (long number : numbers) {
-                Device device = devices.get(number);
-                if (device != null) {
-                    days.add(day);
-                    streams.add(device.stream);
-                    ids.add(device.id);
-                    fills.add(number != numbers.getFirst());
-                }
-            }
-        });
-        try (var s = connection.prepareStatement(Sql.of(DeviceDays.class, "used_days"))) {
-            s.setArray(1, connection.createArrayOf("int", days.toArray()));
-            s.setArray(2, connection.createArrayOf("bigint", streams.toArray()));
-            s.setArray(3, connection.createArrayOf("bigint", ids.toArray()));
-            s.setArray(4, connection.createArrayOf("boolean", fills.toArray()));
-            s.setInt(5, shard);
-            s.executeUpdate();
-        }
     }
 }

@@ -9,14 +9,18 @@ import datapunk.lake.pg.RowBytes;
 import datapunk.lake.store.block.BlockRows;
 import datapunk.lake.store.timeline.DeviceDays.Device;
 import datapunk.lake.store.timeline.FillingRows.Filled;
+import datapunk.lake.store.timeline.VirtualActivities.Activity;
 import datapunk.lake.timeline.track.Filling;
 import datapunk.lake.timeline.track.Motion;
+import datapunk.lake.timeline.track.PersonalDevice.Source;
+import datapunk.lake.timeline.track.Role;
 import datapunk.lake.timeline.track.Track;
 import datapunk.lake.timeline.track.TrackMerger;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,42 +47,56 @@ final class FixTracks {
     Map<Long, Track> byDevice(long stream, Collection<Integer> days) throws SQLException {
         Map<Long, Track> tracks = new HashMap<>();
         String list = days.stream().map(String::valueOf).collect(Collectors.joining(","));
+        var virtual = new VirtualActivities(
+                connection, shard, Collections.min(days) * Fix.DAY, (Collections.max(days) + 1) * Fix.DAY);
         CopyReader.read(
                 connection,
                 "select " + COLUMNS + " from block b where b.shard_key = " + shard + " and b.stream = " + stream
                         + " and b.day = any ('{" + list + "}'::int[]) order by b.day, b.part",
                 row -> {
                     Block block = Block.read(row);
+                    List<Activity> hiding = virtual.hiding(stream, block.day);
                     for (int i = 0; i < block.size(); i++) {
-                        block.copy(i, tracks.computeIfAbsent(block.device(i), _ -> new Track(1)));
+                        if (block.isReal(i, hiding)) {
+                            block.copy(i, tracks.computeIfAbsent(block.device(i), _ -> new Track(1)));
+                        }
                     }
                 });
         return tracks;
     }
 
-    /** The fixes of the person's own device of each day, completed by those of others. @param endDay the day after the last */
+    /** The person's track on some days. @param endDay the day after the last */
     Track own(int firstDay, int endDay) throws SQLException {
-        Track own = new Track(1024);
-        Map<Device, Track> completing = new HashMap<>();
+        return since(firstDay * Fix.DAY, endDay);
+    }
+
+    /** The person's track from a time on, UTC milliseconds. @param endDay the day after the last */
+    Track since(long from, int endDay) throws SQLException {
+        Track primary = new Track(1024);
+        Map<Source, Track> completing = new HashMap<>();
+        var virtual = new VirtualActivities(connection, shard, from, endDay * Fix.DAY);
         CopyReader.read(
                 connection,
-                "select d.own,d.stream,d.device," + COLUMNS
+                "select d.role,d.stream,d.device," + COLUMNS
                         + " from device_day d join block b on b.shard_key = d.shard_key"
                         + " and b.stream = d.stream and b.day = d.day where (d.own or d.fills) and d.shard_key = "
-                        + shard + " and d.day >= " + firstDay + " and d.day < " + endDay + " order by b.day, b.part",
+                        + shard + " and d.day >= " + Math.floorDiv(from, Fix.DAY) + " and d.day < " + endDay
+                        + " order by b.day, b.part",
                 row -> {
-                    boolean isOwn = row.bool();
-                    long stream = row.int8();
-                    long device = row.int8();
-                    Track track = isOwn ? own : completing.computeIfAbsent(new Device(stream, device), this::trackOf);
+                    Role role = Role.values()[row.int4()];
+                    Device device = new Device(row.int8(), row.int8());
+                    Track track = role == Role.PRIMARY
+                            ? primary
+                            : completing.computeIfAbsent(new Source(device.number(), role), _ -> trackOf(device));
                     Block block = Block.read(row);
+                    List<Activity> hiding = virtual.hiding(device.stream(), block.day);
                     for (int i = 0; i < block.size(); i++) {
-                        if (block.device(i) == device) {
+                        if (block.time(i) >= from && block.device(i) == device.id() && block.isReal(i, hiding)) {
                             block.copy(i, track);
                         }
                     }
                 });
-        return TrackMerger.merge(own, completing.values());
+        return TrackMerger.merge(primary, completing);
     }
 
     /** An empty track. A file may name any number of devices; those beyond the highest number share it. */
@@ -130,6 +148,14 @@ final class FixTracks {
             return times.length;
         }
 
+        long time(int fix) {
+            return day * Fix.DAY + times[fix];
+        }
+
+        boolean isReal(int fix, List<Activity> virtual) {
+            return virtual.isEmpty() || virtual.stream().noneMatch(activity -> activity.covers(time(fix)));
+        }
+
         long device(int fix) {
             return devices.length == 0 ? Fix.NO_DEVICE : devices[devices.length == 1 ? 0 : fix];
         }
@@ -145,7 +171,7 @@ final class FixTracks {
 
         /** Appends a fix to a track; of several payloads under one key the first. */
         void copy(int fix, Track track) {
-            long time = day * Fix.DAY + times[fix];
+            long time = time(fix);
             int last = track.size() - 1;
             if (last >= 0 && track.time(last) == time && track.lon(last) == lons[fix] && track.lat(last) == lats[fix]) {
                 return;

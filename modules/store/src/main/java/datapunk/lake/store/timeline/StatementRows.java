@@ -5,6 +5,8 @@ import datapunk.lake.pg.CopyReader;
 import datapunk.lake.pg.CopyWriter;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.timeline.life.VisitedPlace.StatedName;
+import datapunk.lake.timeline.source.ReportedMoves;
+import datapunk.lake.timeline.source.ReportedMoves.Report;
 import datapunk.lake.timeline.stated.Rule;
 import datapunk.lake.timeline.stated.StatedMove;
 import datapunk.lake.timeline.stated.StatedStay;
@@ -42,8 +44,8 @@ final class StatementRows {
             @Nullable String name,
             @Nullable String address) {}
 
-    /** Statements about a time and their rows. */
-    record Read(Statements statements, List<Row> rows) {}
+    /** Statements about a time and their rows. @param duplicates see {@link ReportedMoves} */
+    record Read(Statements statements, List<Row> rows, Map<UUID, UUID> duplicates) {}
 
     /** Number of statements of each day. */
     Map<Integer, Integer> days() throws SQLException {
@@ -59,7 +61,7 @@ final class StatementRows {
     /** What is stated about a time, from one millisecond since 1970 to another. */
     Read read(long from, long to) throws SQLException {
         List<StatedStay> stays = new ArrayList<>();
-        List<StatedMove> moves = new ArrayList<>();
+        List<Report> reports = new ArrayList<>();
         List<Row> rows = new ArrayList<>();
         try (var s = connection.prepareStatement(Sql.of(StatementRows.class, "statements"))) {
             s.setInt(1, shard);
@@ -68,18 +70,30 @@ final class StatementRows {
             try (ResultSet found = s.executeQuery()) {
                 while (found.next()) {
                     Row row = row(found);
-                    rows.add(row);
-                    if (found.getString(3).equals(ObservationKind.STAY.code())) {
+                    String kind = found.getString(3);
+                    boolean isWorkout = kind.equals(ObservationKind.WORKOUT.code());
+                    if (!isWorkout) {
+                        rows.add(row);
+                    }
+                    if (kind.equals(ObservationKind.STAY.code())) {
                         int lon = found.getInt(6);
                         int lat = found.getInt(7);
                         stays.add(new StatedStay(row.id, row.start, row.end, lon, lat, found.getInt(8)));
-                    } else {
-                        moves.add(new StatedMove(row.id, row.start, row.end, found.getString(9)));
+                        continue;
+                    }
+                    StatedMove move = MoveReports.read(found, row.id, row.start, row.end);
+                    if (!isWorkout || !move.word().isEmpty()) {
+                        reports.add(new Report(move, !found.getString(12).startsWith("google.")));
                     }
                 }
             }
         }
-        return new Read(new Statements(stays, moves), rows);
+        if (!reports.isEmpty()) {
+            var virtual = new VirtualActivities(connection, shard, from, to);
+            reports.removeIf(r -> virtual.fill(r.move().start(), r.move().end()));
+        }
+        ReportedMoves moves = ReportedMoves.of(reports);
+        return new Read(new Statements(stays, moves.moves()), rows, moves.duplicates());
     }
 
     private static Row row(ResultSet found) throws SQLException {
@@ -93,7 +107,7 @@ final class StatementRows {
     }
 
     /** Replaces what is kept of statements that begin in a time (UTC milliseconds). */
-    void replace(long from, long to, List<Row> rows, Map<UUID, Rule> rules) throws SQLException {
+    void replace(long from, long to, Read read, Map<UUID, Rule> rules) throws SQLException {
         try (var s = connection.prepareStatement(
                 "delete from stated where shard_key = ? and t_start >= ? and t_start < ?")) {
             s.setInt(1, shard);
@@ -104,8 +118,8 @@ final class StatementRows {
         var copy = new CopyWriter(
                 connection,
                 "copy stated(shard_key,t_start,id,t_end,stream,rule,name,address) from stdin (format binary)");
-        for (Row row : rows) {
-            Rule rule = rules.get(row.id);
+        for (Row row : read.rows) {
+            Rule rule = rules.get(read.duplicates.getOrDefault(row.id, row.id));
             if (rule != null && row.start >= from && row.start < to) {
                 copy.row(8)
                         .int4(shard)
@@ -139,7 +153,7 @@ final class StatementRows {
         }
     }
 
-    private static OffsetDateTime time(long millis) {
+    static OffsetDateTime time(long millis) {
         return Instant.ofEpochMilli(Math.clamp(millis, TimelineRows.FIRST, TimelineRows.LAST))
                 .atOffset(ZoneOffset.UTC);
     }

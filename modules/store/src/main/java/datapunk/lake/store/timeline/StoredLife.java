@@ -11,7 +11,8 @@ import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.day.Stream;
 import datapunk.lake.store.index.Months;
-import datapunk.lake.store.timeline.FillingRows.Filled;
+import datapunk.lake.store.timeline.DeviceDays.Days;
+import datapunk.lake.store.timeline.Windows.Window;
 import datapunk.lake.store.ways.WayRows;
 import datapunk.lake.timeline.Habits;
 import datapunk.lake.timeline.Timeline;
@@ -24,26 +25,30 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 
 /** The life of one person in the database, worked out a few days or everything at a time. */
 final class StoredLife {
-    /** The shortest wait before everything is worked out again. */
-    static final Duration SOON = Duration.ofSeconds(10);
+    /** The wait before everything is derived again. @param factor at least so many times what that took last time */
+    record Delay(Duration least, int factor) {}
+
+    /** After an import or a correction. */
+    static final Delay SOON = new Delay(Duration.ofSeconds(10), 20);
 
     /** Fixes that are in memory at once; a long stay may need more. */
     private static final int FIXES_AT_ONCE = 250_000;
     /** Somebody who stays or moves for so many fixes is cut at midnight. */
     private static final int MOST_FIXES = 800_000;
-    /** What happened more than so many days before or after does not matter for a day. */
+    /** What happened more than so many days with fixes before or after does not matter for a day. */
     private static final int CONTEXT = 2;
 
     /** Whoever changes what was worked out holds the lock of this name. It is taken late, so that nobody waits long. */
@@ -55,7 +60,7 @@ final class StoredLife {
     private final FixTracks tracks;
     private final DeviceDays deviceDays;
     private final TimelineRows rows;
-    private final FillingRows fillings;
+    private final Windows windows;
     private final StatementRows statements;
 
     StoredLife(Connection connection, int shard, ChangeBuilder shown) {
@@ -65,7 +70,7 @@ final class StoredLife {
         tracks = new FixTracks(connection, shard);
         deviceDays = new DeviceDays(connection, shard, tracks);
         rows = new TimelineRows(connection, shard, shown);
-        fillings = new FillingRows(connection, shard, shown);
+        windows = new Windows(connection, shard, shown, tracks, rows);
         statements = new StatementRows(connection, shard);
     }
 
@@ -76,9 +81,7 @@ final class StoredLife {
      * @return the days that have to be worked out again
      */
     TreeSet<Integer> update(Map<Stream, List<Integer>> changed) throws SQLException {
-        Map<Stream, List<Integer>> fixes = new HashMap<>(changed);
-        fixes.keySet().removeIf(stream -> stream.kind() != ObservationKind.FIX);
-        TreeSet<Integer> touched = fixes.isEmpty() ? new TreeSet<>() : deviceDays.update(fixes);
+        TreeSet<Integer> touched = deviceDays.update(changed);
         changed.forEach((stream, days) -> {
             if (stream.kind() != ObservationKind.FIX) {
                 touched.addAll(days);
@@ -86,6 +89,33 @@ final class StoredLife {
         });
         touched.remove(DayTable.TIMELESS);
         return touched;
+    }
+
+    /**
+     * Follows the few fixes that live phones have added to the end of their days.
+     *
+     * @return false if this is another kind of change, which needs {@link #update}
+     */
+    boolean append(Map<Stream, List<Integer>> changed) throws SQLException {
+        OptionalLong appended = deviceDays.append(changed);
+        if (appended.isEmpty() || appended.getAsLong() == TimelineRows.LAST) {
+            return appended.isPresent();
+        }
+        long since = appended.getAsLong();
+        int day = TimelineRows.day(since);
+        if (deviceDays.fixes(day + CONTEXT, TimelineRows.LAST_DAY) > 0) {
+            return false;
+        }
+        Locks.consumer(connection, shard, ROWS);
+        Optional<Habits> known = new HabitsRow(connection, shard).known();
+        List<Correction> corrections = new CorrectionRows(connection, shard).all();
+        if (known.isEmpty() || !new LiveTail(windows).follow(since, corrections, known.get())) {
+            workOutSome(new TreeSet<>(List.of(day)), true);
+        } else if (rows.hasNews()) {
+            Set<Integer> months = new HashSet<>(List.of(Months.ofDay(day - CONTEXT), Months.ofDay(day + 1)));
+            new WayRows(connection, shard).replace(updatePlaces(corrections), months);
+        }
+        return true;
     }
 
     /** Works out again what corrections are about that were made or taken back. */
@@ -105,9 +135,9 @@ final class StoredLife {
         }
     }
 
-    /** Number of fixes that are the person's own. */
-    int size() throws SQLException {
-        return deviceDays.fixes().values().stream().mapToInt(n -> n).sum();
+    /** Number of fixes from which the person's track is made. */
+    long size() throws SQLException {
+        return deviceDays.fixes(TimelineRows.FIRST_DAY, TimelineRows.LAST_DAY);
     }
 
     /** Whether it is time to work out everything again. */
@@ -120,19 +150,17 @@ final class StoredLife {
         }
     }
 
-    /** Some days that fit into memory. @param end the day after the last */
-    private record Part(int first, int end) {}
-
-    private List<Part> parts() throws SQLException {
+    /** All days, in parts that fit into memory. */
+    private List<Days> parts() throws SQLException {
         TreeMap<Integer, Integer> fixes = deviceDays.fixes();
         statements.days().forEach((day, count) -> fixes.merge(day, count, Integer::sum));
-        List<Part> parts = new ArrayList<>();
+        List<Days> parts = new ArrayList<>();
         int first = fixes.isEmpty() ? 0 : fixes.firstKey();
         int count = 0;
         for (var day : fixes.entrySet()) {
             count += day.getValue();
             if (count >= FIXES_AT_ONCE || day.getKey().equals(fixes.lastKey())) {
-                parts.add(new Part(first, day.getKey() + 1));
+                parts.add(new Days(first, day.getKey() + 1));
                 first = day.getKey() + 1;
                 count = 0;
             }
@@ -165,29 +193,29 @@ final class StoredLife {
     /** Learns the habits of the person and works out all their days. */
     void workOutAll() throws SQLException {
         long begin = System.nanoTime();
-        List<Part> parts = parts();
+        List<Days> parts = parts();
         Habits habits = Habits.learn(() -> read(parts), Gazetteer.load());
         List<Correction> corrections = new CorrectionRows(connection, shard).all();
-        List<Window> windows = new ArrayList<>();
+        List<Window> derived = new ArrayList<>();
         long from = TimelineRows.FIRST;
-        for (Part part : parts) {
-            boolean isLast = part.equals(parts.getLast());
-            Window window = workOut(from, part.end + CONTEXT, corrections, habits, false);
-            long to = isLast ? TimelineRows.LAST : lastStart(window.timeline, from, part.end * Fix.DAY, corrections);
-            if (to == from && window.fixes > MOST_FIXES) {
-                to = part.end * Fix.DAY;
+        for (Days part : parts.isEmpty() ? List.of(new Days(0, 0)) : parts) {
+            boolean isLast = parts.isEmpty() || part.equals(parts.getLast());
+            Days days = deviceDays.widen(new Days(TimelineRows.day(from), part.end()), CONTEXT);
+            Track track = tracks.own(days.first(), days.end());
+            long end = isLast ? TimelineRows.LAST : days.end() * Fix.DAY;
+            Window window = windows.derive(track, days.first() * Fix.DAY, end, corrections, habits);
+            long to = isLast ? end : lastStart(window.timeline(), from, part.end() * Fix.DAY, corrections);
+            if (to == from && track.size() > MOST_FIXES) {
+                to = part.end() * Fix.DAY;
             }
             if (to > from) {
-                windows.add(window.in(from, to));
+                derived.add(window.in(from, to));
                 from = to;
             }
         }
         Locks.consumer(connection, shard, ROWS);
-        for (Window window : windows) {
-            replace(window);
-        }
-        if (parts.isEmpty()) {
-            replace(workOut(from, 0, corrections, habits, false).in(from, TimelineRows.LAST));
+        for (Window window : derived) {
+            windows.store(window);
         }
         new HabitsRow(connection, shard).keep(habits, (System.nanoTime() - begin) / 1e9);
         new WayRows(connection, shard).replace(updatePlaces(corrections));
@@ -197,11 +225,11 @@ final class StoredLife {
         }
     }
 
-    private Iterator<Track> read(List<Part> parts) {
+    private Iterator<Track> read(List<Days> parts) {
         return parts.stream()
                 .map(part -> {
                     try {
-                        return tracks.own(part.first, part.end);
+                        return tracks.own(part.first(), part.end());
                     } catch (SQLException e) {
                         throw new IllegalStateException(e);
                     }
@@ -209,46 +237,11 @@ final class StoredLife {
                 .iterator();
     }
 
-    /** What happened in some time, UTC milliseconds, and what is stated about it. */
-    private record Window(
-            long from, long to, int fixes, Timeline timeline, List<Filled> filled, StatementRows.Read stated) {
-        /** A part of it. */
-        Window in(long newFrom, long newTo) {
-            return new Window(newFrom, newTo, fixes, timeline.in(newFrom, newTo), filled, stated);
-        }
-    }
-
-    /**
-     * What happened from a time on and some time before, up to the end of a day.
-     *
-     * @param leadsToNewPlaces whether these days may not be among those from which the habits were learned
-     */
-    private Window workOut(long from, int endDay, List<Correction> corrections, Habits known, boolean leadsToNewPlaces)
-            throws SQLException {
-        int firstDay = (int) Math.floorDiv(from, Fix.DAY) - CONTEXT;
-        StatementRows.Read stated = statements.read(firstDay * Fix.DAY, endDay * Fix.DAY);
-        Track track = tracks.own(firstDay, endDay);
-        Habits habits = leadsToNewPlaces ? known.with(track) : known;
-        return new Window(
-                firstDay * Fix.DAY,
-                endDay * Fix.DAY,
-                track.size(),
-                Timeline.of(track, stated.statements(), corrections, habits, Gazetteer.load()),
-                tracks.filled(track),
-                stated);
-    }
-
-    private void replace(Window window) throws SQLException {
-        rows.replace(window.from, window.to, window.timeline);
-        new OutlierRows(connection, shard, shown).replace(window.from, window.to, window.timeline.outliers());
-        fillings.replace(window.from, window.to, window.filled);
-        statements.replace(window.from, window.to, window.stated.rows(), window.timeline.rules());
-    }
-
-    /** Start of the last stay that begins in a period, or the beginning of the period. */
+    /** Start of the last stay or move that begins in a period, or the beginning of the period. */
     private static long lastStart(Timeline timeline, long from, long to, List<Correction> corrections) {
-        return timeline.stays().stream()
-                .mapToLong(Stay::start)
+        return LongStream.concat(
+                        timeline.stays().stream().mapToLong(Stay::start),
+                        timeline.moves().stream().mapToLong(Move::start))
                 .filter(start -> start > from && start < to)
                 .filter(start -> corrections.stream().noneMatch(c -> CorrectionRows.spans(c, start)))
                 .max()
@@ -277,12 +270,15 @@ final class StoredLife {
             }
             long from = rows.startBefore((first - 1) * Fix.DAY);
             long to = rows.startAfter((last + 2) * Fix.DAY);
-            int end = to == TimelineRows.LAST ? Integer.MAX_VALUE : (int) Math.floorDiv(to, Fix.DAY) + CONTEXT;
-            if (deviceDays.fixes((int) Math.floorDiv(from, Fix.DAY) - CONTEXT, end) > MOST_FIXES + FIXES_AT_ONCE) {
+            Days read = deviceDays.widen(new Days(TimelineRows.day(from), TimelineRows.day(to)), CONTEXT);
+            if (deviceDays.fixes(read.first(), read.end()) > MOST_FIXES + FIXES_AT_ONCE) {
                 workOutAll();
                 return;
             }
-            replace(workOut(from, end, corrections, known.get(), true).in(from, to));
+            Track track = tracks.own(read.first(), read.end());
+            Habits habits = known.get().with(track);
+            windows.store(windows.derive(track, read.first() * Fix.DAY, read.end() * Fix.DAY, corrections, habits)
+                    .in(from, to));
             int lastMonth = Months.ofDay(to == TimelineRows.LAST ? last + 2 : (int) Math.floorDiv(to, Fix.DAY));
             int month = Months.ofDay(from == TimelineRows.FIRST ? first - 2 : (int) Math.floorDiv(from, Fix.DAY));
             for (; month <= lastMonth; month++) {
@@ -295,11 +291,12 @@ final class StoredLife {
         }
     }
 
-    /** Lets everything be worked out again some time later, unless it is due before. */
-    void beDue(Duration soonest) throws SQLException {
+    /** Schedules a derivation of everything, unless one is due before. */
+    void beDue(Delay delay) throws SQLException {
         try (var s = connection.prepareStatement(Sql.of(StoredLife.class, "due"))) {
-            s.setLong(1, soonest.toSeconds());
-            s.setInt(2, shard);
+            s.setInt(1, shard);
+            s.setLong(2, delay.least.toSeconds());
+            s.setInt(3, delay.factor);
             s.executeUpdate();
         }
     }

@@ -1,6 +1,5 @@
 package datapunk.lake.store.timeline;
 
-import datapunk.lake.model.Fix;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.Correction.PreferPayload;
@@ -8,6 +7,7 @@ import datapunk.lake.store.consumer.ChangeConsumer;
 import datapunk.lake.store.consumer.ChangedDays;
 import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.day.Stream;
+import datapunk.lake.store.timeline.StoredLife.Delay;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -33,15 +33,18 @@ public final class TimelineConsumer implements ChangeConsumer {
     private static final int FEW_DAYS = 31;
     /** A life with fewer fixes is worked out within a second, so that there is no need to wait. */
     private static final int SHORT_LIFE = 100_000;
+    /** A life that is so many times shorter still is derived as a whole even for each live point. */
+    private static final int TINY_SHARE = 100;
     /** Phones never stop adding, and habits change slowly. What is forgotten leaves the habits sooner. */
-    private static final Duration WHILE_SENDING = Duration.ofHours(1);
-
-    private static final int FIRST_DAY = (int) Math.floorDiv(TimelineRows.FIRST, Fix.DAY);
-    private static final int LAST_DAY = (int) Math.floorDiv(TimelineRows.LAST, Fix.DAY);
+    private static final Delay WHILE_SENDING = new Delay(Duration.ofHours(1), 2000);
+    /** The same for a short life, whose places still change quickly. */
+    private static final Delay WHILE_STARTING = new Delay(Duration.ofMinutes(1), 2000);
 
     private final int shortLife;
-    private final ChangedDays changedDays =
-            new ChangedDays(NAME, VERSION, List.of(ObservationKind.FIX, ObservationKind.STAY, ObservationKind.MOVE));
+    private final ChangedDays changedDays = new ChangedDays(
+            NAME,
+            VERSION,
+            List.of(ObservationKind.FIX, ObservationKind.STAY, ObservationKind.MOVE, ObservationKind.WORKOUT));
 
     /** The consumer of fixes. */
     public TimelineConsumer() {
@@ -73,12 +76,20 @@ public final class TimelineConsumer implements ChangeConsumer {
         boolean isRenewed = changedDays.isRenewed(connection, shard);
         Map<Stream, List<Integer>> changed = changedDays.next(connection, shard, Integer.MAX_VALUE);
         var life = new StoredLife(connection, shard, shown);
+        boolean isDue = life.isDue();
+        if (changed.isEmpty() && !isDue && !isRenewed) {
+            return false;
+        }
         boolean isLive = changed.keySet().stream().allMatch(Stream::live);
-        int before = isLive ? life.size() : 0;
+        long before = isLive ? life.size() : 0;
+        if (isLive && !isRenewed && !isDue && before >= shortLife / TINY_SHARE && life.append(changed)) {
+            life.beDue(before < shortLife ? WHILE_STARTING : WHILE_SENDING);
+            return false;
+        }
         TreeSet<Integer> touched = life.update(changed);
         if (isRenewed) {
             life.renew();
-        } else if (touched.size() > FEW_DAYS || life.isDue() || !touched.isEmpty() && life.size() < shortLife) {
+        } else if (touched.size() > FEW_DAYS || isDue || !touched.isEmpty() && life.size() < shortLife) {
             life.workOutAll();
         } else if (!touched.isEmpty()) {
             boolean isSent = isLive && life.size() >= before;
@@ -107,7 +118,7 @@ public final class TimelineConsumer implements ChangeConsumer {
         }
         shown.derived(TimelineRows.SHOWN_LIKE, 0, 0);
         if (corrections.stream().anyMatch(PreferPayload.class::isInstance)) {
-            shown.derived(Set.of(ObservationKind.FIX), FIRST_DAY, LAST_DAY);
+            shown.derived(Set.of(ObservationKind.FIX), TimelineRows.FIRST_DAY, TimelineRows.LAST_DAY);
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 
@@ -27,6 +28,11 @@ final class TimelineRows {
     static final long FIRST = -62_135_596_800_000L;
     /** Later than everything: the year 10000, UTC milliseconds. */
     static final long LAST = 253_402_300_800_000L;
+
+    /** The days of {@link #FIRST} and {@link #LAST}, since 1970. */
+    static final int FIRST_DAY = (int) (FIRST / Fix.DAY);
+
+    static final int LAST_DAY = (int) (LAST / Fix.DAY);
 
     /** Answers that show stays and moves depend on these. */
     static final Set<ObservationKind> SHOWN_LIKE = Set.of(ObservationKind.STAY, ObservationKind.MOVE);
@@ -51,7 +57,7 @@ final class TimelineRows {
         if (known.stays().equals(timeline.stays()) && known.moves().equals(timeline.moves())) {
             return;
         }
-        news |= !known.moves().equals(timeline.moves()) || !roughly(known).equals(roughly(timeline));
+        news |= !roughly(known).equals(roughly(timeline));
         note(known.stays(), timeline.stays(), Stay::start, Stay::end);
         note(known.moves(), timeline.moves(), Move::start, Move::end);
         try (var s = connection.createStatement()) {
@@ -88,22 +94,45 @@ final class TimelineRows {
         moves.end();
     }
 
-    /** Whether more was replaced than the end of a stay within the same five minutes of the clock. */
+    /** Gives a stay another end (UTC milliseconds) and number of fixes. */
+    void resize(Stay stay, long end, int fixes) throws SQLException {
+        if (end == stay.end() && fixes == stay.fixes()) {
+            return;
+        }
+        news |= roughly(end) != roughly(stay.end());
+        shown.derived(SHOWN_LIKE, day(stay.start()), day(Math.max(end, stay.end())));
+        try (var s = connection.prepareStatement(
+                "update stay set t_end = ?, fixes = ? where shard_key = ? and t_start = ?")) {
+            s.setObject(1, StatementRows.time(end));
+            s.setInt(2, fixes);
+            s.setInt(3, shard);
+            s.setObject(4, StatementRows.time(stay.start()));
+            s.executeUpdate();
+        }
+    }
+
+    /** Whether a stay was added or removed, or the end of a stay or of the last move has passed a five-minute mark. */
     boolean hasNews() {
         return news;
     }
 
-    private static List<Stay> roughly(Timeline timeline) {
-        return timeline.stays().stream()
-                .map(s -> new Stay(
-                        s.start(),
-                        Math.ceilDiv(s.end(), FIVE_MINUTES) * FIVE_MINUTES,
-                        s.lon(),
-                        s.lat(),
-                        0,
-                        s.statedBy(),
-                        s.isCorrected()))
-                .toList();
+    private static List<Long> roughly(Timeline timeline) {
+        List<Long> ends = new ArrayList<>();
+        timeline.stays().forEach(stay -> ends.add(roughly(stay.end())));
+        ends.add(
+                timeline.moves().isEmpty()
+                        ? 0
+                        : roughly(timeline.moves().getLast().end()));
+        return ends;
+    }
+
+    private static long roughly(long time) {
+        return Math.ceilDiv(time, FIVE_MINUTES);
+    }
+
+    /** The UTC day of a time in milliseconds. */
+    static int day(long time) {
+        return (int) Math.floorDiv(time, Fix.DAY);
     }
 
     /** Notes the days from the first difference to the last. */
@@ -123,19 +152,13 @@ final class TimelineRows {
         if (!different.isEmpty()) {
             long first = different.stream().mapToLong(start).min().orElseThrow();
             long last = different.stream().mapToLong(end).max().orElseThrow();
-            shown.derived(SHOWN_LIKE, (int) Math.floorDiv(first, Fix.DAY), (int) Math.floorDiv(last, Fix.DAY));
+            shown.derived(SHOWN_LIKE, day(first), day(last));
         }
     }
 
     /** What begins in a period (UTC milliseconds), without rules. */
     Timeline read(long from, long to) throws SQLException {
-        List<Stay> stays = new ArrayList<>();
-        CopyReader.read(
-                connection,
-                "select t_start,t_end,lon,lat,fixes,stated,corrected from stay where " + where(shard, from, to)
-                        + " order by t_start",
-                row -> stays.add(new Stay(
-                        row.instant(), row.instant(), row.int4(), row.int4(), row.int4(), row.uuids(), row.bool())));
+        List<Stay> stays = stays(where(shard, from, to) + " order by t_start");
         List<Move> moves = new ArrayList<>();
         CopyReader.read(
                 connection,
@@ -153,16 +176,38 @@ final class TimelineRows {
         return new Timeline(stays, moves, Map.of());
     }
 
-    /** Start of the last stay that begins at a time or earlier (UTC milliseconds), or {@link #FIRST}. */
-    long startBefore(long time) throws SQLException {
-        return start(
-                "select max(t_start) from stay where t_start <= " + text(time) + " and shard_key = " + shard, FIRST);
+    /** The last stay that begins before a time, UTC milliseconds. */
+    Optional<Stay> stayBefore(long time) throws SQLException {
+        return stays(where(shard, FIRST, time) + " order by t_start desc limit 1").stream()
+                .findFirst();
     }
 
-    /** Start of the first stay that begins at a time or later (UTC milliseconds), or {@link #LAST}. */
-    long startAfter(long time) throws SQLException {
+    private List<Stay> stays(String condition) throws SQLException {
+        List<Stay> stays = new ArrayList<>();
+        CopyReader.read(
+                connection,
+                "select t_start,t_end,lon,lat,fixes,stated,corrected from stay where " + condition,
+                row -> stays.add(new Stay(
+                        row.instant(), row.instant(), row.int4(), row.int4(), row.int4(), row.uuids(), row.bool())));
+        return stays;
+    }
+
+    /** Start of the last stay or move that begins at a time or earlier (UTC milliseconds), or {@link #FIRST}. */
+    long startBefore(long time) throws SQLException {
+        String where = " where t_start <= " + text(time) + " and shard_key = " + shard + ")";
         return start(
-                "select min(t_start) from stay where t_start >= " + text(time) + " and shard_key = " + shard, LAST);
+                "select greatest((select max(t_start) from stay" + where + ", (select max(t_start) from move" + where
+                        + ")",
+                FIRST);
+    }
+
+    /** Start of the first stay or move that begins at a time or later (UTC milliseconds), or {@link #LAST}. */
+    long startAfter(long time) throws SQLException {
+        String where = " where t_start >= " + text(time) + " and shard_key = " + shard + ")";
+        return start(
+                "select least((select min(t_start) from stay" + where + ", (select min(t_start) from move" + where
+                        + ")",
+                LAST);
     }
 
     private long start(String query, long otherwise) throws SQLException {

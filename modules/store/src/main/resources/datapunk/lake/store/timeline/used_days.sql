@@ -1,9 +1,5 @@
--- Marks the devices from which the track of each day is made, and no others.
+-- Sets the role of some devices and days; -1 means that the device is not used.
 update device_day d
-set own = coalesce(not o.fills, false), fills = coalesce(o.fills, false)
-from device_day e
-left join unnest(?::int[], ?::bigint[], ?::bigint[], ?::boolean[]) o(day, stream, device, fills)
-    on o.day = e.day and o.stream = e.stream and o.device = e.device
-where e.shard_key = ?
-  and (e.own, e.fills) is distinct from (coalesce(not o.fills, false), coalesce(o.fills, false))
-  and d.shard_key = e.shard_key and d.day = e.day and d.stream = e.stream and d.device = e.device
+set own = o.role = 0, fills = o.role > 0, role = greatest(o.role, 0)
+from unnest(?::int[], ?::bigint[], ?::bigint[], ?::int[]) o(day, stream, device, role)
+where d.shard_key = ? and d.day = o.day and d.stream = o.stream and d.device = o.device

@@ -11,18 +11,32 @@ import java.util.List;
  * @param metres diagonal of the box around all certain positions
  * @param hours number of hours with a position, 1 to 24
  * @param fixes number of positions
+ * @param isRecording whether it looks like a recorded activity: dense, and on the move during most of its hours
  */
-public record DeviceDay(long device, int day, double metres, int hours, int fixes) {
+public record DeviceDay(
+        long device, int day, double metres, int hours, int fixes, boolean isRecording, Sighting first, Sighting last) {
     private static final long HOUR = 3_600_000;
     private static final long DAY = 24 * HOUR;
-    private static final double RECORDED_METRES = 300;
-    private static final int MOST_RECORDED_HOURS = 12;
-    /** Fixes an hour of a device that records a sport; phones that only watch save their battery. */
-    private static final int DENSE = 60;
+    /** A device whose positions span less than this has not moved, metres. */
+    private static final double MOVED = 300;
 
-    /** Whether it may have recorded a sport: for some hours, densely, and on the move. */
-    boolean isRecording() {
-        return metres > RECORDED_METRES && hours <= MOST_RECORDED_HOURS && fixes >= DENSE * hours;
+    private static final int MOST_RECORDED_HOURS = 20;
+    /** Least fixes per hour of a recorded activity. */
+    private static final int DENSE = 20;
+
+    /** Whether the device left its place. */
+    boolean hasMoved() {
+        return metres > MOVED;
+    }
+
+    /** Whether this day differs too little from an earlier state of it to choose the sources again. */
+    public boolean isLike(DeviceDay earlier) {
+        return hours == earlier.hours && isRecording == earlier.isRecording && range() == earlier.range();
+    }
+
+    /** Changes when the device first moves, and then whenever the extent doubles. */
+    private int range() {
+        return Integer.highestOneBit((int) (metres / MOVED));
     }
 
     /** The days of a device's track, in order. */
@@ -30,23 +44,30 @@ public record DeviceDay(long device, int day, double metres, int hours, int fixe
         List<DeviceDay> days = new ArrayList<>();
         int next;
         for (int first = 0; first < track.size(); first = next) {
-            long day = Math.floorDiv(track.time(first), DAY);
-            next = track.firstFrom((day + 1) * DAY);
-            days.add(new DeviceDay(
-                    device, (int) day, extent(track, first, next), hours(track, first, next), next - first));
+            next = track.firstFrom((Math.floorDiv(track.time(first), DAY) + 1) * DAY);
+            days.add(of(device, track, first, next));
         }
         return days;
     }
 
-    private static int hours(Track track, int first, int end) {
+    private static DeviceDay of(long device, Track track, int first, int end) {
         int hours = 0;
-        long last = Long.MIN_VALUE;
-        for (int i = first; i < end; i++) {
-            long hour = Math.floorDiv(track.time(i), HOUR);
-            hours += hour == last ? 0 : 1;
-            last = hour;
+        int moving = 0;
+        int next;
+        for (int i = first; i < end; i = next) {
+            next = track.firstFrom((Math.floorDiv(track.time(i), HOUR) + 1) * HOUR);
+            hours++;
+            moving += extent(track, i, next) > MOVED ? 1 : 0;
         }
-        return hours;
+        return new DeviceDay(
+                device,
+                (int) Math.floorDiv(track.time(first), DAY),
+                extent(track, first, end),
+                hours,
+                end - first,
+                2 * moving >= hours && hours <= MOST_RECORDED_HOURS && end - first >= DENSE * hours,
+                Sighting.of(track, first),
+                Sighting.of(track, end - 1));
     }
 
     private static double extent(Track track, int first, int end) {

@@ -1,173 +1,182 @@
 package datapunk.lake.timeline.track;
 
+import datapunk.lake.timeline.track.DeviceHistory.Usage;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Which device a person had with them, day by day. It is one that travels: a tablet stays at home, and a lent phone
- * travels less than its owner's. Among those that travel it is the one that recorded most, and it changes seldom.
- * Another one that travelled on the same day may fill its silences, and so may a watch that recorded a sport, which also
- * tells where the person was while the first one rested. A device that the person calls their own need not have
- * travelled yet: it tells the days that no other one tells, and the rest of the last day of the one before it.
+ * Chooses the sources of each day of a person's track; {@link TrackMerger} then chooses among them per interval.
+ *
+ * <p>The regular device is the one that recorded most hours among those that travel, and it changes seldom. Watches and
+ * bike computers never compete with it. On a day without it another device steps in, so that adding a device removes no
+ * day. The exception is a device that does not travel and was left in another town.
  */
 public final class PersonalDevice {
-    /** Days before and after that are compared. */
-    private static final int NEAR = 7;
-    /** Farther travels count no more, metres. */
-    private static final double FAR = 30_000;
-    /** A device that leaves its place on fewer days is not carried: a share of those of the one that does most. */
+    /** A device that goes out less often is not carried: a share of the days of the one that goes out most. */
     private static final double LEAST_CARRIED = 0.1;
-
-    private static final double LEAVES = 500;
-    /** Share of the travels of the one that travels most. */
+    /** Share of the travel of the device that travels most. */
     private static final double LEAST_TRAVELLED = 0.5;
     /** How much more another device must record to take over. */
     private static final double CHANGE = 1.5;
+    /** A day with fewer fixes shows next to nothing. */
+    private static final int FEW_FIXES = 5;
 
-    private final Map<Integer, List<Long>> devices = new TreeMap<>();
+    /** A device and its role on one day. */
+    public record Source(long device, Role role) implements Comparable<Source> {
+        @Override
+        public int compareTo(Source other) {
+            return role == other.role ? Long.compare(device, other.device) : role.compareTo(other.role);
+        }
+    }
+
+    /** A device as it appears around one day. */
+    private record Candidate(DeviceHistory device, Usage usage, boolean travels) {}
+
+    private final Map<Integer, List<Source>> sources = new TreeMap<>();
+    private final List<DeviceHistory> devices;
+    private final List<DeviceHistory> carried;
+    private final Set<Long> claimed;
+    private @Nullable DeviceHistory regular;
+
+    private PersonalDevice(Collection<DeviceDay> days, Set<Long> claimed) {
+        this.claimed = claimed;
+        devices = days.stream().collect(Collectors.groupingBy(DeviceDay::device)).entrySet().stream()
+                .map(device -> new DeviceHistory(device.getKey(), device.getValue()))
+                .sorted(Comparator.comparingLong(DeviceHistory::id))
+                .toList();
+        Map<DeviceHistory, Double> shares =
+                devices.stream().collect(Collectors.toMap(d -> d, DeviceHistory::shareOfDaysOut));
+        double most = shares.values().stream().mapToDouble(s -> s).max().orElse(0);
+        carried = devices.stream()
+                .filter(d -> shares.getOrDefault(d, 0.0) >= LEAST_CARRIED * most)
+                .toList();
+    }
 
     /** Chooses among the days of all devices, in any order. */
     public static PersonalDevice choose(Collection<DeviceDay> days) {
         return choose(days, Set.of());
     }
 
-    /** The same, where the person has called some devices their own. */
+    /** The same, where some devices are known to be the person's: their live phones and their workout files. */
     public static PersonalDevice choose(Collection<DeviceDay> days, Set<Long> claimed) {
-        Map<Long, TreeMap<Integer, DeviceDay>> all = days.stream()
-                .collect(Collectors.groupingBy(
-                        DeviceDay::device,
-                        TreeMap::new,
-                        Collectors.toMap(DeviceDay::day, d -> d, (a, _) -> a, TreeMap::new)));
-        Map<Long, TreeMap<Integer, DeviceDay>> successors = new TreeMap<>(all);
-        successors.keySet().retainAll(claimed);
-        all.keySet().retainAll(carried(all));
-        PersonalDevice chosen = new PersonalDevice();
-        Set<Integer> everyDay = new TreeSet<>();
-        all.values().forEach(d -> everyDay.addAll(d.keySet()));
-        long current = 0;
-        for (int day : everyDay) {
-            Map<Long, Double> scores = scores(all, day);
-            if (scores.isEmpty()) {
-                continue;
-            }
-            double least = scores.getOrDefault(current, 0.0) * CHANGE;
-            Map.Entry<Long, Double> best = best(scores).orElseThrow();
-            current = best.getValue() > least ? best.getKey() : current;
-            long own = current;
-            Map<Long, Double> others = new TreeMap<>(scores);
-            others.keySet().removeIf(device -> device == own || !leaves(all, device, day));
-            Set<Long> used = new LinkedHashSet<>(List.of(own));
-            best(others).map(Map.Entry::getKey).ifPresent(used::add);
-            all.forEach((device, recorded) -> {
-                DeviceDay here = recorded.get(day);
-                if (here != null && here.isRecording()) {
-                    used.add(device);
-                }
-            });
-            chosen.devices.put(day, List.copyOf(used));
+        var chosen = new PersonalDevice(days, claimed);
+        Map<Integer, List<DeviceHistory>> present = new TreeMap<>();
+        for (DeviceHistory device : chosen.devices) {
+            device.days()
+                    .forEach(d -> present.computeIfAbsent(d.day(), _ -> new ArrayList<>())
+                            .add(device));
         }
-        successors.entrySet().removeIf(s -> !all.containsKey(s.getKey()) && chosen.wasLeftBehind(s.getValue(), all));
-        successors.values().stream()
-                .flatMap(recorded -> recorded.values().stream())
-                .sorted(Comparator.comparingDouble(DeviceDay::metres).reversed())
-                .forEach(day -> chosen.continueWith(day, all));
+        present.forEach(chosen::chooseDay);
         return chosen;
     }
 
-    /** Whether the person went out without a device, after the day on which it was set up. */
-    private boolean wasLeftBehind(
-            TreeMap<Integer, DeviceDay> recorded, Map<Long, TreeMap<Integer, DeviceDay>> carried) {
-        return recorded.values().stream()
-                .skip(1)
-                .filter(d -> d.metres() <= LEAVES)
-                .anyMatch(d -> devices.getOrDefault(d.day(), List.of()).stream()
-                        .anyMatch(used -> leaves(carried, used, d.day())));
-    }
-
-    private void continueWith(DeviceDay next, Map<Long, TreeMap<Integer, DeviceDay>> carried) {
-        List<Long> used = devices.getOrDefault(next.day(), List.of());
-        TreeMap<Integer, DeviceDay> before = used.isEmpty() ? null : carried.get(used.getFirst());
-        if (used.isEmpty() || (before != null && before.lastKey() == next.day())) {
-            devices.put(
-                    next.day(),
-                    Stream.concat(used.stream(), Stream.of(next.device()))
-                            .distinct()
-                            .toList());
-        }
-    }
-
-    private static Optional<Map.Entry<Long, Double>> best(Map<Long, Double> scores) {
-        return scores.entrySet().stream()
-                .max(Map.Entry.<Long, Double>comparingByValue().thenComparing(Map.Entry.comparingByKey()));
-    }
-
-    private static boolean leaves(Map<Long, TreeMap<Integer, DeviceDay>> all, long device, int day) {
-        DeviceDay recorded = all.getOrDefault(device, new TreeMap<>()).get(day);
-        return recorded != null && recorded.metres() > LEAVES;
-    }
-
-    private static List<Long> carried(Map<Long, TreeMap<Integer, DeviceDay>> all) {
-        Map<Long, Double> shares = new HashMap<>();
-        all.forEach((device, days) -> shares.put(
-                device,
-                (double) days.values().stream().filter(d -> d.metres() > LEAVES).count() / days.size()));
-        double most = shares.values().stream().mapToDouble(s -> s).max().orElse(0);
-        return shares.keySet().stream()
-                .filter(d -> shares.getOrDefault(d, 0.0) >= LEAST_CARRIED * most)
+    private void chooseDay(int day, List<DeviceHistory> present) {
+        Map<DeviceHistory, Usage> travelling = travelling(day);
+        updateRegular(travelling);
+        List<Candidate> candidates = present.stream()
+                .map(d -> new Candidate(d, d.usage(day), travelling.containsKey(d)))
+                .filter(c -> !isLeftBehind(c, day))
                 .toList();
-    }
-
-    /** Hours recorded around a day by each device that travels and recorded something on this day. */
-    private static Map<Long, Double> scores(Map<Long, TreeMap<Integer, DeviceDay>> all, int day) {
-        Map<Long, Double> travelled = new HashMap<>();
-        all.forEach((device, days) -> travelled.put(
-                device,
-                days.subMap(day - NEAR, day + NEAR + 1).values().stream()
-                        .mapToDouble(d -> Math.min(FAR, d.metres()))
-                        .sum()));
-        double most = travelled.values().stream().mapToDouble(t -> t).max().orElse(0);
-        Map<Long, Double> scores = new HashMap<>();
-        all.forEach((device, days) -> {
-            if (days.containsKey(day) && travelled.getOrDefault(device, 0.0) >= LEAST_TRAVELLED * most) {
-                scores.put(
-                        device,
-                        days.subMap(day - NEAR, day + NEAR + 1).values().stream()
-                                .mapToDouble(DeviceDay::hours)
-                                .sum());
+        if (candidates.isEmpty()) {
+            return;
+        }
+        Candidate primary = Collections.max(
+                candidates,
+                Comparator.comparing((Candidate c) -> fixes(c.device, day) >= FEW_FIXES)
+                        .thenComparing(c -> c.device.equals(regular))
+                        .thenComparing(c -> !c.usage.isRecorder())
+                        .thenComparing(Candidate::travels)
+                        .thenComparingInt(c -> c.usage.hours())
+                        .thenComparingLong(c -> c.device.id()));
+        List<Source> used = new ArrayList<>(List.of(new Source(primary.device.id(), Role.PRIMARY)));
+        for (Candidate other : candidates) {
+            long id = other.device.id();
+            if (other.equals(primary)) {
+                continue;
             }
-        });
-        return scores;
+            if (other.usage.isRecorder()) {
+                used.add(new Source(id, claimed.contains(id) ? Role.OWN_RECORDER : Role.RECORDER));
+            } else if (canFill(other.device, primary.device, day)) {
+                used.add(new Source(id, Role.BACKUP));
+            }
+        }
+        sources.put(day, List.copyOf(used));
     }
 
-    /** The person's device on each day (days since 1970, UTC), and after it those that may fill its silences. */
-    public Map<Integer, List<Long>> byDay() {
-        return Map.copyOf(devices);
+    /** The devices that could be the regular one around a day. */
+    private Map<DeviceHistory, Usage> travelling(int day) {
+        Map<DeviceHistory, Usage> found = new HashMap<>();
+        for (DeviceHistory device : carried) {
+            Usage usage = device.usage(day);
+            if (usage.days() > 0 && !usage.isRecorder()) {
+                found.put(device, usage);
+            }
+        }
+        double most = found.values().stream().mapToDouble(Usage::metres).max().orElse(0);
+        found.values().removeIf(usage -> usage.metres() < LEAST_TRAVELLED * most);
+        return found;
     }
 
-    /** The fixes of the person's device on each day as one track, completed by the others. */
+    private void updateRegular(Map<DeviceHistory, Usage> travelling) {
+        Usage current = travelling.get(regular);
+        travelling.entrySet().stream()
+                .filter(e -> current == null || e.getValue().hours() > CHANGE * current.hours())
+                .max(Comparator.comparingInt((Map.Entry<DeviceHistory, Usage> e) ->
+                                e.getValue().hours())
+                        .thenComparingLong(e -> e.getKey().id()))
+                .ifPresent(best -> regular = best.getKey());
+    }
+
+    private boolean isLeftBehind(Candidate candidate, int day) {
+        return regular != null
+                && !candidate.travels
+                && !candidate.usage.isRecorder()
+                && !candidate.device.equals(regular)
+                && candidate.device.wasLeftBehindBy(regular, day);
+    }
+
+    /** A device that rests all day only fills silences on the day one phone replaces another. */
+    private static boolean canFill(DeviceHistory device, DeviceHistory primary, int day) {
+        DeviceDay today = device.on(day);
+        return (today != null && today.hasMoved())
+                || (device.firstDay() == day && primary.lastDay() == day)
+                || (device.lastDay() == day && primary.firstDay() == day);
+    }
+
+    private static int fixes(DeviceHistory device, int day) {
+        DeviceDay today = device.on(day);
+        return today == null ? 0 : today.fixes();
+    }
+
+    /** The sources of each day (days since 1970, UTC), the primary one first. */
+    public Map<Integer, List<Source>> byDay() {
+        return Map.copyOf(sources);
+    }
+
+    /** The person's track, made from the tracks of all devices. */
     public Track track(Map<Long, Track> tracks) {
-        Track own =
+        Track primary =
                 new Track(tracks.values().stream().mapToInt(Track::size).max().orElse(0));
-        Map<Long, Track> others = new TreeMap<>();
-        devices.forEach((day, used) -> {
-            for (long device : used) {
-                Track track = tracks.get(device);
+        Map<Source, Track> others = new HashMap<>();
+        sources.forEach((day, used) -> {
+            for (Source source : used) {
+                Track track = tracks.get(source.device);
                 if (track != null) {
-                    Track part = device == used.getFirst() ? own : others.computeIfAbsent(device, _ -> new Track(0));
+                    Track part =
+                            source.role == Role.PRIMARY ? primary : others.computeIfAbsent(source, _ -> new Track(0));
                     part.addDay(track, day);
                 }
             }
         });
-        return TrackMerger.merge(own, others.values());
+        return TrackMerger.merge(primary, others);
     }
 }

@@ -1,75 +1,67 @@
 package datapunk.lake.timeline.track;
 
 /**
- * The sports that a watch recorded. While one lasts and the phone rests where it began and ended, the person was with the
- * watch: it went running without the phone.
+ * Puts the activities that a watch or bike computer recorded into the track of a phone. A recording replaces the phone
+ * for its own time if the phone was silent, rested, or came along and recorded less. If the phone travelled elsewhere,
+ * the phone is right.
  */
 final class Recordings {
     /** A longer silence ends a recording, milliseconds. */
     private static final long PAUSE = 10 * 60_000;
+    /** A recording that starts where the last one ended within this time continues the outing, milliseconds. */
+    private static final long LONGEST_BREAK = 18 * 3_600_000;
 
-    private static final long SHORTEST = 5 * 60_000;
-    /** Mean time between two fixes, milliseconds. */
-    private static final long DENSE = 30_000;
-    /** Who stays this near to where the recording began has not left, metres. */
+    private static final long SHORTEST = 3 * 60_000;
+    /** Who stays this near to a position has not left it, metres. */
     private static final double LEFT = 300;
-    /** Few people run faster for longer than {@link #SHORTEST}, metres a second; and no sport goes by bus. */
-    private static final double FASTEST_RUN = 4.5;
+    /** How far from a resting phone the person's own recording may start, metres. */
+    private static final double REGION = 50_000;
+    /** Share of a phone's fixes that may be glitches. */
+    private static final double GLITCHES = 0.2;
+    /** Mean speeds of a bicycle ride that no runner keeps up, metres a second. */
+    private static final double SLOWEST_RIDE = 4.5;
 
+    private static final double FASTEST_RIDE = 12;
+    private static final double FASTEST_DRIVE = 55;
+
+    private final Track phone;
     private final Track watch;
+    private final boolean isOwn;
+    private final Track merged;
+    /** The phone's fixes before this one are copied or replaced. */
+    private int copied;
+    /** The last fix of the last recording that was used, or -1. */
+    private int lastUsed = -1;
 
-    Recordings(Track watch) {
+    /** @param isOwn whether the watch is known to be the person's */
+    Recordings(Track phone, Track watch, boolean isOwn) {
+        this.phone = phone;
         this.watch = watch;
+        this.isOwn = isOwn;
+        merged = new Track(phone.size() + watch.size());
     }
 
-    /** The fixes of the phone, and instead of those while it rested the recordings. */
-    Track during(Track phone) {
-        Track told = new Track(phone.size() + watch.size());
-        int copied = 0;
+    /** The merged track. Call it once. */
+    Track merged() {
         int end;
         for (int first = 0; first < watch.size(); first = end) {
-            end = end(first);
-            int from = phone.firstFrom(watch.time(first));
-            int to = phone.firstFrom(watch.time(end - 1) + 1);
-            if (isSport(first, end) && from > copied && to < phone.size() && isLeft(phone, from - 1, to, first, end)) {
-                told.add(phone, copied, from);
-                told.add(watch, first, end);
-                if (speed(first, end) > FASTEST_RUN) {
-                    told.wasDoing(Motion.ON_BICYCLE, end - first);
-                }
-                copied = to;
+            end = first + 1;
+            while (end < watch.size() && watch.time(end) - watch.time(end - 1) <= PAUSE) {
+                end++;
+            }
+            if (isActivity(first, end - 1)) {
+                add(first, end - 1);
             }
         }
-        if (copied == 0) {
-            return phone;
-        }
-        told.add(phone, copied, phone.size());
-        return told;
+        merged.add(phone, copied, phone.size());
+        return merged;
     }
 
-    private int end(int first) {
-        int end = first + 1;
-        while (end < watch.size() && watch.time(end) - watch.time(end - 1) <= PAUSE) {
-            end++;
-        }
-        return end;
-    }
-
-    /** Mean speed, metres a second. */
-    private double speed(int first, int end) {
-        double metres = 0;
-        for (int i = first + 1; i < end; i++) {
-            metres += watch.metres(i - 1, i);
-        }
-        return metres / watch.seconds(first, end - 1);
-    }
-
-    private boolean isSport(int first, int end) {
-        long length = watch.time(end - 1) - watch.time(first);
-        if (length < SHORTEST || length > DENSE * (end - first)) {
+    private boolean isActivity(int first, int last) {
+        if (watch.time(last) - watch.time(first) < SHORTEST) {
             return false;
         }
-        for (int i = first + 1; i < end; i++) {
+        for (int i = first + 1; i <= last; i++) {
             if (watch.metres(first, i) > LEFT) {
                 return true;
             }
@@ -77,13 +69,129 @@ final class Recordings {
         return false;
     }
 
-    /** Whether the phone rested from one fix to another, at the place where the recording began and ended. */
-    private boolean isLeft(Track phone, int from, int to, int first, int end) {
-        for (int i = from + 1; i <= to; i++) {
-            if (!phone.isCoarse(i) && phone.metres(from, i) > LEFT + phone.sigma(i)) {
-                return false;
+    private void add(int first, int last) {
+        int from = phone.firstFrom(watch.time(first));
+        int to = phone.firstFrom(watch.time(last) + 1);
+        int along = 0;
+        int resting = 0;
+        for (int i = from; i < to; i++) {
+            if (phone.isCoarse(i) || TrackMerger.isNear(phone, i, watch, Math.min(last, at(i)))) {
+                along++;
+            } else if (isAt(Math.max(0, from - 1), i) || isAt(from, i)) {
+                resting++;
             }
         }
-        return TrackMerger.isNear(phone, from, watch, first) && TrackMerger.isNear(phone, to, watch, end - 1);
+        int during = to - from;
+        boolean stayedBehind = resting > GLITCHES * during || (during > 0 && rests(from, to));
+        if (along + resting < (1 - GLITCHES) * during || (during > 0 && !stayedBehind && 2 * during > last - first)) {
+            return;
+        }
+        boolean continues = continuesOuting(first, from);
+        if (!continues && (during == 0 || along < during) && !isPlausible(first, last, from, to)) {
+            return;
+        }
+        int departure = departure(from, first);
+        int arrival = arrival(to, last);
+        if ((!continues && isJump(departure - 1, first)) || isJump(arrival, last)) {
+            return;
+        }
+        if (!continues) {
+            merged.add(phone, copied, Math.max(copied, departure));
+        }
+        merged.add(watch, continues ? lastUsed + 1 : first, last + 1);
+        if (stayedBehind && isRide(first, last)) {
+            merged.wasDoing(Motion.ON_BICYCLE, last + 1 - first);
+        }
+        copied = Math.max(copied, arrival);
+        lastUsed = last;
+    }
+
+    /** Whether nobody gets from a fix of the phone, if there is one, to one of the watch in time. */
+    private boolean isJump(int phoneFix, int watchFix) {
+        return phoneFix >= 0
+                && phoneFix < phone.size()
+                && !TrackMerger.isNear(phone, phoneFix, watch, watchFix)
+                && !TrackMerger.isInReach(phone, phoneFix, watch, watchFix)
+                && TrackMerger.metres(phone, phoneFix, watch, watchFix)
+                        > FASTEST_DRIVE * Math.abs(phone.time(phoneFix) - watch.time(watchFix)) / 1000;
+    }
+
+    /** The fix of the watch at the time of one of the phone's. */
+    private int at(int phoneFix) {
+        return watch.firstFrom(phone.time(phoneFix));
+    }
+
+    private boolean isAt(int place, int fix) {
+        return phone.isCoarse(fix) || phone.metres(place, fix) < LEFT + phone.sigma(place) + phone.sigma(fix);
+    }
+
+    private boolean rests(int from, int to) {
+        int away = 0;
+        for (int i = from; i < to; i++) {
+            away += isAt(Math.max(0, from - 1), i) ? 0 : 1;
+        }
+        return away <= (to - from) / 50;
+    }
+
+    /** Whether the person stayed where the last recording ended, while the phone lay elsewhere. */
+    private boolean continuesOuting(int first, int from) {
+        if (lastUsed < 0 || watch.time(first) - watch.time(lastUsed) > LONGEST_BREAK) {
+            return false;
+        }
+        int since = phone.firstFrom(watch.time(lastUsed) + 1);
+        return since < from
+                && TrackMerger.isNear(watch, lastUsed, watch, first)
+                && !TrackMerger.isNear(phone, since, watch, lastUsed)
+                && rests(since, from);
+    }
+
+    /** Whether the owner of the phone can have made a recording. */
+    private boolean isPlausible(int first, int last, int from, int to) {
+        boolean hasBefore = from > 0;
+        boolean hasAfter = to < phone.size();
+        if ((hasBefore && TrackMerger.isNear(phone, from - 1, watch, first))
+                || (hasAfter && TrackMerger.isNear(phone, to, watch, last))) {
+            return true;
+        }
+        if (isOwn && phone.size() > 0 && TrackMerger.metres(phone, Math.max(0, from - 1), watch, first) < REGION) {
+            return true;
+        }
+        return from == to
+                && (!hasBefore || TrackMerger.isInReach(phone, from - 1, watch, first))
+                && (!hasAfter || TrackMerger.isInReach(phone, to, watch, last));
+    }
+
+    /** The first of the phone's fixes that was made after the person left for the start of a recording. */
+    private int departure(int from, int first) {
+        int fix = from;
+        while (fix > copied && isWithoutPerson(fix - 1, first)) {
+            fix--;
+        }
+        return fix;
+    }
+
+    /** The first of the phone's fixes at which the person can be back from the end of a recording. */
+    private int arrival(int to, int last) {
+        int fix = to;
+        while (fix < phone.size() && isWithoutPerson(fix, last)) {
+            fix++;
+        }
+        return fix;
+    }
+
+    /** The phone must rest there: if it is on its way from or to the recording, it is with the person. */
+    private boolean isWithoutPerson(int phoneFix, int watchFix) {
+        return !TrackMerger.isNear(phone, phoneFix, watch, watchFix)
+                && !TrackMerger.isInReach(phone, phoneFix, watch, watchFix)
+                && isAt(Math.max(0, phone.firstFrom(watch.time(watchFix)) - 1), phoneFix);
+    }
+
+    private boolean isRide(int first, int last) {
+        double metres = 0;
+        for (int i = first + 1; i <= last; i++) {
+            metres += watch.metres(i - 1, i);
+        }
+        double speed = metres / watch.seconds(first, last);
+        return speed > SLOWEST_RIDE && speed < FASTEST_RIDE;
     }
 }
