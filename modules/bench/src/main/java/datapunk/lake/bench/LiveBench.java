@@ -9,8 +9,11 @@ import datapunk.lake.bench.live.Wire;
 import datapunk.lake.bench.process.LakeProcess;
 import datapunk.lake.sample.RecordsFile;
 import datapunk.lake.servers.PrivatePostgres;
+import datapunk.lake.servers.ServerSettings;
+import datapunk.lake.testkit.EmptySample;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -47,13 +50,45 @@ final class LiveBench extends ServerBench {
             description = "Length of each measurement, and of the warming up before it (${DEFAULT-VALUE}).")
     private int seconds = 15;
 
-    @Option(names = "--quick", description = "Leave out the day of 50 phones.")
+    @Option(names = "--quick", description = "Leave out the day of 50 phones and the CPU per point.")
     private boolean quick;
+
+    @Option(names = "--cpu-only", description = "Measure only the CPU time per point of one phone.")
+    private boolean cpuOnly;
+
+    @Option(
+            names = "--cpu-points",
+            defaultValue = "30",
+            description = "Points per measurement of CPU time, at most 180 (${DEFAULT-VALUE}).")
+    private int cpuPoints = 30;
+
+    @Option(
+            names = "--cpu-pause",
+            defaultValue = "3",
+            description = "Seconds between these points; their timestamps are always 10 s apart (${DEFAULT-VALUE}).")
+    private int cpuPause = 3;
 
     private final List<Phone> all = new ArrayList<>();
 
     @Override
     void measure(Path folder, PrivatePostgres postgres) throws IOException, InterruptedException {
+        if (cpuPoints < 1 || cpuPoints > Phone.MOVING || cpuPause < 1) {
+            throw new IOException("--cpu-points must be 1 to " + Phone.MOVING + ", and --cpu-pause at least 1");
+        }
+        if (!cpuOnly) {
+            throughput(folder, postgres);
+        }
+        if (cpuOnly || !quick) {
+            Path own = Files.createDirectory(folder.resolve("cpu"));
+            EmptySample.in(own.resolve("data"));
+            try (var server = PrivatePostgres.start(own.resolve("postgres"), ServerSettings.forLake());
+                    LakeProcess lake = start(own, server)) {
+                new PointCost(this, lake, server.pid(), cpuPoints, Duration.ofSeconds(cpuPause)).measure(own);
+            }
+        }
+    }
+
+    private void throughput(Path folder, PrivatePostgres postgres) throws IOException, InterruptedException {
         int mqtt = LakeProcess.freePort();
         settings.put("LAKE_MQTT_PORT", String.valueOf(mqtt));
         var reference = ReferenceTable.ofPoints(postgres);

@@ -124,6 +124,6 @@ abstract class ServerBench implements Callable<Integer> {
     /** Adds a measured value to the result, and says it. */
     final void put(String name, double value) {
         result.put(name, rounded(value));
-        say(String.format(Locale.ROOT, "%-26s %,10.2f", name, value));
+        say(String.format(Locale.ROOT, "%-28s %,10.3f", name, value));
     }
 }

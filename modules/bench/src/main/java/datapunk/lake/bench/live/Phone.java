@@ -21,7 +21,9 @@ public final class Phone {
     public static final int DAY = 86_400 / INTERVAL;
 
     private static final int LEG = DAY / 6;
-    private static final int MOVING = LEG / 8;
+
+    /** Points of one move. */
+    public static final int MOVING = LEG / 8;
 
     private final String id;
     private final String key;

@@ -27,6 +27,9 @@ final class GpxParser {
     private final XmlFields trackFields = new XmlFields();
     private final StringBuilder text = new StringBuilder();
     private String container = "";
+    /** The activity of the whole file, which OsmAnd writes into its metadata. */
+    private String fileActivity = "";
+
     private String pointElement = "";
     private int depthInPoint;
     private boolean leaf;
@@ -115,6 +118,8 @@ final class GpxParser {
                 default -> {
                     if (!container.isEmpty()) {
                         addField(trackFields, name);
+                    } else if (name.equals("activity") && leaf) {
+                        fileActivity = xml.decode(text.toString());
                     }
                 }
             }
@@ -172,6 +177,9 @@ final class GpxParser {
 
     /** Emits a move for a track that has more than points, over the time of these points. */
     private void finishTrack() {
+        if (trackFields.get("activity") == null) {
+            trackFields.add("activity", fileActivity);
+        }
         if (container.equals("trk") && firstTime <= lastTime && !trackFields.isEmpty()) {
             sink.record(new ItemRecord(
                     GpxReader.FEED,

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * place; a track with a name, a type or the like is a move over the time of its points. Heart rate, cadence, power and
  * temperature are measurements. Elements that have no column of
  * their own, extensions included, are kept as attributes under their local names. Information about the file itself
- * ({@code metadata}, {@code creator}) is not imported. Texts beyond 16 KiB are cut, and those after the first 200 of a
+ * ({@code metadata}, {@code creator}) is not imported, except for an activity. Texts beyond 16 KiB are cut, and those after the first 200 of a
  * point are dropped; both are counted as {@code texts_cut}.
  */
 public final class GpxReader implements FormatReader {
@@ -41,10 +41,10 @@ public final class GpxReader implements FormatReader {
                 "the looks of the map");
     }
 
-    /** Version 4 reads on after a value that is too deep or too long, and guesses undeclared encodings. */
+    /** Version 5 gives tracks the activity in the metadata of their file. */
     @Override
     public int version() {
-        return 4;
+        return 5;
     }
 
     @Override

@@ -9,7 +9,6 @@ import datapunk.lake.pg.RowBytes;
 import datapunk.lake.store.block.BlockRows;
 import datapunk.lake.store.timeline.DeviceDays.Device;
 import datapunk.lake.store.timeline.FillingRows.Filled;
-import datapunk.lake.store.timeline.VirtualActivities.Activity;
 import datapunk.lake.timeline.track.Filling;
 import datapunk.lake.timeline.track.Motion;
 import datapunk.lake.timeline.track.PersonalDevice.Source;
@@ -19,6 +18,7 @@ import datapunk.lake.timeline.track.TrackMerger;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -28,7 +28,8 @@ import java.util.stream.Collectors;
 
 /** Reads the fixes of an account as tracks, only the columns that they need. */
 final class FixTracks {
-    private static final String COLUMNS = "b.day,b.t,b.lon,b.lat,b.accuracy,b.speed,b.method,b.device,b.samples";
+    private static final String COLUMNS =
+            "b.day,b.part::int,b.t,b.lon,b.lat,b.accuracy,b.speed,b.method,b.device,b.samples";
     private static final double PER_METRE = 1000;
 
     private final Connection connection;
@@ -47,17 +48,16 @@ final class FixTracks {
     Map<Long, Track> byDevice(long stream, Collection<Integer> days) throws SQLException {
         Map<Long, Track> tracks = new HashMap<>();
         String list = days.stream().map(String::valueOf).collect(Collectors.joining(","));
-        var virtual = new VirtualActivities(
-                connection, shard, Collections.min(days) * Fix.DAY, (Collections.max(days) + 1) * Fix.DAY);
+        var hidden = new HiddenFixes(connection, shard, Collections.min(days), Collections.max(days) + 1);
         CopyReader.read(
                 connection,
                 "select " + COLUMNS + " from block b where b.shard_key = " + shard + " and b.stream = " + stream
                         + " and b.day = any ('{" + list + "}'::int[]) order by b.day, b.part",
                 row -> {
                     Block block = Block.read(row);
-                    List<Activity> hiding = virtual.hiding(stream, block.day);
+                    BitSet skipped = hidden.in(stream, block.day, block.part, block.times);
                     for (int i = 0; i < block.size(); i++) {
-                        if (block.isReal(i, hiding)) {
+                        if (!skipped.get(i)) {
                             block.copy(i, tracks.computeIfAbsent(block.device(i), _ -> new Track(1)));
                         }
                     }
@@ -74,7 +74,7 @@ final class FixTracks {
     Track since(long from, int endDay) throws SQLException {
         Track primary = new Track(1024);
         Map<Source, Track> completing = new HashMap<>();
-        var virtual = new VirtualActivities(connection, shard, from, endDay * Fix.DAY);
+        var hidden = new HiddenFixes(connection, shard, TimelineRows.day(from), endDay);
         CopyReader.read(
                 connection,
                 "select d.role,d.stream,d.device," + COLUMNS
@@ -89,9 +89,9 @@ final class FixTracks {
                             ? primary
                             : completing.computeIfAbsent(new Source(device.number(), role), _ -> trackOf(device));
                     Block block = Block.read(row);
-                    List<Activity> hiding = virtual.hiding(device.stream(), block.day);
+                    BitSet skipped = hidden.in(device.stream(), block.day, block.part, block.times);
                     for (int i = 0; i < block.size(); i++) {
-                        if (block.time(i) >= from && block.device(i) == device.id() && block.isReal(i, hiding)) {
+                        if (block.time(i) >= from && block.device(i) == device.id() && !skipped.get(i)) {
                             block.copy(i, track);
                         }
                     }
@@ -120,6 +120,7 @@ final class FixTracks {
     /** One row of the table. Columns have one value for each fix, one for all, or none. */
     private record Block(
             int day,
+            int part,
             int[] times,
             int[] lons,
             int[] lats,
@@ -131,9 +132,11 @@ final class FixTracks {
 
         static Block read(RowBytes row) {
             int day = row.int4();
+            int part = row.int4();
             int[] times = row.int4s(DayTable.NONE);
             return new Block(
                     day,
+                    part,
                     times,
                     row.int4s(DayTable.NONE),
                     row.int4s(DayTable.NONE),
@@ -150,10 +153,6 @@ final class FixTracks {
 
         long time(int fix) {
             return day * Fix.DAY + times[fix];
-        }
-
-        boolean isReal(int fix, List<Activity> virtual) {
-            return virtual.isEmpty() || virtual.stream().noneMatch(activity -> activity.covers(time(fix)));
         }
 
         long device(int fix) {

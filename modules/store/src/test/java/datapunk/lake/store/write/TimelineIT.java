@@ -37,12 +37,12 @@ import org.junit.jupiter.api.Test;
 /** Stays and moves follow what was committed, at once for a few days, and in the end as if worked out from nothing. */
 class TimelineIT {
     private static final Feed FEED = Feed.measured("test.phone");
-    private static final long MONDAY = 1_557_100_800_000L;
-    private static final int HOME = 124_921_000;
-    private static final int WORK = 125_900_000;
+    static final long MONDAY = 1_557_100_800_000L;
+    static final int HOME = 124_921_000;
+    static final int WORK = 125_900_000;
 
     /** Days at home and at work, with a fix every quarter of an hour and every minute on the way. */
-    private static TestFile days(int first, int end) {
+    static TestFile days(int first, int end) {
         List<Observation> fixes = new ArrayList<>();
         for (int day = first; day < end; day++) {
             for (int minute = 0; minute < 1440; minute++) {
@@ -62,21 +62,21 @@ class TimelineIT {
         return fix(FEED, time, lon);
     }
 
-    private static Fix fix(Feed feed, long time, int lon) {
+    static Fix fix(Feed feed, long time, int lon) {
         int none = Fix.ScaledMeasurements.NONE;
         var accuracy = new Fix.ScaledMeasurements(20_000, none, none, none, none);
         return new Fix(feed, time, lon, 556_867_000, 0, accuracy, 2, 7, ActivitySamples.NONE, null, 0, time);
     }
 
     /** Imports a file, but works nothing out. */
-    private static void commit(TestLake lake, TestFile file) throws SQLException {
+    static void commit(TestLake lake, TestFile file) throws SQLException {
         UUID id = lake.open(file);
         lake.append(id, file, 1000, Long.MAX_VALUE);
         lake.writer.close(new CloseImport(lake.owner, id, Ledger.Status.DONE, Optional.empty()));
     }
 
     /** Works out what changed, as in a life that is too long to be worked out at once. */
-    private static List<Integer> follow(TestLake lake) throws SQLException {
+    static List<Integer> follow(TestLake lake) throws SQLException {
         List<Integer> days = new ArrayList<>();
         var consumers = new Consumers(
                 lake.writeConnections,
@@ -92,7 +92,7 @@ class TimelineIT {
     }
 
     /** Number and hash of the stays, of the moves, and of what the map shows of them. */
-    private static String life(TestLake lake) throws SQLException {
+    static String life(TestLake lake) throws SQLException {
         return hash(lake, "stay") + ", " + hash(lake, "move") + ", " + hash(lake, "way");
     }
 
