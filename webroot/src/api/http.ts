@@ -8,6 +8,8 @@ export class ApiError extends Error {
   constructor(
     readonly status: number,
     message: string,
+    /** The `code` of the problem document. */
+    readonly code?: string,
   ) {
     super(message)
   }
@@ -48,8 +50,8 @@ export function noteHeaders(answer: Response): Response {
 async function errorOf(answer: Response): Promise<ApiError> {
   const text = await answer.text().catch(() => '')
   try {
-    const body = JSON.parse(text) as { title?: string; detail?: string }
-    return new ApiError(answer.status, body.detail || body.title || w.answered(answer.status))
+    const body = JSON.parse(text) as { title?: string; detail?: string; code?: string }
+    return new ApiError(answer.status, body.detail || body.title || w.answered(answer.status), body.code)
   } catch {
     return new ApiError(answer.status, w.answered(answer.status))
   }

@@ -65,6 +65,8 @@
   const title = $derived(part.kind === 'stay' ? part.stay.place.name : modeName(part.move))
   const instant = (t: number) => new Date(t).toISOString()
   const at = $derived(instant(part.from + (part.to - part.from) / 2))
+  /** A row can be several moves, and all of them get the mode. A recent one may still be growing. */
+  const within = $derived(whole.to < Date.now() - HOUR / 4 ? { start: instant(whole.from), end: instant(whole.to) } : undefined)
   const next = $derived(parts.find((p) => p.kind === 'stay' && p.from >= part.to))
   const known = $derived(places.all?.find((p) => p.id === stay?.place.id))
   const near = $derived.by(() => {
@@ -193,7 +195,7 @@
       {:else if form === 'mode'}
         <h2>{w.fix.mode}</h2>
         <div class="modes">{#each MODES as m (m)}<button type="button" class="chip" aria-pressed={mode === m} onclick={() => (mode = m)}>{w.modes[m]}</button>{/each}</div>
-        {@render buttons(w.save, () => void send({ kind: 'set-mode', at, mode }, w.fix.moded(w.modes[mode])))}
+        {@render buttons(w.save, () => void send({ kind: 'set-mode', at, mode, within }, w.fix.moded(w.modes[mode])))}
       {:else if form === 'why'}
         {@const told = part.kind === 'stay' ? part.stay : part.move}
         <h2>{w.fix.why}</h2>

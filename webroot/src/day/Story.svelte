@@ -73,7 +73,7 @@
     {#if p.kind !== 'ahead'}
       <li class="{p.kind === 'gap' && p.metres ? 'move' : p.kind} {p.kind === 'move' ? p.move.mode : ''}" class:calm={p.kind === 'stay' && p.stay.town === home} class:now class:open={open?.kind === p.kind && open.from === p.from}
         style:--c={p.kind === 'stay' ? `var(--town${p.stay.hue})` : undefined} style:--h={p.kind === 'stay' ? `var(--home${p.stay.hue})` : undefined}>
-        <button onclick={(e) => onopen(p, e.currentTarget)} onpointerenter={() => onpoint(p)} onfocus={() => onpoint(p)} aria-haspopup={p.kind === 'gap' ? undefined : 'menu'} disabled={p.kind === 'gap'}>
+        <button onclick={(e) => onopen(p, e.currentTarget)} onpointerenter={() => onpoint(p)} onfocus={() => onpoint(p)} aria-haspopup={p.kind === 'gap' ? undefined : 'menu'} title={p.kind === 'gap' ? w.edit.add.title : undefined} disabled={p.kind === 'gap' && !!p.metres}>
           <time>{hasClock(p, i) ? clock(p.from, p.zone) : ''}</time><i aria-hidden="true"></i>
           {#if p.kind === 'stay'}<strong>{p.stay.place.name}{@render sign(p)}</strong>
           {:else if p.kind === 'move'}<span>{modeName(p.move)}, {distanceText(p.move.distance_m)}{@render sign(p)}{#each remarks(p, i) as remark (remark)}<small class="small">{remark}</small>{/each}</span>

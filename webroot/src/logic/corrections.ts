@@ -1,6 +1,6 @@
 import type { Correction, Mode, Place } from '../api/types'
 import { w } from '../words'
-import type { DayNumber } from './format'
+import { type DayNumber, dayOf } from './format'
 import { distance } from './geo'
 import { sourceName } from './sources'
 
@@ -11,6 +11,8 @@ export interface Told {
   /** The first and last day it is about, if it is about days. */
   days?: { from: DayNumber; to: DayNumber } | undefined
   place?: Place | undefined
+  /** The user's own text, which is shown as it is. */
+  quote?: string
 }
 
 /** A place is the one that a correction means if its middle is so near, in metres. */
@@ -50,6 +52,16 @@ export function tell(c: Correction, places: Place[], device: (id: string) => str
     case 'set-mode': return { text: say.mode(w.modes[c['mode'] as Mode] ?? String(c['mode'])), days: on(c['at']) }
     case 'delete': return { text: say.deleted, days: on(c['start'], c['end']) }
     case 'prefer-payload': return { text: say.prefer(sourceName(String(c['source'])), w.settings.payloads[String(c['payload'])] ?? ''), days: 'at' in c ? on(c['at']) : undefined }
+    case 'add-move': return { text: w.edit.listed.move(w.modes[c['mode'] as Mode], Number(c['metres'])), days: on(c['start'], c['end']) }
+    case 'disable-mode': return { text: w.edit.listed.modeOff(w.modes[c['mode'] as Mode]) }
+    case 'exclude-points': {
+      const points = c['points'] as { time: string }[]
+      return { text: w.edit.listed.excluded(points.length), days: on(points[0]?.time, points.at(-1)?.time) }
+    }
+    case 'set-note': {
+      const days = c['subject'] === 'place' ? undefined : { from: dayOf(String(c['date'] ?? c['first_day'])), to: dayOf(String(c['date'] ?? c['last_day'])) }
+      return { text: c['text'] ? w.edit.listed.note : w.edit.listed.noteDeleted, quote: String(c['text']), days, place }
+    }
     default: return { text: say.unknown }
   }
 }

@@ -1,3 +1,4 @@
+import type { Outlier } from '../api/edits'
 import type { Bounds, Day } from '../api/types'
 import { boundsOf, distance, type LonLat } from './geo'
 import { breaksOf, GAP, type Piece, pieces } from './story'
@@ -17,11 +18,13 @@ export interface Track {
 const MOST = 20_000
 
 /** The points of a day, in order of time. Nobody knows by which means one moved. @param others sources that are not the person's */
-export function trackOf(day: Pick<Day, 'fixes'>, others: string[]): Track {
+export function trackOf(day: Pick<Day, 'fixes'>, others: string[], outliers: Outlier[] = []): Track {
   const column = (name: string) => day.fixes.columns.indexOf(name)
   const [t, x, y] = [column('time'), column('lon'), column('lat')]
   const source = column('source')
-  const rows = day.fixes.rows.filter((row) => !others.includes(String(row[source])))
+  const runs = outliers.map((run) => [Date.parse(run.start), Date.parse(run.end)] as const)
+  const isIgnored = (time: number) => runs.some(([start, end]) => time >= start && time <= end)
+  const rows = day.fixes.rows.filter((row) => !others.includes(String(row[source])) && !isIgnored(Number(row[t])))
   const every = Math.ceil(rows.length / MOST)
   const all = rows
     .filter((_, i) => i % every === 0)

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onMount, untrack } from 'svelte'
+  import { onMount, type Snippet, untrack } from 'svelte'
   import { ApiError } from '../api/http'
   import { areAlike } from '../logic/geo'
   import type { View } from '../logic/url'
@@ -21,8 +21,10 @@
     map?: LakeMap | undefined
     /** What screen readers call the map. */
     label: string
+    /** Drawn over the map, with the view that is on the screen. */
+    overlay?: Snippet<[View]>
   }
-  let { scene: given, start, subject, dots = [], events = {}, map = $bindable(), label }: Props = $props()
+  let { scene: given, start, subject, dots = [], events = {}, map = $bindable(), label, overlay }: Props = $props()
   const scene = $derived<Scene>({ ...given, streets: streets.all })
   const credits = $derived(attributions(streets.all))
   let isSimple = $state(false)
@@ -68,6 +70,7 @@
 
 <div class="map" bind:this={el} data-testid={isSimple ? 'simple-map' : 'map'} onpointerdowncapture={touch} onwheelcapture={touch} onkeydowncapture={touch}></div>
 {#if drawn && dots.length}<Dots {dots} view={drawn} />{/if}
+{#if drawn}{@render overlay?.(drawn)}{/if}
 {#if credits.length}<p class="credit">{credits.join(', ')}</p>{/if}
 {#if isSimple}<p class="visually-hidden" role="status">{w.map.simple}</p>{/if}
 

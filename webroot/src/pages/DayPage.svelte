@@ -1,6 +1,7 @@
 <script lang="ts">
   import CalendarIcon from '@lucide/svelte/icons/calendar'
   import { untrack } from 'svelte'
+  import { outliers } from '../api/edits'
   import * as api from '../api/lake'
   import { type Device, devices as recorders } from '../api/settings'
   import type { DiaryDay, Entry, UnassignedDay } from '../api/types'
@@ -12,6 +13,11 @@
   import Hours from '../day/Hours.svelte'
   import Story from '../day/Story.svelte'
   import Tellers from '../day/Tellers.svelte'
+  import DayTools from '../edit/DayTools.svelte'
+  import EditLayer from '../edit/EditLayer.svelte'
+  import { DayEditor } from '../edit/editor.svelte'
+  import EditPanel from '../edit/EditPanel.svelte'
+  import Notes from '../edit/Notes.svelte'
   import { areMixed, tellersOf } from '../logic/devices'
   import { type DayNumber, dayOf, fullDay, hereOn, isoOf, longDay, weekdayName } from '../logic/format'
   import { including, type LonLat, viewOf } from '../logic/geo'
@@ -53,7 +59,7 @@
     diary.day(wanted).then(
       async (found) => {
         const [loose] = found ? [] : await api.unassigned({ from: isoOf(wanted), to: isoOf(wanted + 1) })
-        const track = loose && trackOf({ fixes: await api.points({ from: loose.start, to: loose.end }) }, devices.others)
+        const track = loose && trackOf({ fixes: await api.points({ from: loose.start, to: loose.end }) }, devices.others, await outliers(loose.start, loose.end))
         if (wanted !== untrack(() => day)) return
         const before = untrack(() => shown)
         const isSame = JSON.stringify(found) === JSON.stringify(before?.diary) && Date.parse(found?.end ?? '') < Date.now()
@@ -79,6 +85,10 @@
     return () => stop.abort()
   })
   const entries = $derived(told && told.day === shown?.day ? told.entries : [])
+
+  const editor = new DayEditor()
+  const span = $derived(shown && (shown.diary ?? shown.loose ?? hereOn(shown.day)))
+  $effect(() => span && editor.load(span))
 
   const story = $derived(shown?.diary)
   const worked = $derived(story ? partsOf(story) : [])
@@ -120,8 +130,8 @@
   const scene = $derived<Scene>({ ...EMPTY_SCENE, ...ways, discs, marks, names: true, theme: look.theme, tiles: { show: 'ways', url: `${location.origin}/api/ways/{z}/{x}/{y}.mvt`, faint: true } })
   const padding = $derived(isPhone ? { top: 44, right: 96, bottom: Math.round(height * 0.56) + 24, left: 32 } : { top: 56, right: 130, bottom: 48, left: 90 })
   const lived = $derived(track ? track.bounds : boundsOfDay(parts))
-  const bounds = $derived(here ? including(lived, lonLat(here)) : lived)
-  const view = $derived(bounds ? viewOf(bounds, mapWidth || width, height - (isPhone ? 0 : 180), padding, nearestFor(ways.ways.length + discs.length)) : { lon: 10, lat: 30, zoom: 1.5 })
+  const bounds = $derived(editor.focus?.bounds ?? (here ? including(lived, lonLat(here)) : lived))
+  const view = $derived(bounds ? viewOf(bounds, mapWidth || width, height - (isPhone ? 0 : 180), padding, editor.focus ? 16 : nearestFor(ways.ways.length + discs.length)) : { lon: 10, lat: 30, zoom: 1.5 })
 
   const dockWidth = $derived(Math.max(100, mapWidth - 48))
   const year = $derived(yearOf(day))
@@ -144,6 +154,7 @@
   const actingTop = $derived(opener ? Math.max(0, opener.getBoundingClientRect().top - 72) : 0)
   let picks = $state(false)
   function act(p: Part, row: HTMLElement) {
+    if (p.kind === 'gap') editor.open({ ...p, kind: 'add' }, 'add-entry')
     if (p.kind !== 'stay' && p.kind !== 'move') return
     picked = entry = undefined
     acting = acting?.from === p.from ? undefined : p
@@ -161,14 +172,23 @@
     opener?.focus({ preventScroll: true })
   }
   $effect(() => {
-    void day
+    void [day, editor.panel]
     acting = entry = undefined
   })
+  $effect(() => {
+    void day
+    editor.close()
+  })
+  function pick(at: LonLat, id: string | undefined) {
+    if (editor.panel) editor.picked(at, id)
+    else if (picks) picked = at
+    else if (id) router.navigate({ page: 'place', id })
+  }
 
   const point = (p: Part) => (moment = p.from + (p.to - p.from) / 2)
 
   function onkeydown(e: KeyboardEvent) {
-    if (isTyping(e.target) || e.ctrlKey || e.metaKey || e.altKey || (e.target as HTMLElement).closest('[role=application], .maplibregl-canvas, .calendar, .grip')) return
+    if (editor.panel || isTyping(e.target) || e.ctrlKey || e.metaKey || e.altKey || (e.target as HTMLElement).closest('[role=application], .maplibregl-canvas, .calendar, .grip')) return
     const to = { ArrowLeft: day - 1, ArrowRight: day + 1 }[e.key]
     if (to === undefined || !life?.has(to)) return
     e.preventDefault()
@@ -192,10 +212,12 @@
     <h1 data-day={shown && isoOf(shown.day)}>{title}</h1>
     {#if hours !== 24 && parts.length}<p class="lead">{w.day.hours(hours)}</p>{/if}
     {#if trip && life}<p class="dim trip"><a class="link" href={href('trip', isoOf(trip.from))}>{w.day.partOf(tripTitle(life, trip))}</a></p>{/if}
-    {#if isPhone && parts.length}
+    {#if isPhone && parts.length && !editor.panel}
       <svg class="hours" width="100%" height="66" viewBox="0 0 {width - 40} 66" role="img" aria-label={w.day.ribbon} onpointermove={pointAtHour} onpointerdown={pointAtHour}><Hours {parts} width={width - 40} home={homeTown} moment={marked} /></svg>
     {/if}
-    {#if parts.length}
+    {#if editor.panel && span}
+      {#key editor.panel}<EditPanel {editor} panel={editor.panel} {span} />{/key}
+    {:else if parts.length}
       <Story {parts} home={homeTown} {moment} onpoint={point} open={acting} onopen={act} {tellers} {entries} entry={entry?.entry} onentry={openEntry} />
       {#if here}<Here {here} />{/if}
       {#if tellers.length > 1}<Tellers {tellers} {parts} />{/if}
@@ -209,7 +231,11 @@
       {#if here}<Here {here} />{/if}
       {#if entries.length}<Entries {entries} since={Date.parse(start)} isWay={false} {zone} open={entry?.entry} onopen={(e, row) => openEntry(e, zone, row)} />{/if}
     {/if}
-    {#if told?.steps && told.day === shown?.day}<p class="dim steps num">{w.entries.steps(told.steps)}</p>{/if}
+    {#if shown && span && !editor.panel}
+      {#if told?.steps && told.day === shown.day}<p class="dim steps num">{w.entries.steps(told.steps)}</p>{/if}
+      <DayTools {editor} {span} {parts} />
+      <Notes anchor={{ subject: 'day', date: isoOf(shown.day) }} />
+    {/if}
   </Sheet>
   {#if acting}
     <div class="beside" style:--top="{actingTop}px">{#key acting}<Actions part={acting} {parts} {picked} bind:picks onclose={close} />{/key}</div>
@@ -218,7 +244,7 @@
     <div class="beside" style:--top="{actingTop}px">{#key entry}<EntryCard entry={entry.entry} zone={entry.zone} asked={shown?.diary?.zone ?? entry.zone} onclose={close} />{/key}</div>
   {/if}
   <div class="map-side" bind:clientWidth={mapWidth}>
-    {#if width && shown}<div class="map" class:whole={!life}><MapView {scene} start={view} subject={bounds && shown.day} dots={ownDot(here)} label={w.day.map} events={{ idle: (is) => (idle = is), picked: (at, id) => (picks ? (picked = at) : id && router.navigate({ page: 'place', id })) }} /><p class="legend small dim">{w.day.otherDays}</p></div>{/if}
+    {#if width && shown}<div class="map" class:whole={!life}><MapView {scene} start={view} subject={bounds && `${shown.day} ${editor.focus?.id}`} dots={ownDot(here)} label={w.day.map} events={{ idle: (is) => (idle = is), picked: pick }}>{#snippet overlay(drawn)}{#if editor.panel}<EditLayer {editor} view={drawn} />{/if}{/snippet}</MapView><p class="legend small dim">{w.day.otherDays}</p></div>{/if}
     {#if !isPhone && life}
       <section class="dock" aria-label={w.day.ribbon}>
         <LifeRibbon {life} from={Math.max(life.first, startOfYear(year))} to={Math.min(life.last, startOfYear(year + 1) - 1)} layout={yearRow} columns={366} width={dockWidth} height={46} at={day} onopen={go}>

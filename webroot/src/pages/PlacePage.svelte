@@ -1,5 +1,6 @@
 <script lang="ts">
   import * as api from '../api/lake'
+  import Notes from '../edit/Notes.svelte'
   import { count, weekdayLetters } from '../logic/format'
   import { yearOf } from '../logic/life'
   import { locale } from '../logic/locale'
@@ -88,6 +89,7 @@
       {/if}
       <p class="lead">{shown && placeSummary(shown)}</p>
       {#if place.address}<p class="dim">{place.address}</p>{/if}
+      <Notes anchor={{ subject: 'place', lon: place.lon, lat: place.lat }} placeId={place.id} />
       <h2>{w.place.every}</h2>
       <ol class="years">
         {#each years as y (y.year)}

@@ -13,6 +13,7 @@
   import Devices from '../settings/Devices.svelte'
   import Export from '../settings/Export.svelte'
   import Look from '../settings/Look.svelte'
+  import Modes from '../settings/Modes.svelte'
   import Section from '../settings/Section.svelte'
   import Streets from '../settings/Streets.svelte'
   import Webhooks from '../settings/Webhooks.svelte'
@@ -99,6 +100,7 @@
         {#snippet row(h)}<span><Town name={h.town.name} hue={h.town.hue} /> <span class="dim num">{h.years}</span></span>{/snippet}
       </Section>
       <Devices devices={loaded?.devices} carried={loaded?.carried ?? []} />
+      <Modes corrections={loaded?.corrections} />
       <Corrections corrections={loaded?.corrections} places={places.all ?? []} devices={loaded?.devices ?? []} />
       <Streets />
       <Webhooks />

@@ -2,6 +2,7 @@
   import * as api from '../api/lake'
   import type { DiaryDay } from '../api/types'
   import { boundsOfDay, discsOf, waysOf } from '../day/scene'
+  import Notes from '../edit/Notes.svelte'
   import { dayOf, dayRange, distanceText, isoOf, spanText, weekdayAndDay } from '../logic/format'
   import { boundsOf, type LonLat, viewOf } from '../logic/geo'
   import { dayTopic, modeName, tripTitle } from '../logic/titles'
@@ -82,6 +83,7 @@
       <p class="above"><span>{dayRange(trip.from, trip.to)}</span><Pager before={w.trip.before} next={w.trip.next} beforeHref={linkTo(index - 1)} nextHref={linkTo(index + 1)} /></p>
       <h1>{tripTitle(life, trip)}</h1>
       <p class="lead">{w.trip.summary(trip.nights, new Set(towns.map((s) => s.town)).size, ways)}</p>
+      <Notes anchor={{ subject: 'trip', first_day: isoOf(trip.from), last_day: isoOf(trip.to) }} />
       <ol class="trail" aria-label={w.trip.days}>
         {#each stops as stop (stop.days[0]?.day)}
           <li style:--c="var(--town{hue(stop.town)})">
@@ -112,12 +114,8 @@
     margin-bottom: var(--s8);
   }
 
-  .lead {
-    margin-bottom: var(--s24);
-  }
-
   .trail {
-    margin: 0 calc(-1 * var(--s24));
+    margin: var(--s12) calc(-1 * var(--s24)) 0;
   }
 
   li {

@@ -36,9 +36,10 @@
 
 <Section title={s.corrections} items={corrections} few={3} none={s.correctionsNone}>
   {#snippet row(c)}
-    {@const { text, days, place } = tell(c.correction, places, nameOf)}
+    {@const { text, days, place, quote } = tell(c.correction, places, nameOf)}
     <span>
       <Rich {text} />
+      {#if quote}<span class="quote">{quote}</span>{/if}
       {#if days && days.to - days.from > ALWAYS}<span class="dim">{s.always}</span>
       {:else if days}<a class="dim" href={href('day', isoOf(days.from))}>{days.from === days.to ? longDay(days.from) : dayRange(days.from, days.to)}</a>
       {:else if place}<a class="dim" href={href('place', place.id)}>{place.town}, {s.visits(place.visits)}</a>{/if}
@@ -48,6 +49,13 @@
 </Section>
 
 <style>
+  .quote {
+    display: block;
+    max-height: 4.5em;
+    overflow: hidden;
+    overflow-wrap: anywhere;
+  }
+
   a {
     text-decoration: underline var(--edge);
     text-underline-offset: 4px;

@@ -1,6 +1,7 @@
 import type { Mode } from '../api/types'
 import type { Page } from '../logic/url'
 import { count, distanceText, longDay } from '../logic/format'
+import { edit } from './de-edit'
 import { entries } from './de-entries'
 import { live } from './de-live'
 import { settings } from './de-settings'
@@ -366,6 +367,7 @@ export const de: Words = {
     all: 'Alle Orte',
   },
   entries,
+  edit,
   settings,
   add,
 }

@@ -1,6 +1,7 @@
 import type { Mode } from '../api/types'
 import type { Page } from '../logic/url'
 import { count, distanceText, longDay } from '../logic/format'
+import { edit } from './en-edit'
 import { entries } from './en-entries'
 import { live } from './en-live'
 import { settings } from './en-settings'
@@ -363,6 +364,7 @@ export const en = {
     all: 'All places',
   },
   entries,
+  edit,
   settings,
   add,
 }

@@ -3029,8 +3029,8 @@ components:
         `retime-stay` at, start and end; `merge-stays` first and last; `split-stay` and `hide-stay` at;
         `confirm-stay` start, end, lon and lat; `carry-device` start, end, source and device; `set-mode` at and mode;
         `prefer-payload` source and payload, and at if it is only about the fix of that moment.
-        `add-move` needs start, end and mode; from, to and metres are optional, and an impossible move is refused with
-        `move-impossible`. `exclude-points` needs points. `disable-mode` needs a mode other than walk. `set-note` needs
+        `add-move` needs start, end and mode; from, to and metres are optional, and an impossible move is refused with a
+        code such as `move-too-fast`. `exclude-points` needs points. `disable-mode` needs a mode other than walk. `set-note` needs
         text and a subject: `day` with date, `place` with lon and lat, or `trip` with first_day and last_day.
         `delete` needs start and end, and must be sent alone. It permanently deletes all records of where you were
         then; photos and other items stay without their position. `originals` decides about uploaded files. Later

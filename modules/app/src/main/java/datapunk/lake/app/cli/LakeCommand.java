@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli;
 
+import datapunk.lake.app.cli.edit.EditCommand;
 import datapunk.lake.app.cli.imports.ImportCommand;
 import datapunk.lake.app.cli.imports.ImportsCommand;
 import datapunk.lake.app.cli.imports.PauseCommands;
@@ -39,6 +40,7 @@ import picocli.CommandLine.ScopeType;
             RemoveCommand.class,
             LifeCommands.Day.class,
             LifeCommands.Year.class,
+            EditCommand.class,
             DeleteCommand.class,
             BackupCommand.class,
             RestoreCommand.class,

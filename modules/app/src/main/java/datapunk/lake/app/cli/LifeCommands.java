@@ -1,10 +1,11 @@
 package datapunk.lake.app.cli;
 
+import datapunk.lake.app.cli.edit.DayEdits;
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.cli.options.LocalPeriod;
 import datapunk.lake.app.output.LifeText;
 import io.vertx.core.json.JsonObject;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.concurrent.Callable;
@@ -28,27 +29,21 @@ final class LifeCommands {
 
         @Override
         public Integer call() {
-            LocalDate day = parse(date);
+            LocalDate day = LocalPeriod.date(date);
             try (var lake = options.requireRunning()) {
                 JsonObject diary = lake.life("diary", day, day.plusDays(1));
                 diary.put(
                         "unassigned",
                         lake.life("unassigned", day, day.plusDays(1)).getJsonArray("unassigned"));
+                DayEdits edits = DayEdits.of(lake, day, diary);
                 if (options.json) {
-                    System.out.println(diary.encode());
+                    System.out.println(diary.mergeIn(edits.json()).encode());
                     return 0;
                 }
                 LifeText.day(day, diary, Instant.now()).forEach(options.terminal()::say);
+                edits.lines().forEach(options.terminal()::say);
                 return 0;
             }
-        }
-    }
-
-    static LocalDate parse(String text) {
-        try {
-            return LocalDate.parse(text);
-        } catch (DateTimeException e) {
-            throw new CommandException("\"" + text + "\" is no day. Write it like 2019-10-12.");
         }
     }
 

@@ -186,7 +186,12 @@ public final class LakeClient implements AutoCloseable {
      * @param to the day after the last
      */
     public JsonObject life(String part, LocalDate from, LocalDate to) {
-        String path = "/api/" + part + "?from=" + from + "&to=" + to;
+        return pages(part, "from=" + from + "&to=" + to);
+    }
+
+    /** A list with all its pages. */
+    JsonObject pages(String part, String query) {
+        String path = "/api/" + part + "?" + query;
         JsonObject all = send("GET", path, null);
         for (Object next = all.remove("next"); next != null; ) {
             JsonObject page = send("GET", path + "&after=" + encoded(next.toString()), null);
@@ -242,7 +247,7 @@ public final class LakeClient implements AutoCloseable {
         return send("GET", "/api/cache/why?path=" + encoded(path), null);
     }
 
-    private static String encoded(String text) {
+    static String encoded(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
@@ -251,7 +256,7 @@ public final class LakeClient implements AutoCloseable {
         return LiveConnection.open(http, base.resolve("/ws"), key, listener);
     }
 
-    private JsonObject send(String method, String path, @Nullable JsonObject body) {
+    JsonObject send(String method, String path, @Nullable JsonObject body) {
         HttpRequest.Builder request = HttpRequest.newBuilder(base.resolve(path))
                 .timeout(Duration.ofMinutes(15))
                 .header("Authorization", "Bearer " + key)

@@ -71,7 +71,7 @@ final class CorrectionRows {
                 .toList();
     }
 
-    /** Stores a correction; fault {@code move-impossible}. */
+    /** Stores a correction; an impossible move is a fault. */
     void add(UUID id, Correction sent) throws SQLException {
         Correction correction = sent instanceof AddMove move ? complete(move) : sent;
         try (var s = connection.prepareStatement(
@@ -96,7 +96,7 @@ final class CorrectionRows {
         try {
             return AddedMoves.complete(move, around.stays(), around.moves(), System.currentTimeMillis());
         } catch (AddedMoves.Refused e) {
-            throw Fault.user("move-impossible", String.valueOf(e.getMessage())).exception();
+            throw Fault.user(e.code(), String.valueOf(e.getMessage())).exception();
         }
     }
 

@@ -28,8 +28,16 @@ public final class AddedMoves {
     public static final class Refused extends Exception {
         private static final long serialVersionUID = 1;
 
-        Refused(String message) {
+        private final String code;
+
+        Refused(String code, String message) {
             super(message);
+            this.code = code;
+        }
+
+        /** The error code in the API. */
+        public String code() {
+            return code;
         }
     }
 
@@ -44,34 +52,44 @@ public final class AddedMoves {
      */
     public static AddMove complete(AddMove move, List<Stay> stays, List<Move> moves, long now) throws Refused {
         if (move.start() > now) {
-            throw new Refused("The move starts in the future.");
+            throw new Refused("move-in-future", "The move starts in the future.");
         }
         Position from = move.from()
                 .or(() -> neighbour(stays, moves, move.start(), true))
-                .orElseThrow(
-                        () -> new Refused("No stay or move in the 24 hours before the move. Give its start point."));
+                .orElseThrow(() -> new Refused(
+                        "move-without-start",
+                        "No stay or move in the 24 hours before the move. Give its start point."));
         Position to = move.to()
                 .or(() -> neighbour(stays, moves, move.end(), false))
-                .orElseThrow(() -> new Refused("No stay or move in the 24 hours after the move. Give its end point."));
+                .orElseThrow(() -> new Refused(
+                        "move-without-end", "No stay or move in the 24 hours after the move. Give its end point."));
         int straight = (int) Math.round(MoveSlices.length(line(from, to)));
         int metres = move.metres().orElse(straight);
         if (metres == 0) {
-            throw new Refused("The move starts and ends at the same place. Give its distance or another end point.");
+            throw new Refused(
+                    "move-without-distance",
+                    "The move starts and ends at the same place. Give its distance or another end point.");
         }
         if (metres < ROUNDING * straight) {
-            throw new Refused(String.format(
-                    Locale.ROOT, "The distance is too short: the end points are %,.1f km apart.", straight / 1000.0));
+            throw new Refused(
+                    "move-too-short",
+                    String.format(
+                            Locale.ROOT,
+                            "The distance is too short: the end points are %,.1f km apart.",
+                            straight / 1000.0));
         }
         double kmh = metres * 3600.0 / (move.end() - move.start());
         int limit = limit(TravelMode.ofCode(move.mode()));
         if (kmh > limit) {
-            throw new Refused(String.format(
-                    Locale.ROOT,
-                    "%,.1f km in that time is %,.0f km/h, but the limit for %s is %,d km/h. Check the times and the mode.",
-                    metres / 1000.0,
-                    Math.ceil(kmh),
-                    move.mode(),
-                    limit));
+            throw new Refused(
+                    "move-too-fast",
+                    String.format(
+                            Locale.ROOT,
+                            "%,.1f km in that time is %,.0f km/h, but the limit for %s is %,d km/h. Check the times and the mode.",
+                            metres / 1000.0,
+                            Math.ceil(kmh),
+                            move.mode(),
+                            limit));
         }
         return new AddMove(
                 move.start(), move.end(), move.mode(), Optional.of(from), Optional.of(to), OptionalInt.of(metres));

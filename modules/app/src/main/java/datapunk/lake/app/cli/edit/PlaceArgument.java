@@ -1,0 +1,49 @@
+package datapunk.lake.app.cli.edit;
+
+import datapunk.lake.app.cli.options.CommandException;
+import datapunk.lake.app.client.EditClient;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Resolves a place given by its name, its id or coordinates. */
+final class PlaceArgument {
+    static final String HELP = "A place's name or id, or LAT,LON such as 55.6867,12.4921.";
+
+    private static final Pattern COORDINATES = Pattern.compile("(-?\\d+(?:\\.\\d+)?), ?(-?\\d+(?:\\.\\d+)?)");
+    private static final int MOST_LISTED = 10;
+
+    private PlaceArgument() {}
+
+    /** An object with {@code lon} and {@code lat}. */
+    static JsonObject position(EditClient client, String argument) {
+        Matcher coordinates = COORDINATES.matcher(argument);
+        if (coordinates.matches()) {
+            return JsonObject.of(
+                    "lon", Double.parseDouble(coordinates.group(2)), "lat", Double.parseDouble(coordinates.group(1)));
+        }
+        JsonObject place = place(client, argument);
+        return JsonObject.of("lon", place.getDouble("lon"), "lat", place.getDouble("lat"));
+    }
+
+    /** The place with this name or id, as {@code /api/places} lists it. */
+    static JsonObject place(EditClient client, String argument) {
+        List<JsonObject> places = client.all("places").stream()
+                .filter(p -> p.getString("id").equals(argument)
+                        || p.getString("name").equalsIgnoreCase(argument))
+                .toList();
+        if (places.isEmpty()) {
+            throw new CommandException("No place is named \"" + argument + "\". Use the name that ./lake day shows.");
+        }
+        if (places.size() > 1) {
+            throw new CommandException(places.size() + " places are named \"" + argument + "\". Use an id:"
+                    + places.stream()
+                            .limit(MOST_LISTED)
+                            .map(p -> "\n  " + p.getString("id") + "  " + p.getDouble("lat") + "," + p.getDouble("lon"))
+                            .collect(Collectors.joining()));
+        }
+        return places.getFirst();
+    }
+}

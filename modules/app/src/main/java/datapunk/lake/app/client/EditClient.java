@@ -1,0 +1,69 @@
+package datapunk.lake.app.client;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The requests for correcting the timeline. */
+public record EditClient(LakeClient lake) {
+
+    /** Adds a correction. @return its id */
+    public String add(JsonObject correction) {
+        return lake.send("POST", "/api/corrections", JsonObject.of("corrections", JsonArray.of(correction)))
+                .getJsonArray("ids")
+                .getString(0);
+    }
+
+    /** Undoes a correction. */
+    public void undo(String id) {
+        lake.send("DELETE", "/api/corrections/" + LakeClient.encoded(id), null);
+    }
+
+    /** All elements of a list such as {@code corrections}, {@code notes} or {@code places}. */
+    public List<JsonObject> all(String part) {
+        return objects(lake.pages(part, "limit=10000").getJsonArray(part)).toList();
+    }
+
+    /** The elements of a list such as {@code outliers} in a period. */
+    public List<JsonObject> during(String part, String start, String end) {
+        return objects(lake.pages(part, "from=" + start + "&to=" + end).getJsonArray(part))
+                .toList();
+    }
+
+    /** The user's own points in a period, as {@code exclude-points} takes them. Stops once it has more than {@code most}. */
+    public List<JsonObject> points(Instant start, Instant end, int most) {
+        Set<String> others = objects(lake.devices("GET", "", null).getJsonArray("devices"))
+                .filter(device -> !device.getBoolean("own"))
+                .map(device -> device.getString("feed"))
+                .collect(Collectors.toSet());
+        List<JsonObject> points = new ArrayList<>();
+        for (String after = ""; points.size() <= most; ) {
+            JsonObject page = lake.send("GET", "/api/points?from=" + start + "&to=" + end + after, null);
+            List<?> columns = page.getJsonArray("columns").getList();
+            page.getJsonArray("rows").stream()
+                    .map(JsonArray.class::cast)
+                    .filter(row -> !others.contains(row.getString(columns.indexOf("source"))))
+                    .forEach(row -> points.add(JsonObject.of(
+                            "time",
+                                    Instant.ofEpochMilli(row.getLong(columns.indexOf("time")))
+                                            .toString(),
+                            "lon", row.getDouble(columns.indexOf("lon")),
+                            "lat", row.getDouble(columns.indexOf("lat")))));
+            if (page.getString("next") == null) {
+                break;
+            }
+            after = "&after=" + LakeClient.encoded(page.getString("next"));
+        }
+        return points;
+    }
+
+    /** The objects of an array. */
+    public static Stream<JsonObject> objects(JsonArray array) {
+        return array.stream().map(JsonObject.class::cast);
+    }
+}

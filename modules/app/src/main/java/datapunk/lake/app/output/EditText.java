@@ -1,0 +1,96 @@
+package datapunk.lake.app.output;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Corrections, notes and outliers as lines of text, from the JSON of the API. */
+public final class EditText {
+    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);
+    private static final Set<String> UNLISTED = Set.of("kind", "within", "subject");
+    private static final int VALUE_WIDTH = 40;
+    private static final int MOST_OUTLIERS = 10;
+
+    private EditText() {}
+
+    /** One line for each correction. */
+    public static List<String> corrections(List<JsonObject> corrections) {
+        if (corrections.isEmpty()) {
+            return List.of("No corrections. See ./lake edit --help.");
+        }
+        return corrections.stream()
+                .map(made -> {
+                    JsonObject correction = made.getJsonObject("correction");
+                    return "%s  %-14s  %s"
+                            .formatted(
+                                    made.getString("id"),
+                                    correction.getString("kind"),
+                                    correction.stream()
+                                            .filter(field -> !UNLISTED.contains(field.getKey()))
+                                            .map(EditText::field)
+                                            .collect(Collectors.joining(", ")));
+                })
+                .toList();
+    }
+
+    private static String field(Map.Entry<String, Object> field) {
+        return switch (field.getValue()) {
+            case JsonArray points ->
+                TextFormat.number(points.size(), "point") + " from "
+                        + points.getJsonObject(0).getString("time");
+            case JsonObject at -> field.getKey() + " " + at.getDouble("lat") + "," + at.getDouble("lon");
+            case String text when text.isEmpty() -> "deleted";
+            case Object value ->
+                field.getKey() + " " + TextFormat.line(value.toString().replaceAll("\\s+", " "), VALUE_WIDTH);
+        };
+    }
+
+    /** Each note below the name of its subject. */
+    public static List<String> notes(List<JsonObject> notes) {
+        List<String> lines = new ArrayList<>();
+        for (JsonObject note : notes) {
+            lines.add("  Note on " + subject(note) + ":");
+            note.getString("text").lines().forEach(line -> lines.add("    " + line.replace('\t', ' ')));
+        }
+        return lines;
+    }
+
+    private static String subject(JsonObject note) {
+        return switch (note.getString("subject")) {
+            case "day" -> note.getString("date");
+            case "trip" -> "the trip from " + note.getString("first_day") + " to " + note.getString("last_day");
+            default ->
+                note.containsKey("place")
+                        ? note.getJsonObject("place").getString("name")
+                        : "the place at " + note.getDouble("lat") + "," + note.getDouble("lon");
+        };
+    }
+
+    /** The ignored points of a day, with the reasons. */
+    public static List<String> outliers(List<JsonObject> outliers, ZoneId zone) {
+        List<String> lines = new ArrayList<>();
+        lines.add("  "
+                + TextFormat.number(
+                        outliers.stream().mapToLong(o -> o.getLong("points")).sum(), "point") + " ignored:");
+        outliers.stream()
+                .limit(MOST_OUTLIERS)
+                .forEach(o -> lines.add("    " + clock(o, "start", zone) + " – " + clock(o, "end", zone) + "  "
+                        + TextFormat.number(o.getLong("points"), "point") + ". " + o.getString("text")));
+        if (outliers.size() > MOST_OUTLIERS) {
+            lines.add("    and " + TextFormat.number(outliers.size() - MOST_OUTLIERS) + " more; --json lists all");
+        }
+        return lines;
+    }
+
+    private static String clock(JsonObject outlier, String field, ZoneId zone) {
+        return CLOCK.format(Instant.parse(outlier.getString(field)).atZone(zone));
+    }
+}
