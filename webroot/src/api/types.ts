@@ -232,6 +232,8 @@ export interface Overview {
   trips: { from: string; to: string; nights: number; stops: [town: number, nights: number][] }[]
   countries: { code: string; days: [first: number, days: number][] }[]
   years: Year[]
+  /** Of all stays and moves. */
+  bounds?: Bounds
 }
 
 interface PlaceName {

@@ -3,11 +3,12 @@
   import * as api from '../api/lake'
   import type { DiaryDay } from '../api/types'
   import Hours from '../day/Hours.svelte'
-  import { count, type DayNumber, dayOf, distanceText, fullDay, isoOf, shortDay, spanText, weekdayAndDay } from '../logic/format'
-  import { boundsOf, type LonLat, viewOf } from '../logic/geo'
+  import { count, type DayNumber, dayOf, distanceText, fullDay, isoOf, shortDay, shortDayAndYear, spanText } from '../logic/format'
+  import { boundsOf, distance, type LonLat, viewOf } from '../logic/geo'
   import { type Life, yearOf } from '../logic/life'
   import { monthAxis, yearsLayout } from '../logic/ribbon'
-  import { partsOf } from '../logic/story'
+  import { MODES, partsOf } from '../logic/story'
+  import { totalMetres } from '../logic/year'
   import { waysOf } from '../day/scene'
   import MapView from '../map/MapView.svelte'
   import { type Colour, EMPTY_SCENE, ownDot, type Scene } from '../map/scene'
@@ -26,6 +27,8 @@
   let { life, isShort }: { life: Life; isShort: boolean } = $props()
 
   const [TICK, BAND, MOST_ROWS, OUT] = [60, 108, 11, 30]
+  /** Routes up to this far from the main town are in view at first. In metres. */
+  const AROUND = 100_000
   let width = $state(0)
   let height = $state(0)
   let idle = $state(false)
@@ -41,12 +44,15 @@
 
   const isPhone = $derived(width <= 700)
   const hasSide = $derived(width > 900)
-  const town = $derived(life.towns[0])
+  const town = $derived(life.towns[life.nightsIn(life.all)[0]?.town ?? 0])
+  const homes = $derived(life.homesIn(life.all).flatMap((i) => life.towns[i] ?? []))
   const known = $derived(places.all ?? [])
   const stories = $derived(days.map((d) => ({ day: dayOf(d.date), parts: partsOf(d) })))
-  const headline = $derived(isShort ? w.life.headlineWeek(days.length, known.length) : w.life.headlineOneTown(life.nightsIn(life.all)[0]?.nights ?? 0))
+  const metres = $derived(life.overview.years.reduce((sum, year) => sum + totalMetres(year), 0))
+  const headline = $derived(isShort ? (known.length ? w.life.headlineWeek(life.days, known.length) : w.life.headlineRoutes(life.days, metres)) : w.life.headlineOneTown(life.nightsIn(life.all)[0]?.nights ?? 0))
 
   const ribbonWidth = $derived(Math.max(200, width - (isPhone ? 40 : 48) - 48 - (hasSide ? 246 : 0)))
+  const hoursWidth = $derived(ribbonWidth - 48)
   const layout = $derived({ ...yearsLayout(life, ribbonWidth, Math.min(312, Math.max(240, height * 0.36))), names: false })
   const ribbonHeight = $derived(isShort ? 20 + stories.length * 34 : layout.top + layout.rows * layout.row)
   const bandHeight = $derived(Math.max(230, ribbonHeight))
@@ -64,6 +70,10 @@
   })
 
   const rows = $derived.by((): Row[] => {
+    if (!known.length) {
+      const sums = MODES.map((mode) => ({ mode, metres: life.overview.years.reduce((sum, year) => sum + (year.distance_m[mode] ?? 0), 0) }))
+      return sums.filter((s) => s.metres).sort((a, b) => b.metres - a.metres).map((s) => ({ key: s.mode, hue: town?.hue, text: w.modes[s.mode], number: distanceText(s.metres) }))
+    }
     const all = known.toSorted((a, b) => (isShort ? b.minutes - a.minutes : b.visits - a.visits)).slice(0, MOST_ROWS)
     return all.map((p) => ({ key: p.id, hue: p.hue, text: p.name, number: isShort ? spanText(p.minutes * 60_000) : count(p.visits), href: href('place', p.id) }))
   })
@@ -83,7 +93,8 @@
   })
   const near = $derived(known.filter((p) => !town || (Math.abs(p.lon - town.lon) < 0.09 && Math.abs(p.lat - town.lat) < 0.05)))
   const start = $derived.by(() => {
-    const bounds = boundsOf([...near, ...(devices.here ? [devices.here] : [])].map((p): LonLat => [p.lon, p.lat]))
+    const routes = ways.ways.filter((way) => way.mode !== 'plane').flatMap((way) => way.path).filter((p) => !town || distance(p, [town.lon, town.lat]) < AROUND)
+    const bounds = boundsOf([...routes, ...[...near, ...(devices.here ? [devices.here] : [])].map((p): LonLat => [p.lon, p.lat])]) ?? life.overview.bounds
     const padding = isPhone ? { top: 84, right: 40, bottom: 30, left: 40 } : { top: 50, right: hasSide ? 340 : 80, bottom: 50, left: 420 }
     return bounds ? viewOf(bounds, width, isPhone ? height * 0.36 : height - BAND - bandHeight, padding, 14) : { lon: town?.lon ?? 10, lat: town?.lat ?? 30, zoom: 11 }
   })
@@ -108,7 +119,7 @@
   const open = (day: DayNumber) => router.navigate({ page: 'day', id: isoOf(day) })
 </script>
 
-<LifeFrame bind:width bind:height idle={idle && !!places.all} ribbonHeight={bandHeight} isOnLand {headline} homes={town ? [town] : []} {playing} onplay={play} sideTitle={isShort ? w.life.timeSpent : w.life.visits} {rows}>
+<LifeFrame bind:width bind:height idle={idle && !!places.all} ribbonHeight={bandHeight} isOnLand {headline} {homes} {playing} onplay={play} sideTitle={!known.length ? w.life.distance : isShort ? w.life.timeSpent : w.life.visits} {rows}>
   {#snippet map()}
     {#if places.all && (!isShort || days.length)}<MapView {scene} {start} subject={devices.here && 'now'} dots={ownDot(devices.here)} label={w.places.map} events={{ idle: (is) => (idle = is), picked: (_, id) => id && router.navigate({ page: 'place', id }) }} />{/if}
   {/snippet}
@@ -137,8 +148,8 @@
       <div class="week">
         {#each stories as s (s.day)}
           <a href={href('day', isoOf(s.day))} class:on={s.day === at} onpointerenter={() => !playing && (at = s.day)}>
-            <span class="small num">{weekdayAndDay(s.day)}</span>
-            <svg width={ribbonWidth - 16} height="34" viewBox="0 7 {ribbonWidth - 16} 34" aria-hidden="true"><Hours parts={s.parts} width={ribbonWidth - 16} home={town?.name} ticks={false} /></svg>
+            <span class="small num">{shortDayAndYear(s.day)}</span>
+            <svg width={hoursWidth} height="34" viewBox="0 7 {hoursWidth} 34" aria-hidden="true"><Hours parts={s.parts} width={hoursWidth} home={life.towns[life.home(s.day)]?.name} ticks={false} /></svg>
           </a>
         {/each}
       </div>
@@ -181,7 +192,7 @@
 
   .week span {
     flex: none;
-    width: 64px;
+    width: 96px;
     color: var(--dim);
   }
 

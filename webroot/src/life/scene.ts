@@ -11,6 +11,9 @@ const FAR = 2_500_000
 /** Around the home where most nights were spent, so far the map of a life reaches. In metres. */
 const HOME_WORLD = 2_500_000
 
+/** Towns closer together than this are one region. In metres. */
+const REGION = 100_000
+
 const at = (life: Life, town: number): LonLat => [life.towns[town]?.lon ?? 0, life.towns[town]?.lat ?? 0]
 
 /** A gentle bow between two places. @param bend its height as a share of the distance */
@@ -73,4 +76,12 @@ export function worldOf(life: Life, p: Period): Bounds | undefined {
   const [home] = towns
   const near = towns.filter((t) => home && distance(home, t) < HOME_WORLD)
   return boundsOf(near.length > 1 ? near : towns)
+}
+
+/** What the map of all routes opens on: the towns of a life, or all its stays and moves if those towns are one region. */
+export function extentOf(life: Life): Bounds | undefined {
+  const towns = worldOf(life, life.all)
+  const all = life.overview.bounds
+  const isWithin = (b: Bounds, metres: number) => distance([b[0], b[1]], [b[2], b[3]]) < metres
+  return all && (!towns || (isWithin(towns, REGION) && isWithin(all, HOME_WORLD))) ? all : towns
 }

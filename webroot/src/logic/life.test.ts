@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { dayOf, isoOf } from './format'
-import { addYears, legs, memorable, sameDate, UNKNOWN } from './life'
+import { addYears, legs, Life, memorable, sameDate, UNKNOWN } from './life'
 import { BOLOGNA, GHENT, lifeOf, ROME, UTRECHT } from './lives'
 
 /** At home, ten days in Italy, at home, a night of which nothing is known, at home. */
@@ -56,4 +56,10 @@ describe('the same date in other years', () => {
 test('a life opens on this date in the latest year away, or on its last day', () => {
   expect(isoOf(memorable(life, dayOf('2026-12-27')))).toBe('2019-12-27')
   expect(memorable(life, dayOf('2026-06-01'))).toBe(life.last)
+})
+
+test('a town where one was only seen is neither home nor slept in', () => {
+  const seen = new Life({ ...lifeOf('2020-01-01', [[UTRECHT, 2], [ROME, 1]], []).overview, last_seen: [[2, 1]] })
+  expect([seen.days, seen.home(seen.last), seen.slept(seen.first), seen.slept(seen.last)]).toEqual([3, UNKNOWN, true, false])
+  expect(seen.sleptIn(seen.all)).toEqual([{ town: UTRECHT, nights: 2 }])
 })

@@ -7,6 +7,12 @@ import { country, townsOf } from './titles'
 /** The days of a year that belong to a life. */
 export const periodOf = (life: Life, year: number): Period => ({ from: Math.max(life.first, startOfYear(year)), to: Math.min(life.last, startOfYear(year + 1) - 1) })
 
+/** The towns of a period with their nights, or with their days if no night is known. */
+export function townsIn(life: Life, p: Period): { towns: { town: number; nights: number }[]; slept: boolean } {
+  const towns = life.sleptIn(p)
+  return towns.length ? { towns, slept: true } : { towns: life.nightsIn(p), slept: false }
+}
+
 /** The town away from home with most nights from Saturday to Sunday, and their number. */
 export function weekendsAway(life: Life, p: Period): { town: number; weekends: number } | undefined {
   const counts = new Map<number, number>()

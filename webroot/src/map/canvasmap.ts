@@ -1,6 +1,7 @@
 import { type LonLat, toLonLat, toWorld, viewOf, worldSize } from '../logic/geo'
 import type { View } from '../logic/url'
-import { FONT, paintScene, paintTiles, paintWorld } from './canvaspaint'
+import { paintScene, paintTiles, paintWorld } from './canvaspaint'
+import { FONT } from './labels'
 import { CanvasTiles } from './canvastiles'
 import type { LakeMap, MapEvents, Scene } from './scene'
 
@@ -40,7 +41,7 @@ export function canvasMap(el: HTMLElement, start: View, first: Scene, events: Ma
     canvas.height = h * d
     g.setTransform(d, 0, 0, d, 0, 0)
     paintWorld(g, world, w, h)
-    if (scene.tiles) paintTiles(g, scene.tiles.show, data)
+    if (scene.tiles) paintTiles(g, scene.tiles, data)
     paintScene(g, scene, view, w, h)
     canvas.dataset['discs'] = String(scene.discs.length)
     events.drawn?.(view)

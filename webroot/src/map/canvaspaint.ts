@@ -2,12 +2,11 @@ import type { VectorTileFeature } from '@mapbox/vector-tile'
 import { type LonLat, toWorld, worldSize } from '../logic/geo'
 import type { View } from '../logic/url'
 import type { PlacedTile } from './canvastiles'
+import { FONT, placeLabels } from './labels'
 import { MODE_LINES, STOPS, wayWidth } from './modes'
-import { type Scene, type Tiles, valueOf } from './scene'
+import { pathsOf, type Scene, type Tiles, valueOf } from './scene'
 
 type Context = CanvasRenderingContext2D
-
-export const FONT = "400 13px 'Inter Variable', sans-serif"
 
 /** Adds a feature of a tile to the path that is drawn next. */
 function trace(g: Context, p: PlacedTile, f: VectorTileFeature): void {
@@ -50,12 +49,13 @@ export function paintWorld(g: Context, tiles: PlacedTile[], w: number, h: number
 }
 
 /** Draws the ways of a life in the colours of their towns, the squares in which one was, or all points. */
-export function paintTiles(g: Context, show: Tiles['show'], tiles: PlacedTile[]): void {
+export function paintTiles(g: Context, { show, isOfPlace }: Tiles, tiles: PlacedTile[]): void {
   const colours = Array.from({ length: 10 }, (_, i) => valueOf(`--town${i}`))
   const [few, many] = [valueOf('--days2'), valueOf('--days4')]
   g.lineCap = 'round'
   for (const p of tiles) {
     for (const f of features(p, show === 'points' ? 'cells' : show)) {
+      if (isOfPlace && f.properties['mode'] === 'plane') continue
       const { n = 1, days = n, hue = 0 } = f.properties as { n?: number; days?: number; hue?: number }
       g.fillStyle = days < 10 ? few : many
       g.strokeStyle = colours[hue] ?? few
@@ -121,36 +121,21 @@ export function paintScene(g: Context, scene: Scene, view: View, w: number, h: n
     circle(r.at, r.radius + 1)
     g.stroke()
   }
-  paintNames(g, scene, view.zoom, screen)
+  paintNames(g, scene, view, w, h)
 }
 
-type Box = [left: number, top: number, right: number, bottom: number]
-const overlap = (a: Box, b: Box): boolean => a[0] < b[2] && a[2] > b[0] && a[1] < b[3] && a[3] > b[1]
-
-/** Names stand right of their disc, or else left, below or above it, where nothing else is. */
-function paintNames(g: Context, scene: Scene, zoom: number, screen: (at: LonLat) => [number, number]): void {
-  const taken: Box[] = scene.discs.map((d) => {
-    const [x, y] = screen(d.at)
-    return [x - d.radius, y - d.radius, x + d.radius, y + d.radius]
-  })
+function paintNames(g: Context, scene: Scene, view: View, width: number, height: number): void {
   g.font = FONT
   g.textBaseline = 'middle'
   g.lineWidth = 3.2
   g.strokeStyle = valueOf('--ground')
   g.fillStyle = valueOf('--text')
-  for (const d of scene.discs.filter((d) => d.name && (!d.isRare || zoom >= 15)).toSorted((a, b) => a.rank - b.rank)) {
-    const [x, y] = screen(d.at)
-    const [away, half, wide] = [d.radius + 9, 8, g.measureText(d.name).width]
-    const boxes: Box[] = [
-      [x + away, y - half, x + away + wide, y + half],
-      [x - away - wide, y - half, x - away, y + half],
-      [x - wide / 2, y + away, x + wide / 2, y + away + 2 * half],
-      [x - wide / 2, y - away - 2 * half, x + wide / 2, y - away],
-    ]
-    const box = boxes.find((b) => !taken.some((t) => overlap(b, t)))
+  const labels = placeLabels(scene.discs, pathsOf(scene), { view, width, height, measure: (text) => g.measureText(text).width })
+  for (const d of scene.discs) {
+    const box = labels.get(d.id)?.box
     if (!box) continue
-    taken.push(box)
-    g.strokeText(d.name, box[0], box[1] + half + 1)
-    g.fillText(d.name, box[0], box[1] + half + 1)
+    const middle = (box[1] + box[3]) / 2 + 1
+    g.strokeText(d.name, box[0], middle)
+    g.fillText(d.name, box[0], middle)
   }
 }

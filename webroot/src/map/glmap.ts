@@ -3,10 +3,12 @@ import * as ml from 'maplibre-gl'
 import workerUrl from 'maplibre-gl/dist/maplibre-gl-worker.mjs?worker&url'
 import { Protocol } from 'pmtiles'
 import { lakeHeaders } from '../api/http'
+import type { LonLat } from '../logic/geo'
 import type { View } from '../logic/url'
 import { STREETS, streetTiles } from '../streets/tiles'
-import { PART, ROOM, SOURCES, styleOf } from './layers'
-import { isLakeUrl, type LakeMap, type MapEvents, type Scene } from './scene'
+import { FONT, placeLabels } from './labels'
+import { labelSource, PART, ROOM, SOURCES, styleOf } from './layers'
+import { isLakeUrl, type LakeMap, type MapEvents, pathsOf, type Scene } from './scene'
 import { worldFile } from './world'
 
 ml.setWorkerUrl(workerUrl)
@@ -44,8 +46,12 @@ export function glMap(el: HTMLElement, view: View, first: Scene, events: MapEven
 
   map.on('style.load', () => {
     if (!map.hasImage(ROOM)) map.addImage(ROOM, { width: 20, height: 20, data: new Uint8Array(20 * 20 * 4) })
+    labelled = ''
+    relabel()
   })
-  map.on('idle', () => events.idle?.(true))
+  map.on('idle', () => {
+    if (!(scene.tiles?.isOfPlace && relabel())) events.idle?.(true)
+  })
   map.on('dataloading', () => {
     events.idle?.(false)
     // MapLibre only sends "idle" after drawing. Without this, data that changes no pixel would never end in one.
@@ -57,7 +63,28 @@ export function glMap(el: HTMLElement, view: View, first: Scene, events: MapEven
     return { lon: c.lng, lat: c.lat, zoom: map.getZoom() }
   }
   map.on('move', () => events.drawn?.(viewNow()))
-  map.on('moveend', () => events.moved?.(viewNow()))
+  map.on('moveend', () => {
+    relabel()
+    events.moved?.(viewNow())
+  })
+
+  const pen = document.createElement('canvas').getContext('2d')
+  if (pen) pen.font = FONT
+  let labelled = ''
+  /** Places the labels for the current view, and returns whether any has changed. */
+  function relabel(): boolean {
+    const source = map.getSource<ml.GeoJSONSource>('labels')
+    if (!source || !pen) return false
+    const routes = (scene.tiles?.isOfPlace ? map.queryRenderedFeatures({ layers: ['tile-way'] }) : [])
+      .flatMap(({ geometry: g }) => (g.type === 'LineString' ? [g.coordinates] : g.type === 'MultiLineString' ? g.coordinates : []) as LonLat[][])
+    const canvas = { view: viewNow(), width: el.clientWidth, height: el.clientHeight, measure: (text: string) => pen.measureText(text).width }
+    const labels = placeLabels(scene.discs, [...pathsOf(scene), ...routes], canvas)
+    const { data } = labelSource(scene.discs, (id) => labels.get(id)?.side)
+    const before = labelled
+    labelled = JSON.stringify(data)
+    if (labelled !== before) void source.setData(data as never)
+    return labelled !== before
+  }
   map.on('error', (e) => {
     const status = (e.error as { status?: number } | undefined)?.status
     if (status !== undefined || 'sourceId' in e) events.failed?.(status)
@@ -92,12 +119,15 @@ export function glMap(el: HTMLElement, view: View, first: Scene, events: MapEven
       scene = next
       if (before.theme !== next.theme || before.streets !== next.streets || before.names !== next.names || before.tiles?.show !== next.tiles?.show) {
         map.setStyle(styleOf(next))
+        labelled = ''
+        relabel()
         return
       }
       if (next.tiles && before.tiles?.url !== next.tiles.url) map.getSource<ml.VectorTileSource>('tiles')?.setTiles([next.tiles.url])
       for (const [name, source] of Object.entries(SOURCES)) {
         if (PART[name]?.(before) !== PART[name]?.(next)) void map.getSource<ml.GeoJSONSource>(name)?.setData(source(next).data as never)
       }
+      if (before.discs !== next.discs || before.ways !== next.ways || before.lines !== next.lines) relabel()
     },
     reload() {
       if (scene.tiles) map.getSource<ml.VectorTileSource>('tiles')?.setTiles([scene.tiles.url])

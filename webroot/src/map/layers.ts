@@ -4,6 +4,7 @@ import { MODES } from '../logic/story'
 import { STREET_COLOURS } from '../streets/colours'
 import type { StreetMaps } from '../streets/maps'
 import { besideStreets, streetStyle } from '../streets/style'
+import { LABEL_GAP, type Side } from './labels'
 import { MODE_LINES, STOPS } from './modes'
 import { type Disc, type Line, type Marks, type Scene, type Tiles, valueOf, type Way } from './scene'
 import { worldFile } from './world'
@@ -15,6 +16,7 @@ export const ROOM = 'room'
 /** A map enlarges the tiles of this zoom. */
 const MAX_TILE_ZOOM = 14
 const MAX_POINT_ZOOM = 16
+const LABEL_SIZE = 13
 const ROUND = { 'line-cap': 'round', 'line-join': 'round' }
 
 const collection = (features: unknown[]): GeoJSONSourceSpecification => ({ type: 'geojson', data: { type: 'FeatureCollection', features } as never })
@@ -27,9 +29,21 @@ export const SOURCES: { [name: string]: (s: Scene) => GeoJSONSourceSpecification
     ...s.ways.map((w: Way) => feature('LineString', w.path, { mode: w.mode, thin: w.thin })),
     ...s.ends.map((at: LonLat) => feature('Point', at, {})),
   ]),
-  discs: (s) => collection(s.discs.map((d: Disc) => feature('Point', d.at, { id: d.id, name: d.name, radius: d.radius, colour: valueOf(d.colour), rank: d.rank, rare: !!d.isRare, opacity: d.opacity ?? 1 }))),
+  discs: (s) => collection(s.discs.map((d: Disc) => feature('Point', d.at, { id: d.id, radius: d.radius, colour: valueOf(d.colour), opacity: d.opacity ?? 1 }))),
   marks: (s) => collection(marks(s.marks)),
 }
+
+/** The point of a label's text that faces its disc. */
+const ANCHORS: Record<Side, string> = {
+  right: 'left', left: 'right', below: 'top', above: 'bottom', 'above-right': 'bottom-left', 'below-right': 'top-left', 'above-left': 'bottom-right', 'below-left': 'top-right',
+}
+
+/** The source `labels`: the names of those discs that have a side. */
+export const labelSource = (discs: Disc[], sideOf: (id: string) => Side | undefined): GeoJSONSourceSpecification =>
+  collection(discs.flatMap((d) => {
+    const side = sideOf(d.id)
+    return side ? [feature('Point', d.at, { id: d.id, name: d.name, anchor: ANCHORS[side], offset: (d.radius + LABEL_GAP) / LABEL_SIZE })] : []
+  }))
 
 const marks = (m: Marks): unknown[] => [
   ...m.lines.map((l) => feature('LineString', l, {})),
@@ -104,10 +118,11 @@ function tiles(t: Tiles): Layer[] {
   const isPlane = ['==', ['get', 'mode'], 'plane']
   const byZoom = (width: unknown) => ['interpolate', ['linear'], ['zoom'], 4, ['*', 0.55, width], 9, ['*', 0.7, width], 13, width, 15, ['*', 1.25, width]]
   // Opaque colours: where transparent lines join, one would see dots.
-  const colour = t.faint ? townColour(0.3) : ['interpolate', ['linear'], ['ln', ['get', 'n']], 0, townColour(0.4), 2.3, townColour(0.7), 4.1, townColour(1)]
+  const [few, some, many] = t.isOfPlace ? [0.25, 0.4, 0.55] : [0.4, 0.7, 1]
+  const colour = t.faint ? townColour(0.3) : ['interpolate', ['linear'], ['ln', ['get', 'n']], 0, townColour(few), 2.3, townColour(some), 4.1, townColour(many)]
   const opacity = ['interpolate', ['linear'], ['zoom'], 7, 1, 10, 0]
   return [
-    of('tile-plane', 'line', 'ways', { 'line-color': townColour(0.75), 'line-width': ['*', 0.6, WAY_WIDTH], 'line-opacity': opacity }, { filter: isPlane, layout: ROUND }),
+    ...(t.isOfPlace ? [] : [of('tile-plane', 'line', 'ways', { 'line-color': townColour(0.75), 'line-width': ['*', 0.6, WAY_WIDTH], 'line-opacity': opacity }, { filter: isPlane, layout: ROUND })]),
     of('tile-way', 'line', 'ways', { 'line-color': colour, 'line-width': t.faint ? 0.8 : byZoom(WAY_WIDTH) }, { filter: ['!', isPlane], layout: { ...ROUND, 'line-sort-key': ['get', 'n'] } }),
   ]
 }
@@ -121,14 +136,14 @@ function discs(): Layer[] {
     { id: 'disc', type: 'circle', source: 'discs', layout: { 'circle-sort-key': ['-', ['get', 'radius']] }, paint: { 'circle-color': ['get', 'colour'], 'circle-radius': ['get', 'radius'], 'circle-opacity': ['get', 'opacity'], 'circle-stroke-width': 2, 'circle-stroke-color': ground, 'circle-stroke-opacity': ['get', 'opacity'] } },
     { id: 'marks-ring', type: 'circle', source: 'marks', filter: ['==', ['geometry-type'], 'Point'], paint: { 'circle-opacity': 0, 'circle-radius': ['get', 'radius'], 'circle-stroke-width': 2, 'circle-stroke-color': text } },
     {
-      id: 'disc-name', type: 'symbol', source: 'discs',
+      id: 'disc-name', type: 'symbol', source: 'labels',
       layout: {
-        'text-field': ['step', ['zoom'], ['case', ['get', 'rare'], '', ['get', 'name']], 15, ['get', 'name']], 'text-font': FONT, 'text-size': 13, 'text-padding': 4, 'symbol-sort-key': ['get', 'rank'],
-        'text-variable-anchor': ['left', 'right', 'top', 'bottom'], 'text-radial-offset': ['+', 0.4, ['/', ['get', 'radius'], 13]], 'text-justify': 'auto',
+        'text-field': ['get', 'name'], 'text-font': FONT, 'text-size': LABEL_SIZE, 'text-max-width': 100, 'text-allow-overlap': true,
+        'text-anchor': ['get', 'anchor'], 'text-radial-offset': ['get', 'offset'],
       },
-      paint: { 'text-color': text, 'text-halo-color': ground, 'text-halo-width': 1.6 },
+      paint: { 'text-color': text, 'text-halo-color': ground, 'text-halo-width': 2 },
     },
-    // An unseen picture as large as each disc, so that names keep clear of all of them. MapLibre places the last layer first.
+    // An unseen picture as large as each disc, so that the names of the world keep clear of all of them. MapLibre places the last layer first.
     { id: 'disc-room', type: 'symbol', source: 'discs', layout: { 'icon-image': ROOM, 'icon-size': ['/', ['get', 'radius'], 10], 'icon-allow-overlap': true, 'icon-padding': 0 } },
   ]
 }
@@ -153,5 +168,5 @@ export function styleOf(scene: Scene): StyleSpecification {
     ...(scene.names ? worldNames(all) : []),
     ...discs(),
   ]
-  return { version: 8, sources: { world: { type: 'vector', url: `pmtiles://${worldFile.source.getKey()}` }, ...streets.sources, ...(scene.tiles && { tiles: tileSource(scene.tiles) }), ...sources }, layers: layers as never }
+  return { version: 8, sources: { world: { type: 'vector', url: `pmtiles://${worldFile.source.getKey()}` }, ...streets.sources, ...(scene.tiles && { tiles: tileSource(scene.tiles) }), ...sources, labels: collection([]) }, layers: layers as never }
 }

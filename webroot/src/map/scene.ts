@@ -65,6 +65,8 @@ export interface Tiles {
   url: string
   /** Drawn faintly, behind something else. */
   faint: boolean
+  /** The routes of one place: without flights, lighter than the discs, and avoided by labels. */
+  isOfPlace?: boolean
 }
 
 /** All that is drawn over the world. Parts that stay the same object are not drawn again. */
@@ -84,6 +86,9 @@ export interface Scene {
 }
 
 export const EMPTY_SCENE: Omit<Scene, 'theme'> = { lines: [], ways: [], ends: [], discs: [], marks: NO_MARKS, names: false }
+
+/** The lines of a scene that labels avoid. */
+export const pathsOf = (scene: Scene): LonLat[][] => [...scene.lines, ...scene.ways].map((line) => line.path)
 
 export interface MapEvents {
   moved?(view: View): void

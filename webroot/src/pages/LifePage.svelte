@@ -11,6 +11,7 @@
   import { locale } from '../logic/locale'
   import { lineLayout, monthAxis, monthsLayout, yearColumn, yearsLayout } from '../logic/ribbon'
   import { townId } from '../logic/titles'
+  import { townsIn } from '../logic/year'
   import MapView from '../map/MapView.svelte'
   import { EMPTY_SCENE, type LakeMap, ownDot, type Scene } from '../map/scene'
   import LifeRibbon from '../parts/LifeRibbon.svelte'
@@ -44,9 +45,9 @@
   const shown = $derived(period ?? life.all)
   const isOneYear = $derived(yearOf(life.first) === yearOf(life.last))
   const trips = $derived(life.tripsIn(shown))
-  const nights = $derived(life.nightsIn(shown))
-  const knownDays = $derived(nights.reduce((sum, n) => sum + n.nights, 0))
-  const headline = $derived(w.life.headline(knownDays, life.countriesIn(shown).length, nights.length))
+  const { towns: nights, slept } = $derived(townsIn(life, shown))
+  const knownDays = $derived(life.nightsIn(shown).reduce((sum, n) => sum + n.nights, 0))
+  const headline = $derived(w.life.headline(knownDays, life.countriesIn(shown).length, nights.length, slept))
   const homes = $derived(life.homesIn(shown).flatMap((i) => life.towns[i] ?? []))
 
   function pick(p: Period | undefined) {
@@ -75,7 +76,9 @@
   const told = $derived.by((): string[] => {
     if (!town) return [w.life.nothingRecorded]
     const km = life.km[at - life.first] ?? 0
-    if (!life.isAway(at)) return [w.life.atHome, ...(km >= 1 ? [distanceText(km * 1000)] : [])]
+    const travelled = km >= 1 ? [distanceText(km * 1000)] : []
+    if (!life.slept(at)) return [w.life.lastSeen, ...travelled]
+    if (!life.isAway(at)) return [w.life.atHome, ...travelled]
     const home = life.towns[life.home(at)]
     const trip = life.trip(at)
     return [
@@ -89,6 +92,7 @@
     all.slice(0, MOST_ROWS).map((n) => ({ key: String(n.town), hue: life.towns[n.town]?.hue, text: life.towns[n.town]?.name || w.atSea, number: count(n.nights) }))
   const same = $derived(sameDate(life, at))
   const side = $derived.by((): { title: string; rows: Row[] } => {
+    if (!slept) return { title: w.life.daysByTown, rows: townRows(nights) }
     if (period) return { title: w.life.nightsInPeriod, rows: townRows(nights) }
     if (isOneYear && !isPhone) return { title: w.life.nightsThisYear, rows: townRows(nights) }
     if (same.length > MOST_ROWS) {
@@ -187,7 +191,7 @@
       <b>{dayRange(period.from, period.to)}</b>
       <button class="link" onclick={() => pick(undefined)}>{w.life.endPeriod}</button>
     {:else if pointedNights}
-      <b>{life.towns[pointedNights.town]?.name}</b> <span class="dim">{w.nights(pointedNights.nights)}</span>
+      <b>{life.towns[pointedNights.town]?.name}</b> <span class="dim">{(slept ? w.nights : w.days)(pointedNights.nights)}</span>
     {:else if here && isNow}
       <Now {here} />
     {:else}

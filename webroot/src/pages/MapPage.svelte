@@ -8,7 +8,7 @@
   import Route from '@lucide/svelte/icons/route'
   import Waypoints from '@lucide/svelte/icons/waypoints'
   import { untrack } from 'svelte'
-  import { townDiscs, worldOf } from '../life/scene'
+  import { extentOf, townDiscs, worldOf } from '../life/scene'
   import { dayOf, dayRange, isoOf } from '../logic/format'
   import { including, type LonLat, viewOf } from '../logic/geo'
   import { type Period, startOfYear, yearOf } from '../logic/life'
@@ -30,8 +30,8 @@
   /** From here on towns open into their places. */
   const TOWN_ZOOM = 7
   const PADDING = { top: 60, right: 80, bottom: 60, left: 80 }
-  /** The greatest zoom at which the map opens. */
-  const NEAREST = 12
+  /** The zoom that shows one town, and the greatest at which the map opens on the routes of a small life. */
+  const [TOWN_VIEW, NEAREST] = [12, 15]
   const STEPS = [1, 3, 10, 30, 100]
   const TILES = [{ name: 'ways', icon: Route }, { name: 'days', icon: Grid }, { name: 'points', icon: Waypoints }] as const
 
@@ -54,8 +54,12 @@
   const period = $derived<Period | undefined>(life && range ? { from: Math.max(life.first, dayOf(range.from)), to: Math.min(life.last, dayOf(range.to) - 1) } : undefined)
   const query = $derived(range ? `?from=${range.from}&to=${range.to}` : '')
 
+  const world = $derived(life ? (period ? worldOf(life, period) : extentOf(life)) : (lake.summary?.bounds ?? undefined))
+  const nearest = $derived(world && world === life?.overview.bounds ? NEAREST : TOWN_VIEW)
+  const start = $derived(view ?? (world ? viewOf(world, width, height, PADDING, nearest) : { lon: 10, lat: 30, zoom: 1.5 }))
+  const isFar = $derived(start.zoom < TOWN_ZOOM)
+
   const seen = $derived((places.all ?? []).filter((p) => !range || (p.first < range.to && p.last > range.from)))
-  const isFar = $derived((view?.zoom ?? 0) < TOWN_ZOOM)
   const discs = $derived(!life || !(hasPlaces || hasNights) ? [] : hasNights || isFar ? townDiscs(life, period ?? life.all, 0.8) : placeDiscs(seen))
   const marked = $derived(discs.find((d) => d.id === spot?.place))
   const marks = $derived({ rings: spot ? [{ at: marked?.at ?? spot.at, radius: marked ? marked.radius + 5 : 8 }] : [], lines: [] })
@@ -64,13 +68,11 @@
   const dots = $derived(range ? [] : [...devices.located.filter((d) => !d.own), ...ownDot(here)])
   const scene = $derived<Scene>({ ...EMPTY_SCENE, theme: look.theme, discs, marks, tiles, names: true })
 
-  const world = $derived(life ? worldOf(life, period ?? life.all) : (lake.summary?.bounds ?? undefined))
-  const start = $derived(view ?? (world ? viewOf(world, width, height, PADDING, NEAREST) : { lon: 10, lat: 30, zoom: 1.5 }))
   // Right after an import, the map may open before it is known where the person was.
   let isPlaced = untrack(() => !!view)
   $effect(() => {
     if (isPlaced || !world) return
-    map?.fit(world, PADDING, NEAREST)
+    map?.fit(world, PADDING, nearest)
     isPlaced = true
   })
 
@@ -104,7 +106,7 @@
       {/each}
       <button class="chip" aria-pressed={hasPlaces} onclick={() => (hasPlaces = !hasPlaces)}><MapPin size={18} strokeWidth={1.75} aria-hidden="true" />{w.map.places}</button>
       <button class="chip" aria-pressed={hasNights} onclick={() => (hasNights = !hasNights)}><BedDouble size={18} strokeWidth={1.75} aria-hidden="true" />{w.map.nights}</button>
-      {#if here}<button class="chip now" title={w.live.showNow} onclick={() => map?.fit(including(undefined, lonLat(here)), PADDING, Math.max(NEAREST, view?.zoom ?? 0))}><LocateFixed size={18} strokeWidth={1.75} aria-hidden="true" />{w.live.now}</button>{/if}
+      {#if here}<button class="chip now" title={w.live.showNow} onclick={() => map?.fit(including(undefined, lonLat(here)), PADDING, Math.max(TOWN_VIEW, view?.zoom ?? 0))}><LocateFixed size={18} strokeWidth={1.75} aria-hidden="true" />{w.live.now}</button>{/if}
     </div>
     <div class="zoom card">
       <button class="button plain icon tool" aria-label={w.map.nearer} onclick={() => map?.zoomBy(1)}><Plus size={20} strokeWidth={1.75} /></button>

@@ -2,6 +2,7 @@
   import * as api from '../api/lake'
   import Notes from '../edit/Notes.svelte'
   import { count, weekdayLetters } from '../logic/format'
+  import { including, viewOf } from '../logic/geo'
   import { yearOf } from '../logic/life'
   import { locale } from '../logic/locale'
   import { byYear, usualHours } from '../logic/places'
@@ -25,6 +26,7 @@
   let shown = $state.raw<Shown | undefined>()
   let isUnknown = $state(false)
   let width = $state(0)
+  let height = $state(0)
   let map = $state.raw<LakeMap | undefined>()
   let idle = $state(false)
   let renaming = $state<string | undefined>()
@@ -61,8 +63,10 @@
 
   const discs = $derived(placeDiscs(places.all ?? [], id))
   const own = $derived(discs.find((d) => d.id === id))
-  const scene = $derived<Scene>({ ...EMPTY_SCENE, theme: look.theme, discs, names: true, marks: { rings: own ? [{ at: own.at, radius: own.radius + 5 }] : [], lines: [] }, tiles: { show: 'ways', url: `${location.origin}/api/ways/{z}/{x}/{y}.mvt?place=${id}`, faint: false } })
-  const view = $derived({ lon: place?.lon ?? 0, lat: place?.lat ?? 0, zoom: 13.4 })
+  const scene = $derived<Scene>({ ...EMPTY_SCENE, theme: look.theme, discs, names: true, marks: { rings: own ? [{ at: own.at, radius: own.radius + 5 }] : [], lines: [] }, tiles: { show: 'ways', url: `${location.origin}/api/ways/{z}/{x}/{y}.mvt?place=${id}`, faint: false, isOfPlace: true } })
+  /** On a phone the sheet covers the lower part of the map. */
+  const padding = $derived({ top: 0, right: 0, bottom: width <= 700 ? Math.round(height * 0.56) : 0, left: 0 })
+  const view = $derived(viewOf(including(undefined, [place?.lon ?? 0, place?.lat ?? 0]), width, height, padding, 13.4))
   let fitted: unknown
   $effect(() => {
     if (map && place && fitted && fitted !== place.id) map.show(view)
@@ -71,7 +75,7 @@
   const focus = (el: HTMLInputElement) => el.select()
 </script>
 
-<div class="with-map" bind:clientWidth={width} data-idle={idle && place?.id === id}>
+<div class="with-map" bind:clientWidth={width} bind:clientHeight={height} data-idle={idle && place?.id === id}>
   {#if place}
     <Sheet label={place.name}>
       <p class="above">

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Place } from '../api/types'
+  import { extentOf } from '../life/scene'
   import { count } from '../logic/format'
   import { boundsOf, type LonLat, viewOf } from '../logic/geo'
   import { byTown, type Order, type TownPlaces } from '../logic/places'
@@ -11,6 +12,7 @@
   import Town from '../parts/Town.svelte'
   import { placeDiscs } from '../places/discs'
   import Unnamed from '../places/Unnamed.svelte'
+  import { lake } from '../state/lake.svelte'
   import { look } from '../state/look.svelte'
   import { places } from '../state/places.svelte'
   import { href, router } from '../state/router.svelte'
@@ -43,7 +45,7 @@
     const at = (town?.places ?? []).map((p): LonLat => [p.lon, p.lat])
     const middle = (k: 0 | 1) => at.map((p) => p[k]).sort((a, b) => a - b)[Math.floor(at.length / 2)] ?? 0
     const [x, y] = [middle(0), middle(1)]
-    return boundsOf(at.filter((p) => Math.abs(p[0] - x) < 0.09 && Math.abs(p[1] - y) < 0.05))
+    return boundsOf(at.filter((p) => Math.abs(p[0] - x) < 0.09 && Math.abs(p[1] - y) < 0.05)) ?? (lake.life ? extentOf(lake.life) : undefined)
   })
   const view = $derived(bounds ? viewOf(bounds, mapWidth || width, height, padding, 14) : { lon: 10, lat: 30, zoom: 1 })
   /** Whoever names a place sees where it is. */

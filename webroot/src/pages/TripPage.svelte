@@ -51,9 +51,10 @@
   const discs = $derived.by((): Disc[] => {
     if (!life) return []
     if (towns.length < 2) return discsOf(towns.flatMap((s) => s.days.flatMap((d) => d.parts))).map((d) => ({ ...d, radius: Math.min(d.radius, 14) }))
-    return towns.flatMap((s, i): Disc[] => {
-      const t = life.towns[s.town]
-      return t ? [{ id: `${s.town} ${i}`, at: [t.lon, t.lat], radius: 5 + Math.sqrt(s.nights) * 3.5, colour: `--town${t.hue}` as Colour, name: `${t.name}, ${w.nights(s.nights)}`, rank: -s.nights }] : []
+    return [...new Set(towns.map((s) => s.town))].flatMap((town): Disc[] => {
+      const t = life.towns[town]
+      const nights = towns.reduce((sum, s) => sum + (s.town === town ? s.nights : 0), 0)
+      return t ? [{ id: String(town), at: [t.lon, t.lat], radius: 5 + Math.sqrt(nights) * 3.5, colour: `--town${t.hue}` as Colour, name: `${t.name}, ${w.nights(nights)}`, rank: -nights }] : []
     })
   })
   const bounds = $derived.by(() => {

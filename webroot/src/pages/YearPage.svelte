@@ -4,7 +4,7 @@
   import { startOfYear } from '../logic/life'
   import { locale } from '../logic/locale'
   import { monthsLayout } from '../logic/ribbon'
-  import { bestDays, distances, periodOf, totalMetres, weekendsAway, yearSentence } from '../logic/year'
+  import { bestDays, distances, periodOf, totalMetres, townsIn, weekendsAway, yearSentence } from '../logic/year'
   import Globe from '../map/Globe.svelte'
   import LifeRibbon from '../parts/LifeRibbon.svelte'
   import Marked from '../parts/Marked.svelte'
@@ -27,8 +27,9 @@
   const ribbonWidth = $derived(Math.max(200, width - (isPhone ? 40 + 38 : 48 + 48)))
   const layout = $derived({ ...monthsLayout(year, ribbonWidth, 24, locale.firstWeekday), left: isPhone ? 38 : 48, top: isPhone ? 0 : 20 })
   const trips = $derived(life && period ? life.tripsIn(period) : [])
-  const nights = $derived(life && period ? life.nightsIn(period) : [])
-  const unknown = $derived(period ? period.to - period.from + 1 - nights.reduce((sum, n) => sum + n.nights, 0) : 0)
+  const { towns: nights, slept } = $derived(life && period ? townsIn(life, period) : { towns: [], slept: false })
+  const known = $derived(life && period ? life.nightsIn(period) : [])
+  const unknown = $derived(period ? period.to - period.from + 1 - known.reduce((sum, n) => sum + n.nights, 0) : 0)
   const modes = $derived(sums ? distances(sums, before) : [])
   const longest = $derived(Math.max(1, ...modes.map((m) => Math.max(m.metres, m.before))))
   const change = $derived(totalMetres(sums) - totalMetres(before))
@@ -68,7 +69,7 @@
     <div class="top">
       <h1>{year}</h1>
       <p class="lead"><Marked text={yearSentence(life, year)} {hue} /></p>
-      {#if !isPhone && width}<Globe lines={journeys(life, trips, 1.5)} home={life.towns[life.home(period.to)]} label={w.year.globe} />{/if}
+      {#if !isPhone && width}<Globe lines={journeys(life, trips, 1.5)} home={life.towns[life.home(period.to)] ?? life.towns[nights[0]?.town ?? 0]} label={w.year.globe} />{/if}
     </div>
     <LifeRibbon {life} from={period.from} to={period.to} {layout} columns={37} width={layout.left + ribbonWidth} height={layout.top + 12 * 24} names {at} label={w.year.ribbon}
       onpoint={(d) => (at = d)} onopen={(d) => router.navigate({ page: 'day', id: isoOf(d) })}>
@@ -89,8 +90,8 @@
         </table>
       </section>
       <section>
-        <h2><b>{count(nights.length)}</b> {w.year.towns(nights.length)}</h2>
-        <p class="dim">{w.year.nightsEach}</p>
+        <h2><b>{count(nights.length)}</b> {w.year.towns(nights.length, slept)}</h2>
+        <p class="dim">{slept ? w.year.nightsEach : w.year.daysEach}</p>
         <ul>
           {#each nights.slice(0, MOST_TOWNS) as n (n.town)}<li><i class="dot" style:--c="var(--town{life.towns[n.town]?.hue})"></i>{life.towns[n.town]?.name || w.atSea}<span class="num">{count(n.nights)}</span></li>{/each}
           {#if unknown}<li class="dim"><i class="dot" style:--c="var(--gap)"></i>{w.day.nothing}<span class="num">{count(unknown)}</span></li>{/if}

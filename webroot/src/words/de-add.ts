@@ -188,7 +188,7 @@ export const add: typeof import('./en-add').add = {
   partsMissing: (numbers, n) => (n === 1 ? `Teil ${numbers} fehlt. Lade ihn von derselben Seite bei Google herunter.` : `Die Teile ${numbers} fehlen. Lade sie von derselben Seite bei Google herunter.`),
 
   kinds: {
-    places: { name: 'Orte', within: 'Orte', about: 'Punkte, Aufenthalte, Wege und Reisen' },
+    places: { name: 'Standortdaten', within: 'Standortdaten', about: 'Punkte, Aufenthalte, Wege und Reisen' },
     health: { name: 'Gesundheit', within: 'Gesundheit', about: 'Schritte, Herz, Schlaf und Trainings' },
     photos: { name: 'Fotos', within: 'Fotos', about: 'Bilder und Filme' },
     mail: { name: 'E-Mails', within: 'E-Mails', about: 'Mails, Chats und Kommentare' },

@@ -33,6 +33,7 @@ function placeName(name: string): string {
 export const de: Words = {
   list,
   nights: (n) => many(n, 'Nacht', 'Nächte'),
+  days: (n) => many(n, 'Tag', 'Tage'),
   noAnswer: 'Der Lake antwortet nicht. Läuft er?',
   answered: (status) => `Der Lake hat mit ${status} geantwortet.`,
   atSea: 'Auf See',
@@ -77,7 +78,8 @@ export const de: Words = {
 
   life: {
     title: 'Leben',
-    headline: (days, countries, towns) => [`${bold(days, 'Tag', 'Tage')},`, `${bold(countries, 'Land', 'Länder')},`, bold(towns, 'Stadt', 'Städte')],
+    headline: (days, countries, towns, slept) => [`${bold(days, 'Tag', 'Tage')},`, `${bold(countries, 'Land', 'Länder')},`, slept ? `Nächte in ${bold(towns, 'Stadt', 'Städten')}` : bold(towns, 'besuchte Stadt', 'besuchte Städte')],
+    headlineRoutes: (days, metres) => [`${bold(days, 'Tag', 'Tage')},`, `*${distanceText(metres)}*`],
     headlineOneTown: (days) => [bold(days, 'Tag', 'Tage'), 'in *einer Stadt*'],
     headlineWeek: (days, places) => [`${bold(days, 'Tag', 'Tage')},`, bold(places, 'Ort', 'Orte')],
     homes: 'Zuhause in',
@@ -95,6 +97,9 @@ export const de: Words = {
     noSuchDay: 'gibt es nicht',
     endPeriod: 'Wieder alles zeigen',
     atHome: 'zuhause',
+    lastSeen: 'zuletzt hier',
+    daysByTown: 'Tage je Stadt',
+    distance: 'Strecke',
     fromHome: (metres) => `${distanceText(metres)} von zuhause`,
     nightOf: (night, nights) => `Nacht ${count(night)} von ${count(nights)}`,
     oneStroke: 'Ein Strich für jeden Tag',
@@ -104,8 +109,8 @@ export const de: Words = {
     firstDays: (n) => (n === 7 ? 'Deine erste Woche' : n === 1 ? 'Dein erster Tag' : `Deine ersten ${count(n)} Tage`),
     oneRow: 'Eine Zeile für jeden Tag, von Mitternacht bis Mitternacht.',
     timeSpent: 'Verbrachte Zeit',
-    more: 'Du hast mehr als eine Woche',
-    moreText: 'Dein Telefon erinnert sich an Jahre. Gib her, was es behalten hat, und diese Seite füllt sich.',
+    more: 'Hast du ältere Daten?',
+    moreText: 'Importiere den Standortverlauf deines Handys oder einen Google Takeout, um diese Seite zu füllen.',
     map: 'Karte der Städte, in denen du geschlafen hast.',
   },
 
@@ -271,7 +276,7 @@ export const de: Words = {
   },
 
   places: {
-    count: (places, towns) => `${count(places)} in ${many(towns, 'Stadt', 'Städten')}`,
+    count: (places, towns) => `${many(places, 'Ort', 'Orte')} in ${many(towns, 'besuchter Stadt', 'besuchten Städten')}`,
     sort: 'Reihenfolge',
     visited: 'Meiste Besuche',
     time: 'Meiste Zeit',
@@ -303,7 +308,8 @@ export const de: Words = {
     more: (metres, year) => `${distanceText(metres)} mehr als ${year}`,
     less: (metres, year) => `${distanceText(metres)} weniger als ${year}`,
     travelled: 'unterwegs',
-    towns: (n) => (n === 1 ? 'Stadt' : 'Städte'),
+    towns: (n, slept) => `${n === 1 ? 'Stadt' : 'Städte'} ${slept ? 'mit Übernachtung' : 'besucht'}`,
+    daysEach: 'Tage in jeder.',
     nightsEach: 'Nächte in jeder.',
     records: (n, years) => `Mit ${many(n, 'Rekord', 'Rekorden')} aus allen ${spelled(years)} Jahren.`,
     bestDays: 'Besondere Tage',

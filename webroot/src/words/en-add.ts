@@ -191,7 +191,7 @@ export const add = {
   // Kinds of data
   /** By their name in the lake. `within`: the name in a sentence. */
   kinds: {
-    places: { name: 'Places', within: 'places', about: 'Points, stays, ways and trips' },
+    places: { name: 'Location records', within: 'location records', about: 'Points, stays, routes and trips' },
     health: { name: 'Health', within: 'health', about: 'Steps, heart, sleep and workouts' },
     photos: { name: 'Photos', within: 'photos', about: 'Pictures and films' },
     mail: { name: 'Mail', within: 'mail', about: 'Mails, chats and comments' },

@@ -3,7 +3,7 @@ import { count, dayMonth, distanceText, monthNames, weekdayLetters } from '../lo
 import type { Life } from '../logic/life'
 import { locale } from '../logic/locale'
 import { draw, monthsLayout, runs } from '../logic/ribbon'
-import { bestDays, distances, periodOf, totalMetres, yearSentence } from '../logic/year'
+import { bestDays, distances, periodOf, totalMetres, townsIn, yearSentence } from '../logic/year'
 import { w } from '../words'
 
 /** Size of the picture in pixels before it is drawn twice as large. */
@@ -92,9 +92,9 @@ function sums(g: Context, life: Life, year: Year, before: Year | undefined, top:
     g.fillRect(MARGIN + 80, y - 11, Math.max(2, (260 * m.metres) / longest), 12)
     write(g, distanceText(m.metres), MARGIN + 440, y, '400 16px', text, 'right')
   })
-  const nights = life.nightsIn(periodOf(life, year.year))
+  const { towns: nights, slept } = townsIn(life, periodOf(life, year.year))
   const x = MARGIN + 540
-  write(g, `${count(nights.length)} ${w.year.towns(nights.length)}`, x, top, '640 32px', text)
+  write(g, `${count(nights.length)} ${w.year.towns(nights.length, slept)}`, x, top, '640 32px', text)
   nights.slice(0, 5).forEach((n, i) => {
     const y = top + 36 + i * 28
     g.fillStyle = colour(`--town${life.towns[n.town]?.hue ?? 0}`)
@@ -102,7 +102,7 @@ function sums(g: Context, life: Life, year: Year, before: Year | undefined, top:
     g.arc(x + 6, y - 5.5, 6, 0, 2 * Math.PI)
     g.fill()
     write(g, life.towns[n.town]?.name ?? '', x + 22, y, '400 16px', text)
-    write(g, w.nights(n.nights), x + 280, y, '400 16px', dim, 'right')
+    write(g, (slept ? w.nights : w.days)(n.nights), x + 280, y, '400 16px', dim, 'right')
   })
   write(g, w.year.bestDays, x + 380, top, '640 32px', text)
   bestDays(life.overview.years, year).forEach((b, i) => {

@@ -2834,6 +2834,7 @@ components:
               description: 'For each country its days: number of the first day, and how many follow each other.'
               items: {type: object, required: [code, days], properties: {code: {type: string}, days: {type: array, items: {$ref: '#/components/schemas/Pair'}}}}
             years: {type: array, description: As in /api/years., items: {type: object}}
+            bounds: {type: array, description: 'West, south, east and north of all stays and moves.', items: {type: number}}
     Years:
       type: object
       examples:

@@ -179,6 +179,27 @@ class PagesIT extends BrowserTestCase {
     }
 
     @Test
+    void aPlaceShowsNoFlightsAndATripLabelsEachTownOnAPhone() {
+        try (BrowserSession session = chromium.open(lake.url(), Screen.PHONE)) {
+            session.go("#/trip/2025-05-09");
+            session.awaitTrue("() => lakeMap.queryRenderedFeatures({layers: ['disc-name']}).length === 2");
+            session.go("#/places").byTestId("place").click();
+            session.awaitTrue("() => location.hash.startsWith('#/place/')");
+            session.awaitIdle().awaitTrue("() => lakeMap.getStyle()?.sources.tiles?.tiles[0].includes('place=')");
+            assertEquals(false, session.page.evaluate("() => !!lakeMap.getLayer('tile-plane')"));
+        }
+    }
+
+    @Test
+    void eachCountSaysWhatItCounts() {
+        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+            session.go("#/life").awaitText("towns slept in");
+            session.go("#/places").awaitText("towns visited");
+            session.go("#/settings").awaitText("Location records");
+        }
+    }
+
+    @Test
     void whatIsTypedIntoTheBarIsFoundWithoutTheMouse() {
         try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
             session.go("").page.keyboard().press("/");

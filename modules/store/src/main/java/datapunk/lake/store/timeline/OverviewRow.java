@@ -23,6 +23,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -112,6 +113,7 @@ final class OverviewRow {
             trips(out, life, numbers);
             countries(out, overview);
             years(out, life);
+            bounds(out, life);
             out.writeEndObject();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -203,6 +205,28 @@ final class OverviewRow {
             from = days.nextSetBit(end);
         }
         out.writeEndArray();
+    }
+
+    /** Writes west, south, east and north of all stays and moves, if there are any. */
+    private static void bounds(JsonGenerator out, Life life) throws IOException {
+        var lons = new IntSummaryStatistics();
+        var lats = new IntSummaryStatistics();
+        life.stays().forEach(stay -> {
+            lons.accept(stay.lon());
+            lats.accept(stay.lat());
+        });
+        life.moves().forEach(move -> {
+            int[] path = move.path().lonLats();
+            for (int i = 0; i + 1 < path.length; i += 2) {
+                lons.accept(path[i]);
+                lats.accept(path[i + 1]);
+            }
+        });
+        if (lons.getCount() > 0) {
+            double[] bounds = {lons.getMin() / 1e7, lats.getMin() / 1e7, lons.getMax() / 1e7, lats.getMax() / 1e7};
+            out.writeFieldName("bounds");
+            out.writeArray(bounds, 0, bounds.length);
+        }
     }
 
     private static void years(JsonGenerator out, Life life) throws IOException {
