@@ -62,7 +62,9 @@ final class Judge {
                 median(boundaries),
                 modeAccuracy(life, found),
                 distanceError(life, found),
-                wrongCountries(life, found));
+                wrongCountries(life, found),
+                (double) right / known.size(),
+                new Coverage().add(life, found));
     }
 
     private static boolean wasRecorded(KnownLife life, KnownStay stay) {

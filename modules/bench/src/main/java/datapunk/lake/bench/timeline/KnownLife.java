@@ -28,5 +28,10 @@ record KnownLife(String name, List<KnownStay> stays, List<KnownMove> moves, Map<
     }
 
     /** A move. Times are UTC milliseconds. @param modes the words that are right for it @param metres its length */
-    record KnownMove(long start, long end, Set<TravelMode> modes, double metres) {}
+    record KnownMove(long start, long end, Set<TravelMode> modes, double metres) {
+        /** The name of its row in a confusion matrix. */
+        String label() {
+            return modes.size() == 1 ? modes.iterator().next().code() : "tram";
+        }
+    }
 }

@@ -8,5 +8,14 @@ package datapunk.lake.bench.timeline;
  * @param modes share of the moving time with the right mode, 0 to 1
  * @param distance median error of the distance of a day, as a share of it
  * @param countries countries that were missed or invented
+ * @param staysFound share of the labelled stays that were found, NaN if none is labelled
  */
-record Score(String life, double stays, double boundary, double modes, double distance, int countries) {}
+record Score(
+        String life,
+        double stays,
+        double boundary,
+        double modes,
+        double distance,
+        int countries,
+        double staysFound,
+        Coverage coverage) {}

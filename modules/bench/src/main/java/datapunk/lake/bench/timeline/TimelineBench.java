@@ -52,6 +52,9 @@ public final class TimelineBench implements Callable<Integer> {
     @Option(names = "--misses", description = "Name every stay that was missed or invented.")
     private boolean misses;
 
+    @Option(names = "--confusion", description = "Show what each labelled travel mode is shown as.")
+    private boolean confusion;
+
     @Option(names = "--json", description = "End with one line of JSON.")
     private boolean json;
 
@@ -60,6 +63,7 @@ public final class TimelineBench implements Callable<Integer> {
         Gazetteer gazetteer = Gazetteer.load();
         Judge judge = new Judge(gazetteer);
         List<Score> scores = new ArrayList<>();
+        Coverage total = new Coverage();
         long[] cost = new long[2];
         try (Stream<KnownLife> all = all()) {
             all.forEach(life -> {
@@ -71,9 +75,15 @@ public final class TimelineBench implements Callable<Integer> {
                 if (misses) {
                     Misses.print(life, found, System.err);
                 }
+                if (confusion) {
+                    total.add(life, found);
+                }
                 scores.add(judge.score(life, found));
                 say(scores.getLast());
             });
+        }
+        if (confusion) {
+            total.print(System.err);
         }
         JsonObject result = summary(scores).put("fixes_per_s", Math.round(cost[1] / (cost[0] / 1e9)));
         System.err.println(result.encodePrettily());
@@ -105,13 +115,13 @@ public final class TimelineBench implements Callable<Integer> {
     private static void say(Score s) {
         System.err.printf(
                 Locale.ROOT,
-                "%-28s stays %.3f  boundary %4.0f s  modes %.3f  distance %.3f  countries wrong %d%n",
+                "%-28s stays %.3f  boundary %4.0f s  modes %.3f  distance %.3f  countries wrong %d  untold %.3f  as stays %.3f%n",
                 s.life(),
                 s.stays(),
                 s.boundary(),
                 s.modes(),
                 s.distance(),
-                s.countries());
+                s.countries(), s.coverage().untoldShare(), s.coverage().stayShare());
     }
 
     private static JsonObject summary(List<Score> scores) {
@@ -126,11 +136,17 @@ public final class TimelineBench implements Callable<Integer> {
                 .put("distance_error", mean(scores, Score::distance))
                 .put(
                         "countries_wrong",
-                        scores.stream().mapToInt(Score::countries).sum());
+                        scores.stream().mapToInt(Score::countries).sum())
+                .put("stays_found", mean(scores, Score::staysFound))
+                .put("mode_accuracy_recorded", mean(scores, s -> s.coverage().modeAccuracy()))
+                .put("untold_share", mean(scores, s -> s.coverage().untoldShare()))
+                .put("travel_as_stay_share", mean(scores, s -> s.coverage().stayShare()))
+                .put("invented_flights", scores.stream().mapToInt(s -> s.coverage().inventedFlights()).sum())
+                .put("moves_through_gaps", scores.stream().mapToInt(s -> s.coverage().movesThroughGaps()).sum());
     }
 
     private static double mean(List<Score> scores, ToDoubleFunction<Score> value) {
-        return rounded(scores.stream().mapToDouble(value).average().orElse(0));
+        return rounded(scores.stream().mapToDouble(value).filter(Double::isFinite).average().orElse(0));
     }
 
     private static double rounded(double value) {
