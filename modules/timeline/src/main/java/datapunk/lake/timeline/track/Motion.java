@@ -4,6 +4,8 @@ import datapunk.lake.model.ActivitySamples;
 import datapunk.lake.model.ActivitySamples.Candidate;
 import datapunk.lake.model.ActivitySamples.Sample;
 import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
 
 /** What a phone thought its owner was doing. */
 public enum Motion {
@@ -25,10 +27,31 @@ public enum Motion {
         }
         return samples.list(0).stream()
                 .min(Comparator.comparingLong((Sample s) -> Math.abs(s.time())))
-                .flatMap(s -> s.candidates().stream().max(Comparator.comparingInt(Candidate::confidence)))
-                .filter(c -> c.confidence() >= LEAST_CONFIDENCE)
-                .map(c -> ofWord(c.type()))
+                .map(sample -> likeliest(sample.candidates()))
                 .orElse(UNKNOWN);
+    }
+
+    /** Android lists a general activity first and its kind after it: {@code IN_VEHICLE}, then {@code IN_RAIL_VEHICLE}. */
+    private static Motion likeliest(List<Candidate> candidates) {
+        Motion general = best(candidates, _ -> true);
+        Motion kind = switch (general) {
+            case IN_VEHICLE -> best(candidates, motion -> motion == ON_RAILS || motion == ON_THE_ROAD);
+            case ON_FOOT -> best(candidates, motion -> motion == RUNNING);
+            default -> UNKNOWN;
+        };
+        return kind == UNKNOWN ? general : kind;
+    }
+
+    private static Motion best(List<Candidate> candidates, Predicate<Motion> isWanted) {
+        Motion best = UNKNOWN;
+        int highest = LEAST_CONFIDENCE - 1;
+        for (Candidate candidate : candidates) {
+            if (candidate.confidence() > highest && isWanted.test(ofWord(candidate.type()))) {
+                highest = candidate.confidence();
+                best = ofWord(candidate.type());
+            }
+        }
+        return best;
     }
 
     /** The motion for the word of a source, such as Google's activities of {@code Records.json}. */

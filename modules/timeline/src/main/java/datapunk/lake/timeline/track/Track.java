@@ -1,6 +1,7 @@
 package datapunk.lake.timeline.track;
 
 import java.util.Arrays;
+import java.util.BitSet;
 
 /** Fixes of a person in the order of time, as columns. */
 public final class Track {
@@ -105,6 +106,36 @@ public final class Track {
         }
     }
 
+    /** Adds one fix of another track, with the given activity. */
+    public void add(Track other, int fix, Motion doing) {
+        add(other, fix, fix + 1);
+        motion[size - 1] = (byte) doing.ordinal();
+    }
+
+    /** This track without the given fixes. */
+    public Track without(BitSet fixes) {
+        if (fixes.isEmpty()) {
+            return this;
+        }
+        Track kept = new Track(size - fixes.cardinality());
+        for (int first = fixes.nextClearBit(0); first < size; ) {
+            int end = fixes.nextSetBit(first) < 0 ? size : fixes.nextSetBit(first);
+            kept.add(this, first, end);
+            first = fixes.nextClearBit(end);
+        }
+        return kept;
+    }
+
+    /** Metres to the east from one fix to another. */
+    public double east(int from, int to) {
+        return Metres.turn(lon[from], lon[to]) * cos[from] * Metres.PER_E7;
+    }
+
+    /** Metres to the north from one fix to another. */
+    public double north(int from, int to) {
+        return ((double) lat[to] - lat[from]) * Metres.PER_E7;
+    }
+
     /** Number of fixes. */
     public int size() {
         return size;
@@ -152,9 +183,14 @@ public final class Track {
 
     /** The first fix at a time (UTC milliseconds) or later; {@link #size} if there is none. */
     public int firstFrom(long millis) {
-        int at = Arrays.binarySearch(time, 0, size, millis);
+        return firstFrom(millis, 0, size);
+    }
+
+    /** The same among some fixes. @param end the one after the last */
+    public int firstFrom(long millis, int from, int end) {
+        int at = Arrays.binarySearch(time, from, end, millis);
         int first = at < 0 ? -at - 1 : at;
-        while (first > 0 && time[first - 1] == millis) {
+        while (first > from && time[first - 1] == millis) {
             first--;
         }
         return first;
