@@ -2,10 +2,13 @@ package datapunk.lake.timeline;
 
 import datapunk.lake.geo.Gazetteer;
 import datapunk.lake.model.correction.Correction;
+import datapunk.lake.timeline.clean.Cleaner;
 import datapunk.lake.timeline.clean.Outlier;
 import datapunk.lake.timeline.correct.Corrector;
 import datapunk.lake.timeline.move.Move;
 import datapunk.lake.timeline.move.MoveFinder;
+import datapunk.lake.timeline.move.Preferences;
+import datapunk.lake.timeline.stated.MoveMerger;
 import datapunk.lake.timeline.stated.Rule;
 import datapunk.lake.timeline.stated.Statements;
 import datapunk.lake.timeline.stated.StayMerger;
@@ -46,12 +49,16 @@ public record Timeline(List<Stay> stays, List<Move> moves, Map<UUID, Rule> rules
      */
     public static Timeline of(
             Track track, Statements stated, List<Correction> corrections, Habits habits, Gazetteer gazetteer) {
-        var merged = StayMerger.merge(track, habits.places(), stated.stays());
-        List<Stay> stays = Corrector.stays(merged.stays(), corrections);
-        var found = new MoveFinder(track, gazetteer, habits.modes()).between(stays, stated.moves());
+        var cleaned = Cleaner.clean(track, corrections);
+        var merged = StayMerger.merge(cleaned.track(), habits.places(), stated.stays());
+        var preferences = Preferences.of(habits.model(), habits.modes(), habits.routes(), corrections);
+        var finder = new MoveFinder(track, cleaned.track(), gazetteer, preferences);
+        var merger = new MoveMerger(cleaned.track(), finder, stated.moves());
+        List<Stay> stays = Corrector.stays(merger.makeRoom(merged.stays()), corrections);
+        List<Move> moves = finder.around(stays, merger.moves(stays));
         Map<UUID, Rule> rules = new HashMap<>(merged.rules());
-        rules.putAll(found.rules());
-        return new Timeline(stays, Corrector.moves(found.moves(), corrections), rules);
+        rules.putAll(merger.rules());
+        return new Timeline(stays, Corrector.moves(moves, corrections), rules, cleaned.outliers());
     }
 
     /**

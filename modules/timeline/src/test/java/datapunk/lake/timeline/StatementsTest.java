@@ -119,7 +119,7 @@ class StatementsTest {
         var move = new StatedMove(ID, at(8 * HOUR), at(8 * HOUR + 15), "FLYING");
         Timeline timeline = of(day, List.of(), List.of(move));
         assertEquals(Rule.POINTS_ON_THE_WAY, timeline.rules().get(ID));
-        assertEquals(TravelMode.CAR, timeline.moves().getFirst().mode());
+        assertEquals(of(day, List.of(), List.of()).moves(), timeline.moves());
     }
 
     @Test

@@ -12,7 +12,11 @@ record HabitsRow(Connection connection, int shard) {
         try (var s = connection.prepareStatement("select habits from timeline where shard_key = ? and habits <> ''")) {
             s.setInt(1, shard);
             try (var found = s.executeQuery()) {
-                return found.next() ? Optional.of(Habits.ofBytes(found.getBytes(1))) : Optional.empty();
+                return found.next()
+                        ? Optional.of(found.getBytes(1))
+                                .filter(Habits::isReadable)
+                                .map(Habits::ofBytes)
+                        : Optional.empty();
             }
         }
     }

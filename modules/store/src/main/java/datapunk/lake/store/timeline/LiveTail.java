@@ -42,7 +42,7 @@ record LiveTail(Windows windows) {
         Stay known = settled.get();
         long from = Math.min(known.end(), since) - HOUR;
         Track track = windows.tracks().since(from, TimelineRows.LAST_DAY);
-        Window window = windows.derive(track, from, TimelineRows.LAST, corrections, habits.with(track));
+        Window window = windows.derive(track, from, TimelineRows.LAST, corrections, habits.with(track, corrections));
         List<Stay> overlapping = window.timeline().stays().stream()
                 .filter(s -> s.start() < known.end() && s.end() > known.start())
                 .toList();

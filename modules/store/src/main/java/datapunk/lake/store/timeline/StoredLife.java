@@ -194,8 +194,8 @@ final class StoredLife {
     void workOutAll() throws SQLException {
         long begin = System.nanoTime();
         List<Days> parts = parts();
-        Habits habits = Habits.learn(() -> read(parts), Gazetteer.load());
         List<Correction> corrections = new CorrectionRows(connection, shard).all();
+        Habits habits = Habits.learn(() -> read(parts), corrections, Gazetteer.load());
         List<Window> derived = new ArrayList<>();
         long from = TimelineRows.FIRST;
         for (Days part : parts.isEmpty() ? List.of(new Days(0, 0)) : parts) {
@@ -276,7 +276,7 @@ final class StoredLife {
                 return;
             }
             Track track = tracks.own(read.first(), read.end());
-            Habits habits = known.get().with(track);
+            Habits habits = known.get().with(track, corrections);
             windows.store(windows.derive(track, read.first() * Fix.DAY, read.end() * Fix.DAY, corrections, habits)
                     .in(from, to));
             int lastMonth = Months.ofDay(to == TimelineRows.LAST ? last + 2 : (int) Math.floorDiv(to, Fix.DAY));

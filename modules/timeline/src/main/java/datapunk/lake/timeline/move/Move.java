@@ -34,6 +34,18 @@ public record Move(
                 newStart, newEnd, mode, metres, fixes, isCorrected, path.later((start - newStart) / 1000), detail);
     }
 
+    /** The same move with the distance that a source reports. */
+    public Move ofLength(int newMetres) {
+        return new Move(start, end, mode, newMetres, fixes, isCorrected, path, detail);
+    }
+
+    /** This move and the next as one. @param like the move whose mode it gets */
+    Move followedBy(Move next, Move like) {
+        Path whole = path.followedBy(next.path.later((next.start - start) / 1000));
+        int length = (int) Math.min(Integer.MAX_VALUE, (long) metres + next.metres);
+        return new Move(start, next.end, like.mode, length, fixes + next.fixes, false, whole, like.detail);
+    }
+
     /** The same move without the times of its path. */
     public Move untimed() {
         return new Move(start, end, mode, metres, fixes, isCorrected, Path.of(path.lonLats()), detail);

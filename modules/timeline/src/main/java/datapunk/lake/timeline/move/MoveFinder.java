@@ -1,145 +1,117 @@
 package datapunk.lake.timeline.move;
 
 import datapunk.lake.geo.Gazetteer;
-import datapunk.lake.timeline.stated.Rule;
-import datapunk.lake.timeline.stated.StatedMove;
+import datapunk.lake.timeline.move.Stretches.Stretch;
+import datapunk.lake.timeline.route.Route;
+import datapunk.lake.timeline.route.Sea;
 import datapunk.lake.timeline.stay.Stay;
 import datapunk.lake.timeline.track.Track;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.UUID;
+import java.util.Optional;
 
-/** Works out how a person moved between their stays. */
+/** Derives the moves for all time that no stay or reported move covers. A move needs no stay before or after it. */
 public final class MoveFinder {
-    /** With longer steps, points are too few to tell how somebody moved; milliseconds. */
-    private static final long FEW_POINTS = 300_000;
-
-    private final StepFinder steps;
-    private final UsualModes usual;
+    private final Track track;
+    private final Sea sea;
+    private final Preferences preferences;
     private final ModeFinder modes;
 
-    /** Finds moves of a track, for a person who mostly moves like this. */
-    public MoveFinder(Track track, Gazetteer gazetteer, UsualModes usual) {
-        this.usual = usual;
-        steps = new StepFinder(track, gazetteer);
-        modes = new ModeFinder(usual);
+    /**
+     * Finds moves in a track.
+     *
+     * @param raw all points
+     * @param track the points without outliers
+     */
+    public MoveFinder(Track raw, Track track, Gazetteer gazetteer, Preferences preferences) {
+        this.track = track;
+        this.preferences = preferences;
+        sea = new Sea(gazetteer);
+        modes = new ModeFinder(raw, preferences);
     }
 
-    /** Tells a learner all ways between these stays, which are in order. */
-    public static void learn(Track track, Gazetteer gazetteer, List<Stay> stays, UsualModesLearner learner) {
-        StepFinder steps = new StepFinder(track, gazetteer);
-        ModeFinder modes = new ModeFinder(UsualModes.UNKNOWN);
-        for (int i = 1; i < stays.size(); i++) {
-            if (stays.get(i).start() > stays.get(i - 1).end()) {
-                List<Step> way = steps.between(stays.get(i - 1), stays.get(i));
-                if (!isUnknown(way, stays.get(i - 1).end())) {
-                    learner.add(way, modes.find(way));
-                }
-            }
+    /** All moves in order: the reported ones, and those derived for the rest of the time. Entries must not overlap. */
+    public List<Move> around(List<Stay> stays, List<Move> reported) {
+        List<Move> moves = new ArrayList<>(reported);
+        legs(stays, reported).forEach(leg -> moves.add(move(leg.route(), leg.mode(), "")));
+        moves.sort(Comparator.comparingLong(Move::start));
+        return ReportedRides.extend(moves, reported);
+    }
+
+    List<Leg> legs(List<Stay> stays, List<Move> reported) {
+        return new FreeTime(track, sea)
+                .travel(stays, reported).stream()
+                        .flatMap(stretch -> legs(stretch).stream())
+                        .toList();
+    }
+
+    private List<Leg> legs(Stretch stretch) {
+        Route route = stretch.route();
+        return switch (stretch.kind()) {
+            case FLIGHT -> only(route, TravelMode.PLANE);
+            case CROSSING -> only(route, TravelMode.FERRY);
+            case LAND ->
+                modes.find(route).stream()
+                        .map(this::offTheRoadAtSea)
+                        .filter(leg -> preferences.allows(leg.mode(), leg.route()))
+                        .toList();
+            case GAP -> List.of();
+        };
+    }
+
+    private Leg offTheRoadAtSea(Leg leg) {
+        Route route = leg.route();
+        if (leg.mode() == TravelMode.TRAIN || !Crossings.isOverseas(route, sea)) {
+            return leg;
         }
+        return new Leg(route, preferences.allows(TravelMode.FERRY, route) ? TravelMode.FERRY : TravelMode.PLANE);
     }
 
-    /** The moves between stays, and what became of each stated one. */
-    public record Found(List<Move> moves, Map<UUID, Rule> rules) {}
-
-    /** The moves between stays. Both lists are in order. */
-    public Found between(List<Stay> stays, List<StatedMove> stated) {
-        List<Move> moves = new ArrayList<>();
-        Map<UUID, Rule> rules = new HashMap<>();
-        int next = 0;
-        for (int i = 1; i < stays.size(); i++) {
-            long start = stays.get(i - 1).end();
-            long end = stays.get(i).start();
-            if (end <= start) {
-                continue;
-            }
-            List<StatedMove> during = new ArrayList<>();
-            while (next < stated.size() && middle(stated.get(next)) < end) {
-                if (middle(stated.get(next)) >= start) {
-                    during.add(stated.get(next));
-                }
-                next++;
-            }
-            List<Step> way = steps.between(stays.get(i - 1), stays.get(i));
-            if (isUnknown(way, start)) {
-                during.forEach(m -> rules.put(m.id(), Rule.STATED_MOVE));
-                continue;
-            }
-            boolean isThin = (end - start) / way.size() > FEW_POINTS && !during.isEmpty();
-            during.forEach(m -> rules.put(m.id(), isThin ? Rule.STATED_MOVE : Rule.POINTS_ON_THE_WAY));
-            add(way, isThin ? stated(way, during) : modes.find(way), moves);
+    /** A flight or crossing with its mode turned off is a gap, unless its points can be a ride on land. */
+    private List<Leg> only(Route route, TravelMode mode) {
+        if (preferences.allows(mode, route)) {
+            return List.of(new Leg(route, preferences.corrected(route).orElse(mode)));
         }
-        stated.forEach(m -> rules.putIfAbsent(m.id(), Rule.DURING_STAY));
-        return new Found(moves, rules);
+        return route.steps() > 1 ? legs(new Stretch(route, Stretches.Kind.LAND)) : List.of();
     }
 
-    /** Whether nobody knows what happened for so long that it cannot have been one way. */
-    private static boolean isUnknown(List<Step> way, long start) {
-        long known = start;
-        for (Step step : way) {
-            if (step.end() - known > Track.SILENCE * 1000) {
-                return true;
-            }
-            known = step.end();
+    /** A move along a reported route, with the reported mode if that is possible. */
+    public Optional<Move> reported(Route route, ReportedMode mode) {
+        boolean isCrawling = mode.mode() == TravelMode.PLANE && route.metres() < 20_000 && route.speed() < 25;
+        boolean isStranded = mode.mode().compareTo(TravelMode.BUS) <= 0 && Crossings.isOverseas(route, sea);
+        Move move = move(route, mode.mode(), mode.detail());
+        return isCrawling || isStranded || !mode.mode().isPossible(move.metres(), route.seconds())
+                ? Optional.empty()
+                : Optional.of(move);
+    }
+
+    /** The moves along a reported route whose mode is unknown or impossible. */
+    public List<Move> inferred(Route route) {
+        return Stretches.of(route, sea).stream()
+                .flatMap(stretch -> legs(stretch).stream())
+                .map(leg -> move(leg.route(), leg.mode(), ""))
+                .toList();
+    }
+
+    private Move move(Route route, TravelMode mode, String detail) {
+        int[] lonLats = new int[2 * route.points().size()];
+        int[] seconds = new int[route.points().size()];
+        for (int i = 0; i < seconds.length; i++) {
+            lonLats[2 * i] = route.points().get(i).lon();
+            lonLats[2 * i + 1] = route.points().get(i).lat();
+            seconds[i] = (int) route.secondsTo(i);
         }
-        return false;
-    }
-
-    private static long middle(StatedMove move) {
-        return move.start() + (move.end() - move.start()) / 2;
-    }
-
-    /** For each step the mode of the stated move that is nearest to its middle; the one found where no word is known. */
-    private TravelMode[] stated(List<Step> way, List<StatedMove> during) {
-        TravelMode[] found = modes.find(way);
-        for (int i = 0; i < found.length; i++) {
-            long middle = (way.get(i).start() + way.get(i).end()) / 2;
-            StatedMove nearest = during.stream()
-                    .min(Comparator.comparingLong(m -> Math.max(m.start() - middle, middle - m.end())))
-                    .orElseThrow();
-            found[i] = TravelMode.ofWord(nearest.word()).orElse(found[i]);
-        }
-        return found;
-    }
-
-    private void add(List<Step> way, TravelMode[] found, List<Move> moves) {
-        int next;
-        for (int first = 0; first < found.length; first = next) {
-            next = first + 1;
-            while (next < found.length && found[next] == found[first]) {
-                next++;
-            }
-            List<Step> part = way.subList(first, next);
-            moves.add(new Move(
-                    part.getFirst().start(),
-                    part.getLast().end(),
-                    found[first],
-                    metres(part, found[first]),
-                    part.size(),
-                    false,
-                    path(part)));
-        }
-    }
-
-    private static Path path(List<Step> part) {
-        int[] lonLats = new int[2 * part.size() + 2];
-        int[] seconds = new int[part.size() + 1];
-        System.arraycopy(part.getFirst().ends().lonLats(), 0, lonLats, 0, 2);
-        for (int i = 0; i < part.size(); i++) {
-            System.arraycopy(part.get(i).ends().lonLats(), 2, lonLats, 2 * i + 2, 2);
-            seconds[i + 1] = (int) ((part.get(i).end() - part.getFirst().start()) / 1000);
-        }
-        return Path.of(lonLats).at(seconds);
-    }
-
-    private int metres(List<Step> part, TravelMode mode) {
-        double metres = 0;
-        for (Step step : part) {
-            metres += step.metres() * usual.detour(mode, UsualModes.classOf(step));
-        }
-        return (int) Math.min(Integer.MAX_VALUE, Math.round(metres));
+        int metres =
+                (int) Math.min(Integer.MAX_VALUE, Math.round(preferences.usual().metres(route, mode)));
+        return new Move(
+                route.start(),
+                route.end(),
+                mode,
+                metres,
+                route.steps(),
+                false,
+                Path.of(lonLats).at(seconds),
+                detail);
     }
 }

@@ -1,6 +1,7 @@
 package datapunk.lake.timeline.move;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /** The positions of a way in order, 1e-7 degrees, and when somebody was there. */
 public final class Path {
@@ -28,6 +29,19 @@ public final class Path {
     /** The same path for a move that begins earlier by some seconds. */
     Path later(long difference) {
         return at(Arrays.stream(seconds).map(s -> (int) (s + difference)).toArray());
+    }
+
+    /** This path and one that starts where it ends. */
+    Path followedBy(Path next) {
+        return new Path(
+                IntStream.concat(
+                                Arrays.stream(lonLats),
+                                Arrays.stream(next.lonLats).skip(2))
+                        .toArray(),
+                IntStream.concat(
+                                Arrays.stream(seconds),
+                                Arrays.stream(next.seconds).skip(1))
+                        .toArray());
     }
 
     /** Longitude, latitude, longitude, latitude … */

@@ -1,7 +1,6 @@
 package datapunk.lake.timeline.move;
 
 import java.util.Locale;
-import java.util.Optional;
 
 /** How people move. */
 public enum TravelMode {
@@ -24,25 +23,28 @@ public enum TravelMode {
         return valueOf(code.toUpperCase(Locale.ROOT));
     }
 
-    /** The mode for the word of a source, such as Google's {@code IN_PASSENGER_VEHICLE}, if it names one. */
-    public static Optional<TravelMode> ofWord(String word) {
-        return Optional.ofNullable(
-                switch (word.toUpperCase(Locale.ROOT).replace(' ', '_')) {
-                    case "WALKING", "ON_FOOT", "HIKING", "IN_WHEELCHAIR" -> WALK;
-                    case "RUNNING" -> RUN;
-                    case "CYCLING", "ON_BICYCLE" -> CYCLE;
-                    case "IN_PASSENGER_VEHICLE", "IN_VEHICLE", "IN_TAXI", "MOTORCYCLING", "IN_ROAD_VEHICLE" -> CAR;
-                    case "IN_BUS" -> BUS;
-                    case "IN_TRAIN", "IN_SUBWAY", "IN_TRAM", "IN_RAIL_VEHICLE", "IN_FUNICULAR" -> TRAIN;
-                    case "IN_FERRY", "BOATING", "SAILING" -> FERRY;
-                    case "FLYING" -> PLANE;
-                    default -> null;
-                });
+    /** The highest mean speed of a move of more than a kilometre, km/h. */
+    public int speedLimit() {
+        return switch (this) {
+            case WALK -> 15;
+            case RUN -> 30;
+            case CYCLE -> 60;
+            case FERRY -> 100;
+            case BUS -> 160;
+            case CAR -> 220;
+            case TRAIN -> 400;
+            case PLANE -> 1300;
+        };
     }
 
-    /** Whether one walks to it and from it, because it has stops. */
-    boolean hasStops() {
-        return compareTo(BUS) >= 0;
+    /** Whether a move keeps to the {@link #speedLimit}. One of up to a kilometre is too uncertain to tell. */
+    public boolean isPossible(double metres, double seconds) {
+        return metres < 1000 || (metres + 1) * 3.6 <= speedLimit() * seconds;
+    }
+
+    /** Whether it is a car, bus or train. */
+    boolean isMotorisedOnLand() {
+        return compareTo(CAR) >= 0 && compareTo(TRAIN) <= 0;
     }
 
     /** Whether it runs on land and is faster than people. */

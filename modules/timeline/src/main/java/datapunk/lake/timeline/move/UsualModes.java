@@ -1,5 +1,6 @@
 package datapunk.lake.timeline.move;
 
+import datapunk.lake.timeline.route.Route;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -9,10 +10,15 @@ public final class UsualModes {
     private static final double ROAD = 1.12;
     private static final double RAILWAY = 1.04;
     /** Longest steps of each class, seconds; the last class has no end. */
-    private static final double[] DURATIONS = {45, 100, 200};
+    private static final double[] DURATIONS = {30, 45, 100, 200};
+
+    /** The share of the usual detour that steps of each class miss: short ones follow the bends. */
+    private static final double[] BENDS = {0.15, 0.4, 0.75, 1, 1};
 
     static final int CLASSES = DURATIONS.length + 1;
-    static final UsualModes UNKNOWN = new UsualModes(new double[TravelMode.values().length], usualDetours());
+
+    /** Before anything is known of a person. */
+    public static final UsualModes UNKNOWN = new UsualModes(new double[TravelMode.values().length], usualDetours());
 
     private final double[] costs;
     private final double[][] detours;
@@ -54,15 +60,15 @@ public final class UsualModes {
                 default -> ROAD;
             };
             for (int i = 0; i < CLASSES; i++) {
-                detours[mode.ordinal()][i] = i == 0 ? (1 + detour) / 2 : detour;
+                detours[mode.ordinal()][i] = 1 + (detour - 1) * BENDS[i];
             }
         }
         return detours;
     }
 
-    static int classOf(Step step) {
+    static int classOf(double seconds) {
         int i = 0;
-        while (i < DURATIONS.length && step.seconds() >= DURATIONS[i]) {
+        while (i < DURATIONS.length && seconds >= DURATIONS[i]) {
             i++;
         }
         return i;
@@ -70,15 +76,16 @@ public final class UsualModes {
 
     /** How unlikely a mode is before anything is known of a way: a negative logarithm. */
     double cost(TravelMode mode) {
-        double everybody = switch (mode) {
-            case WALK, CAR -> 0;
-            case CYCLE, BUS -> 0.7;
-            case TRAIN -> 1;
-            case RUN -> 2;
-            case PLANE -> 3;
-            case FERRY -> 5;
-        };
-        return everybody + costs[mode.ordinal()];
+        return costs[mode.ordinal()];
+    }
+
+    /** The distance travelled along a route, which is longer than its straight steps. */
+    double metres(Route route, TravelMode mode) {
+        double metres = 0;
+        for (int step = 0; step < route.steps(); step++) {
+            metres += route.metres(step) * detour(mode, classOf(route.seconds(step)));
+        }
+        return metres;
     }
 
     /** How much longer ways are than steps of a class. */

@@ -1,13 +1,19 @@
 package datapunk.lake.timeline.move;
 
+import datapunk.lake.model.correction.Correction;
+import datapunk.lake.timeline.route.Route;
+import datapunk.lake.timeline.stay.Stay;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Learns how a person mostly moves from all their ways. */
 public final class UsualModesLearner {
     private static final int MODES = TravelMode.values().length;
-    private static final double HABIT = 2;
+    private static final double HABIT = 1;
+    /** One long journey says no more about habits than a ride of this many minutes. */
+    private static final double LONGEST_MINUTES = 60;
     /** Minutes that everybody is thought to have spent with each vehicle before anything is known. */
-    private static final double EXPECTED_MINUTES = 15;
+    private static final double EXPECTED_MINUTES = 60;
     /** Metres after which ways count as much as what is usual everywhere. */
     private static final double EXPECTED_METRES = 5000;
     /** A speed says nothing about a longer step, seconds. */
@@ -20,36 +26,62 @@ public final class UsualModesLearner {
     private final double[][] straight = new double[MODES][UsualModes.CLASSES];
     private final double[][] travelled = new double[MODES][UsualModes.CLASSES];
 
-    /** Adds the steps of a way. */
-    void add(List<Step> steps, TravelMode[] modes) {
-        for (int i = 0; i < modes.length; i++) {
-            Step step = steps.get(i);
-            minutes[modes[i].ordinal()] += step.seconds() / 60;
-            double stated = i > 0 && modes[i - 1] == modes[i] ? statedMetres(steps.get(i - 1), step) : Double.NaN;
-            if (modes[i].isVehicleOnLand() && !Double.isNaN(stated)) {
-                straight[modes[i].ordinal()][UsualModes.classOf(step)] += step.metres();
-                travelled[modes[i].ordinal()][UsualModes.classOf(step)] += stated;
+    private final List<Correction> corrections;
+    private final List<CorrectedRoute> routes = new ArrayList<>();
+
+    /** A learner that also remembers the routes whose mode these corrections set. */
+    public UsualModesLearner(List<Correction> corrections) {
+        this.corrections = corrections;
+    }
+
+    /** Adds the travel around some stays, which are in order. */
+    public void add(MoveFinder finder, List<Stay> stays) {
+        for (Leg leg : finder.legs(stays, List.of())) {
+            Route route = leg.route();
+            TravelMode mode = leg.mode();
+            for (Correction correction : corrections) {
+                if (correction instanceof Correction.SetMode set
+                        && set.at() >= route.start()
+                        && set.at() < route.end()) {
+                    routes.add(CorrectedRoute.of(set, route));
+                    mode = routes.getLast().mode();
+                }
+            }
+            add(route, mode);
+        }
+    }
+
+    private void add(Route route, TravelMode mode) {
+        minutes[mode.ordinal()] += Math.min(LONGEST_MINUTES, route.seconds() / 60);
+        for (int step = 0; step < route.steps() && mode.isVehicleOnLand(); step++) {
+            double seconds = route.seconds(step);
+            double speed = (route.points().get(step).speed()
+                            + route.points().get(step + 1).speed())
+                    / 2;
+            if (seconds < LONGEST && !Double.isNaN(speed)) {
+                straight[mode.ordinal()][UsualModes.classOf(seconds)] += route.metres(step);
+                travelled[mode.ordinal()][UsualModes.classOf(seconds)] += speed * seconds;
             }
         }
     }
 
-    /** Length of a step by the speeds that the device stated before and after it, metres; NaN if it stated none. */
-    static double statedMetres(Step before, Step step) {
-        return step.seconds() < LONGEST ? (before.speed() + step.speed()) / 2 * step.seconds() : Double.NaN;
+    /** The routes whose mode was corrected. */
+    public List<CorrectedRoute> routes() {
+        return List.copyOf(routes);
     }
 
     /** What was learned. */
     public UsualModes learned() {
-        double all = 0;
+        double most = 0;
         for (TravelMode mode : TravelMode.values()) {
-            all += mode.isVehicleOnLand() ? minutes[mode.ordinal()] + EXPECTED_MINUTES : 0;
+            most = Math.max(most, mode.isVehicleOnLand() ? minutes[mode.ordinal()] + EXPECTED_MINUTES : 0);
         }
         double[] costs = new double[MODES];
         double[][] detours = new double[MODES][UsualModes.CLASSES];
         for (TravelMode mode : TravelMode.values()) {
             int m = mode.ordinal();
             if (mode.isVehicleOnLand()) {
-                costs[m] = HABIT * Math.min(3, -Math.log((minutes[m] + EXPECTED_MINUTES) / all));
+                costs[m] = HABIT * Math.min(3, -Math.log((minutes[m] + EXPECTED_MINUTES) / most));
             }
             for (int i = 0; i < UsualModes.CLASSES; i++) {
                 double usual = UsualModes.UNKNOWN.detour(mode, i);

@@ -1,6 +1,6 @@
 package datapunk.lake.timeline.source;
 
-import datapunk.lake.timeline.move.TravelMode;
+import datapunk.lake.timeline.move.ReportedMode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -46,9 +46,9 @@ public final class ActivityNames {
 
     private ActivityNames() {}
 
-    /** A word that {@link TravelMode#ofWord} knows for this activity; empty if it is no travel mode, or is virtual. */
+    /** A word that {@link ReportedMode#ofWord} knows for this activity; empty if it is no travel mode, or is virtual. */
     public static String modeWord(String name) {
-        if (name.isEmpty() || TravelMode.ofWord(name).isPresent()) {
+        if (name.isEmpty() || ReportedMode.ofWord(name).isPresent()) {
             return name;
         }
         String words = words(name);

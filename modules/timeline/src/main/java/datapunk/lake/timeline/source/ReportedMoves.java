@@ -1,6 +1,6 @@
 package datapunk.lake.timeline.source;
 
-import datapunk.lake.timeline.move.TravelMode;
+import datapunk.lake.timeline.move.ReportedMode;
 import datapunk.lake.timeline.stated.StatedMove;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,7 +32,7 @@ public record ReportedMoves(List<StatedMove> moves, Map<UUID, UUID> duplicates) 
         TreeMap<Long, StatedMove> used = new TreeMap<>();
         for (Report report : reports.stream().sorted(BEST_FIRST).toList()) {
             StatedMove move = report.move;
-            if (TravelMode.ofWord(move.word()).isEmpty()) {
+            if (ReportedMode.ofWord(move.word()).isEmpty()) {
                 moves.add(move);
                 continue;
             }

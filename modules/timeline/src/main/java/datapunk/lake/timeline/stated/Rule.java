@@ -10,8 +10,10 @@ public enum Rule {
     POINTS_ELSEWHERE(false, "If most points of that time are elsewhere, they are right."),
     NO_TIME_LEFT(false, "Nobody is at two places at once: stays that points tell of come first."),
     STATED_STAY(true, "A stay that only one source states is shown as it is stated."),
-    STATED_MOVE(true, "Where points are few, a move is shown as it is stated."),
-    POINTS_ON_THE_WAY(false, "Where there are enough points, they tell how somebody moved."),
+    STATED_MOVE(true, "A reported move is shown with its travel mode."),
+    POINTS_ON_THE_WAY(false, "If the reported mode is unknown or impossible, the points decide how you travelled."),
+    IMPOSSIBLE_MODE(true, "If the reported mode is impossible and there are no points, the move gets a possible one."),
+    NO_ROUTE(false, "A move is not shown if neither points nor its source say where it went."),
     DURING_STAY(false, "A move during a stay did not leave the place.");
 
     private final boolean shown;

@@ -8,10 +8,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Works out when a person came to a spot and left it, which mostly happens between two fixes. */
 final class Boundaries {
-    /** After a longer pause (seconds) and farther away (metres), nobody knows when a person left. */
-    private static final double PAUSE = 3 * 3600;
-
-    private static final double FAR = 1000;
     /** Phones notice about so late that they are moved, and so soon that they rest; milliseconds. */
     private static final long AFTER_LAST_FIX = 300_000;
 
@@ -42,7 +38,10 @@ final class Boundaries {
             }
             if (spot != null) {
                 visits.add(new Visit(
-                        spot, boundaries.arrival(first, spot), boundaries.departure(next - 1, spot), next - first));
+                        spot,
+                        boundaries.arrival(first, spot),
+                        boundaries.departure(next - 1, spot),
+                        Centre.of(track, first, next, spot)));
             }
         }
         return visits;
@@ -53,11 +52,6 @@ final class Boundaries {
         return track.seconds(fix - 1, fix) > Track.SILENCE;
     }
 
-    /** Whether nobody can know what happened in a pause (seconds) after which a device is elsewhere (metres). */
-    static boolean isUnknown(double pause, double away) {
-        return pause > Track.SILENCE || pause > PAUSE && away > FAR;
-    }
-
     private long arrival(int first, Spot spot) {
         if (first == 0) {
             return track.time(0);
@@ -65,7 +59,7 @@ final class Boundaries {
         double pause = track.seconds(first - 1, first);
         double away = track.metresTo(first - 1, spot.lon(), spot.lat());
         Spot before = spots[first - 1];
-        if (isUnknown(pause, away) && (before != null || pause > Track.SILENCE)) {
+        if (Silence.isGap(track, first, before == null ? away : before.metresTo(spot))) {
             return track.time(first) - BEFORE_FIRST_FIX;
         }
         if (before == null) {
@@ -83,7 +77,7 @@ final class Boundaries {
         double pause = track.seconds(last, last + 1);
         double away = track.metresTo(last + 1, spot.lon(), spot.lat());
         Spot after = spots[last + 1];
-        if (pause > Track.SILENCE || after != null && pause > PAUSE) {
+        if (Silence.isGap(track, last + 1, after == null ? away : after.metresTo(spot))) {
             return track.time(last) + AFTER_LAST_FIX;
         }
         if (after == null) {

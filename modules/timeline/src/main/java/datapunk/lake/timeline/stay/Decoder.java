@@ -17,18 +17,20 @@ final class Decoder {
     private static final int FIXES_IN_STEP = 256;
     private static final int BEAM = 25;
     /** Sequences that end at a spot and are so much worse than the best one never become the best. */
-    private static final double HOPELESS = 400;
+    private static final double HOPELESS = 40;
 
     private static final double LEAVE = 3;
     private static final double ARRIVE = 4.5;
-    /** Seconds between the fixes of a phone that is moved: the longer a way, the less likely none falls into it. */
-    private static final double SECONDS_UNDER_WAY = 90;
+    /** A phone that rarely records has a reason for each point, so a change of place costs up to this much less. */
+    private static final double SPARSE_RELIEF = 3;
 
     private static final double MOST_MISSED = 9;
     /** People move about at a spot, metres. */
-    private static final double ROOM = 20;
+    private static final double ROOM = 18;
     /** Share of the fixes that are far from the truth, and how far (metres). */
     private static final double OUTLIERS = 0.01;
+    /** Share of the fixes whose error is as large as their reported accuracy says. */
+    private static final double AS_REPORTED = 0.25;
 
     private static final double COARSE_OUTLIERS = 0.25;
     private static final double OUTLIER = 600;
@@ -42,17 +44,38 @@ final class Decoder {
     private static final double REPEATED_UNDER_WAY = 2.5;
     private static final double REPEATED_COARSE_UNDER_WAY = 1.5;
     private static final double STILL_UNDER_WAY = 2;
-    private static final double MOVING_AT_SPOT = 2.5;
+    private static final double MOVING_AT_SPOT = 3.5;
+    /** Shorter intervals count as this many seconds, or standing still would fit moving as well as staying. */
+    private static final double SHORTEST_PAUSE = 45;
+    /** Of a reported error beyond {@link #ROOM}, this share is usually real. */
+    private static final double LIKELY_SHARE = 0.15;
+    /** The highest cost of a silence while under way, and of one just before an arrival. */
+    private static final double SILENT_UNDER_WAY = 4;
+
+    private static final double SILENT_ARRIVAL = 2;
+    private static final long HOUR = 3_600_000;
+
+    private static final Comparator<Node> BEST_FIRST = Comparator.comparingDouble(Node::cost);
 
     /** One possible end of a sequence. @param spot null means under way */
     private record Node(@Nullable Spot spot, @Nullable Node before, double cost) {}
 
     private final Track track;
     private final SpotMap map;
+    private final List<Spot> candidates = new ArrayList<>();
+    /** Seconds between the fixes while the device is moved. */
+    private double cadence;
+    /** Seconds since the fix before the current one. */
+    private double pause;
 
     Decoder(Track track, SpotMap map) {
         this.track = track;
         this.map = map;
+    }
+
+    /** The usual error of a fix in metres. Phones round poor accuracies up generously, iPhones to 65 m and more. */
+    static double likelySigma(double sigma) {
+        return sigma <= ROOM ? sigma : ROOM + LIKELY_SHARE * (sigma - ROOM);
     }
 
     /** The spot of each fix; null where the person was under way. */
@@ -61,6 +84,10 @@ final class Decoder {
         @Nullable Spot[] spots = new @Nullable Spot[track.size()];
         List<Node> ends = List.of(new Node(null, null, 0));
         for (int i = 0; i < spots.length; i++) {
+            if (i == 0 || track.time(i) / HOUR != track.time(i - 1) / HOUR) {
+                cadence = Cadence.around(track, i);
+            }
+            pause = i == 0 ? 600 : Math.max(SHORTEST_PAUSE, track.seconds(i - 1, i));
             ends = follow(i, ends);
             if (i % FIXES_IN_STEP == 0) {
                 BackgroundWork.step();
@@ -76,66 +103,79 @@ final class Decoder {
 
     /** The most likely sequences up to a fix, best first. */
     private List<Node> follow(int fix, List<Node> ends) {
-        List<Spot> spots = new ArrayList<>();
+        candidates.clear();
         double reach = 150 + 2 * Math.min(150, track.sigma(fix));
-        map.within(track.lon(fix), track.lat(fix), reach, spots::add);
+        map.within(track.lon(fix), track.lat(fix), reach, candidates::add);
         for (Node end : ends) {
-            if (end.spot != null && !spots.contains(end.spot)) {
-                spots.add(end.spot);
+            if (end.spot != null && !candidates.contains(end.spot)) {
+                candidates.add(end.spot);
             }
         }
-        double pause = fix == 0 ? 600 : Math.max(1, track.seconds(fix - 1, fix));
-        List<Node> next = new ArrayList<>(spots.size() + 1);
-        next.add(best(null, ends, pause, underWay(fix, pause), 0));
-        for (Spot spot : spots) {
-            next.add(best(spot, ends, pause, atSpot(fix, spot), misfit(fix, spot)));
+        List<Node> next = new ArrayList<>(candidates.size() + 1);
+        next.add(bestUnderWay(fix, ends));
+        for (Spot spot : candidates) {
+            next.add(bestAt(spot, fix, ends));
         }
-        next.sort(Comparator.comparingDouble(Node::cost));
+        next.sort(BEST_FIRST);
         double hopeless = next.get(Math.min(BEAM, next.size()) - 1).cost;
         double limit = Math.min(hopeless, next.getFirst().cost + HOPELESS);
         next.removeIf(node -> node.spot != null && node.cost > limit);
         return next;
     }
 
-    /**
-     * The best way to a spot.
-     *
-     * @param ends best first, so that the others need not be looked at
-     * @param own cost of this fix there
-     * @param arrival what is added for whoever was not there before
-     */
-    private static Node best(@Nullable Spot spot, List<Node> ends, double pause, double own, double arrival) {
+    private Node bestUnderWay(int fix, List<Node> ends) {
+        Node best = ends.getFirst();
+        double least = Double.POSITIVE_INFINITY;
+        for (Node end : ends) {
+            if (end.spot == null || end.cost < ends.getFirst().cost + LEAVE) {
+                double cost = end.cost + (end.spot == null ? goingOn(fix) : LEAVE + leaving(fix, end.spot));
+                if (cost < least) {
+                    least = cost;
+                    best = end;
+                }
+            }
+        }
+        return new Node(null, best, least + (track.motion(fix) == Motion.STILL ? STILL_UNDER_WAY : 0));
+    }
+
+    /** @param ends best first, so that the others need not be looked at */
+    private Node bestAt(Spot spot, int fix, List<Node> ends) {
+        double away = track.metresTo(fix, spot.lon(), spot.lat());
+        // Nobody arrives at a spot while their phone repeats a position elsewhere.
+        double misfit = track.isRepeated(fix) ? position(fix, away) - position(fix, 0) : 0;
         Node best = ends.getFirst();
         double least = Double.POSITIVE_INFINITY;
         for (Node end : ends) {
             if (end.cost >= least) {
                 break;
             }
-            double cost = end.cost + change(end.spot, spot, pause) + (end.spot == spot ? 0 : arrival);
+            double cost = end.cost + (end.spot == spot ? 0 : misfit + arrival(end.spot, spot, fix));
             if (cost < least) {
                 least = cost;
                 best = end;
             }
         }
-        return new Node(spot, best, least + own);
+        double moving = track.motion(fix).isMoving() ? MOVING_AT_SPOT : 0;
+        return new Node(spot, best, least + moving + (track.isRepeated(fix) ? REPEATED_AT_SPOT : position(fix, away)));
     }
 
-    private static double change(@Nullable Spot from, @Nullable Spot to, double pause) {
-        if (from == to) {
-            return 0;
-        }
-        if (to == null) {
-            return LEAVE;
-        }
+    private double arrival(@Nullable Spot from, Spot to, int fix) {
+        double arrive = ARRIVE + to.rarity() - SPARSE_RELIEF * Math.clamp((cadence - 120) / 180, 0, 1);
         if (from == null) {
-            return ARRIVE + to.rarity();
+            return fix == 0
+                    ? arrive
+                    : arrive + Math.min(SILENT_ARRIVAL, unexplained(track.metresTo(fix - 1, to.lon(), to.lat())));
         }
         double metres = from.metresTo(to);
         if (metres / fastest(metres) >= pause + 30) {
             return Double.POSITIVE_INFINITY;
         }
-        double unseen = Math.min(Metres.usualSeconds(metres), pause) / SECONDS_UNDER_WAY;
-        return ARRIVE + to.rarity() + Math.min(MOST_MISSED, unseen);
+        return arrive + Math.min(MOST_MISSED, Math.min(Metres.usualSeconds(metres), pause) / Math.max(90, cadence));
+    }
+
+    /** How many fixes are missing in the part of the pause that travelling so many metres does not explain. */
+    private double unexplained(double metres) {
+        return Math.max(0, (pause - 2 * Metres.usualSeconds(metres)) / cadence - 2);
     }
 
     /** Highest usual speed over a distance in metres: in a town, between towns, in the air; metres a second. */
@@ -143,49 +183,62 @@ final class Decoder {
         return metres < 30_000 ? 14 : metres < 300_000 ? 35 : 260;
     }
 
-    /** How badly a fix fits a spot. */
-    private double atSpot(int fix, Spot spot) {
-        double moving = track.motion(fix).isMoving() ? MOVING_AT_SPOT : 0;
-        if (track.isRepeated(fix)) {
-            return moving + REPEATED_AT_SPOT;
-        }
-        return moving + position(fix, track.metresTo(fix, spot.lon(), spot.lat()));
-    }
-
-    /** Nobody arrives at a spot while their phone repeats a position elsewhere: what speaks against it. */
-    private double misfit(int fix, Spot spot) {
-        return track.isRepeated(fix)
-                ? position(fix, track.metresTo(fix, spot.lon(), spot.lat())) - position(fix, 0)
-                : 0;
-    }
-
-    /** How badly a position fits that is so many metres away: a normal distribution with a wide tail. */
+    /** How badly a position fits that is so many metres away: normal distributions with a wide tail. */
     private double position(int fix, double away) {
         double sigma = track.sigma(fix);
-        double near = sigma * sigma + ROOM * ROOM;
-        double far = Math.max(OUTLIER, sigma) * Math.max(OUTLIER, sigma);
-        double outliers = track.isCoarse(fix) ? COARSE_OUTLIERS : OUTLIERS;
-        double density = (1 - outliers) * Math.exp(-away * away / 2 / near) / near
-                + outliers * Math.exp(-away * away / 2 / far) / far;
-        return -Math.log(density / 2 / Math.PI + 1e-300);
+        boolean isCoarse = track.isCoarse(fix);
+        double outliers = isCoarse ? COARSE_OUTLIERS : OUTLIERS;
+        double far = Math.max(OUTLIER, 2 * sigma);
+        double near = normal(away, sigma * sigma + ROOM * ROOM);
+        if (!isCoarse && sigma > ROOM) {
+            double likely = likelySigma(sigma);
+            near = AS_REPORTED * near + (1 - AS_REPORTED) * normal(away, likely * likely + ROOM * ROOM);
+        }
+        return -Math.log((1 - outliers) * near + outliers * normal(away, far * far) + 1e-18);
     }
 
-    /** How badly a fix fits being under way: it is anywhere within reach of the one before. */
-    private double underWay(int fix, double pause) {
-        double still = track.motion(fix) == Motion.STILL ? STILL_UNDER_WAY : 0;
+    private static double normal(double away, double variance) {
+        double exponent = away * away / 2 / variance;
+        return exponent > 40 ? 0 : Math.exp(-exponent) / (2 * Math.PI * variance);
+    }
+
+    /** How badly a fix fits being under way since the one before. */
+    private double goingOn(int fix) {
         if (track.isRepeated(fix)) {
-            return still + (track.isCoarse(fix) ? REPEATED_COARSE_UNDER_WAY : REPEATED_UNDER_WAY);
+            return repeatedUnderWay(fix) + Math.min(SILENT_UNDER_WAY, unexplained(0));
         }
         double moved = fix == 0 ? 0 : track.metres(fix - 1, fix);
         double unsure = track.sigma(fix) + (fix == 0 ? 0 : track.sigma(fix - 1));
+        return Math.min(SILENT_UNDER_WAY, unexplained(moved))
+                - Math.log(withinReach(fix, moved, unsure, pause) + 1e-12);
+    }
+
+    /** How badly a fix fits having left a spot: mostly just before, because leaving wakes a phone up. */
+    private double leaving(int fix, Spot spot) {
+        if (track.isRepeated(fix)) {
+            return repeatedUnderWay(fix);
+        }
+        double moved = track.metresTo(fix, spot.lon(), spot.lat());
+        double unsure = track.sigma(fix) + ROOM;
+        double awake = Math.min(pause, Math.max(120, cadence));
+        return -Math.log(
+                0.9 * withinReach(fix, moved, unsure, awake) + 0.1 * withinReach(fix, moved, unsure, pause) + 1e-12);
+    }
+
+    private double repeatedUnderWay(int fix) {
+        return track.isCoarse(fix) ? REPEATED_COARSE_UNDER_WAY : REPEATED_UNDER_WAY;
+    }
+
+    /** Density of a position that is anywhere within the distance that one travels in some seconds. */
+    private double withinReach(int fix, double moved, double unsure, double seconds) {
         double blur = track.isCoarse(fix) ? 1.4 * track.sigma(fix) : unsure;
         double density = 0;
         for (int i = 0; i < SPEEDS.length; i++) {
-            double reach = SPEEDS[i] * pause;
+            double reach = SPEEDS[i] * seconds;
             if (moved <= reach + 1.5 * unsure) {
                 density += SHARES[i] / Math.PI / (reach + blur) / (reach + blur);
             }
         }
-        return still - Math.log(density + 1e-12);
+        return density;
     }
 }

@@ -22,10 +22,15 @@ final class Grounds {
     /** Buildings of one campus are nearer, metres. */
     private static final double CAMPUS = 450;
 
+    private static final double CAMPUS_WIDTH = 700;
     private static final int LEAST_DAYS = 4;
     private static final double CHANGES_A_DAY = 4;
     /** Usual distance of runs from the spot they belong to, metres. */
     private static final double USUAL_SCATTER = 21;
+
+    private static final double CLASS_CHANGES_A_DAY = 2.5;
+    /** Mean length of a visit to a building of a campus; errands are shorter. */
+    private static final double CLASS_SECONDS = 2400;
 
     private record Pair(Spot a, Spot b) {
         /** The same pair for both directions. */
@@ -86,6 +91,7 @@ final class Grounds {
         final Set<Long> days = new LinkedHashSet<>();
         final Set<Spot> spots = new LinkedHashSet<>();
         int changes;
+        int visits;
 
         /** Whether people change often, or seldom but so that their positions are widely scattered. */
         boolean isOne() {
@@ -96,7 +102,14 @@ final class Grounds {
                 runs += spot.runs() - 1;
             }
             double scatter = squares / Math.max(1, runs) / USUAL_SCATTER / USUAL_SCATTER;
-            return days.size() >= LEAST_DAYS && scatter * changes / days.size() >= CHANGES_A_DAY;
+            return days.size() >= LEAST_DAYS && (scatter * changes / days.size() >= CHANGES_A_DAY || hasClasses());
+        }
+
+        /** Whether people spend hours in several buildings a day, none of which is their main one. */
+        private boolean hasClasses() {
+            double all = spots.stream().mapToDouble(Spot::seconds).sum();
+            double most = spots.stream().mapToDouble(Spot::seconds).max().orElse(0);
+            return changes >= CLASS_CHANGES_A_DAY * days.size() && all >= CLASS_SECONDS * visits && 2 * most < all;
         }
     }
 
@@ -108,6 +121,7 @@ final class Grounds {
             Place centre = centre(centres, visit.spot().place());
             Campus campus = campuses.computeIfAbsent(centre, _ -> new Campus());
             campus.spots.add(visit.spot());
+            campus.visits += visit.seconds() >= 600 ? 1 : 0;
             Visit before = visits.get(Math.max(0, i - 1));
             if (before.spot().place() != visit.spot().place()
                     && centre(centres, before.spot().place()) == centre
@@ -137,7 +151,7 @@ final class Grounds {
         changes.forEach((pair, count) -> {
             Place a = centre(centres, pair.a.place());
             Place b = centre(centres, pair.b.place());
-            if (count >= 2 && a != b && a.metresTo(b) < CAMPUS) {
+            if (count >= 2 && a != b && a.metresTo(b) < CAMPUS_WIDTH) {
                 centres.put(b, a);
             }
         });

@@ -1,5 +1,6 @@
 package datapunk.lake.timeline.stay;
 
+import datapunk.lake.timeline.clean.Sampler;
 import datapunk.lake.timeline.track.Metres;
 import datapunk.lake.timeline.track.Track;
 import java.io.DataInput;
@@ -10,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** The places of a person, learned from all their days. */
 public final class Places {
@@ -24,29 +25,13 @@ public final class Places {
     /** Sources know the address of a place, which may be so far from its middle; metres. */
     private static final double ADDRESS = 100;
 
+    /** Stays are found from one point per this many milliseconds. */
+    static final long SAMPLING = 60_000;
+
     private final SpotMap spots;
 
-    private Places(SpotMap spots) {
+    Places(SpotMap spots) {
         this.spots = spots;
-    }
-
-    /**
-     * Learns the places of a person from all their tracks, which are read twice.
-     *
-     * @param listener is told the stays of each track, before it is known which spots are one place
-     */
-    public static Places learn(Iterable<Track> tracks, BiConsumer<Track, List<Stay>> listener) {
-        List<Run> runs = new ArrayList<>();
-        tracks.forEach(track -> runs.addAll(RunFinder.find(track)));
-        Places places = new Places(SpotMap.learn(runs));
-        List<Visit> visits = new ArrayList<>();
-        tracks.forEach(track -> {
-            List<Visit> found = places.visits(track);
-            visits.addAll(found);
-            listener.accept(track, stays(found));
-        });
-        Grounds.merge(visits);
-        return places;
     }
 
     /** Writes the places, so that {@link #read} gives the same ones. */
@@ -63,6 +48,7 @@ public final class Places {
             out.writeDouble(spot.lon());
             out.writeDouble(spot.lat());
             out.writeDouble(spot.rarity());
+            out.writeInt(spot.days());
             out.writeInt(places.getOrDefault(spot.place(), 0));
         }
     }
@@ -75,7 +61,7 @@ public final class Places {
         }
         SpotMap spots = new SpotMap();
         for (int left = in.readInt(); left > 0; left--) {
-            spots.add(new Spot(in.readDouble(), in.readDouble(), in.readDouble(), places[in.readInt()]));
+            spots.add(new Spot(in.readDouble(), in.readDouble(), in.readDouble(), in.readInt(), places[in.readInt()]));
         }
         return new Places(spots);
     }
@@ -98,7 +84,8 @@ public final class Places {
     public Places with(Track track) {
         SpotMap all = new SpotMap();
         spots.spots().forEach(all::add);
-        for (Spot spot : SpotMap.learn(RunFinder.find(track)).spots()) {
+        for (Spot spot :
+                SpotMap.learn(RunFinder.find(Sampler.thin(track, SAMPLING))).spots()) {
             if (spots.nearest(spot.lon(), spot.lat(), SpotMap.NEAR) == null) {
                 all.add(spot);
             }
@@ -106,42 +93,47 @@ public final class Places {
         return new Places(all);
     }
 
-    private List<Visit> visits(Track track) {
-        return Boundaries.visits(track, new Decoder(track, spots).decode());
+    List<Visit> visits(Track track) {
+        @Nullable Spot[] decoded = new Decoder(track, spots).decode();
+        Silence.markStays(track, decoded, spots);
+        return Boundaries.visits(track, decoded);
     }
 
     /** The stays of a track in order, at least ten minutes each. */
     public List<Stay> stays(Track track) {
-        return stays(visits(track));
+        Track thin = Sampler.thin(track, SAMPLING);
+        return stays(track, thin, visits(thin));
     }
 
-    private static List<Stay> stays(List<Visit> visits) {
+    static List<Stay> stays(Track track, Track thin, List<Visit> visits) {
         List<Visit> joined = new ArrayList<>();
         for (Visit visit : visits) {
-            if (!joined.isEmpty() && isSame(joined.getLast(), visit)) {
+            if (!joined.isEmpty() && isSame(joined.getLast(), visit, track)) {
                 joined.add(joined.removeLast().until(visit));
             } else {
                 joined.add(visit);
             }
         }
-        return joined.stream()
+        return Strolls.merge(track, thin, joined).stream()
                 .filter(v -> v.end() - v.start() >= SHORTEST)
-                .map(Places::stay)
+                .map(visit -> stay(visit, track))
                 .toList();
     }
 
-    private static boolean isSame(Visit before, Visit visit) {
+    private static boolean isSame(Visit before, Visit visit, Track track) {
         long away = before.spot() == visit.spot() ? AWAY_FROM_SPOT : AWAY_FROM_PLACE;
-        return before.spot().place() == visit.spot().place() && visit.start() - before.end() < away;
+        return before.spot().place() == visit.spot().place()
+                && visit.start() - before.end() < away
+                && !Excursions.isRecorded(track, before.end(), visit.start());
     }
 
-    private static Stay stay(Visit visit) {
+    private static Stay stay(Visit visit, Track track) {
         Place place = visit.spot().place();
         return new Stay(
                 visit.start(),
                 visit.end(),
                 Metres.longitude(place.lon()),
                 (int) Math.round(place.lat()),
-                visit.fixes());
+                track.firstFrom(visit.end() + 1) - track.firstFrom(visit.start()));
     }
 }

@@ -20,6 +20,7 @@ final class RunFinder {
     private static final double PAUSE = 7200;
 
     private final Track track;
+    private final double shortest;
     private final List<Run> runs = new ArrayList<>();
     private double weight;
     private double lon;
@@ -29,12 +30,18 @@ final class RunFinder {
 
     private boolean isRestLong;
 
-    private RunFinder(Track track) {
+    private RunFinder(Track track, double shortest) {
         this.track = track;
+        this.shortest = shortest;
     }
 
     static List<Run> find(Track track) {
-        RunFinder finder = new RunFinder(track);
+        return find(track, SHORTEST);
+    }
+
+    /** The runs that last at least so many seconds. */
+    static List<Run> find(Track track, double shortest) {
+        RunFinder finder = new RunFinder(track, shortest);
         int next = 0;
         while (next < track.size()) {
             next = finder.isUsable(next) ? finder.follow(next) : next + 1;
@@ -59,7 +66,8 @@ final class RunFinder {
             if (!isUsable(i)) {
                 continue;
             }
-            if (track.metresTo(i, lon, lat) <= 35 + Math.min(45, 0.85 * track.sigma(i))) {
+            if (track.metresTo(i, lon, lat) <= 35 + Math.min(45, 0.85 * Decoder.likelySigma(track.sigma(i)))
+                    && track.seconds(Math.max(last, lastRepeated), i) <= Track.SILENCE) {
                 if (track.isRepeated(i) && !isAtRest(i)) {
                     lastRepeated = i;
                 } else {
@@ -74,7 +82,7 @@ final class RunFinder {
             }
         }
         long end = outlier < 0 ? track.time(last) : end(last, outlier);
-        if (end - track.time(first) >= SHORTEST * 1000) {
+        if (end - track.time(first) >= shortest * 1000) {
             runs.add(new Run(track.time(first), end, lon, lat));
         }
         return Math.max(last, lastRepeated) + 1;
@@ -83,7 +91,7 @@ final class RunFinder {
     /** When a device must have left to be at the next fix in time. */
     private long end(int last, int next) {
         double away = track.metresTo(next, lon, lat);
-        if (Boundaries.isUnknown(track.seconds(last, next), away)) {
+        if (track.seconds(last, next) > Track.SILENCE || Silence.isGap(track, next, away)) {
             return track.time(last);
         }
         return Math.max(track.time(last), track.time(next) - Math.round(1000 * Metres.usualSeconds(away)));
@@ -107,7 +115,8 @@ final class RunFinder {
     }
 
     private void add(int fix) {
-        double w = 1 / (track.sigma(fix) * track.sigma(fix));
+        double sigma = Decoder.likelySigma(track.sigma(fix));
+        double w = 1 / (sigma * sigma);
         weight += w;
         lon += (weight == w ? track.lon(fix) - lon : Metres.turn(lon, track.lon(fix))) * w / weight;
         lat += (track.lat(fix) - lat) * w / weight;

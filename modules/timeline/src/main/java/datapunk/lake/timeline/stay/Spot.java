@@ -1,9 +1,14 @@
 package datapunk.lake.timeline.stay;
 
+import datapunk.lake.model.Fix;
 import datapunk.lake.timeline.track.Metres;
+import java.util.List;
 
 /** A spot at which a person stayed, learned from runs. */
 final class Spot {
+    /** A shorter visit counts less for the position: some of its points are from the way there. */
+    private static final double FULL_WEIGHT_SECONDS = 1200;
+
     private double lon;
     private double lat;
     private final double cos;
@@ -11,6 +16,7 @@ final class Spot {
     private double seconds;
     private double squares;
     private int runs;
+    private int days;
     private double rarity;
     private Place place;
 
@@ -22,10 +28,11 @@ final class Spot {
     }
 
     /** A spot that was learned earlier. Positions are 1e-7 degrees. */
-    Spot(double lon, double lat, double rarity, Place place) {
+    Spot(double lon, double lat, double rarity, int days, Place place) {
         this.lon = lon;
         this.lat = lat;
         this.rarity = rarity;
+        this.days = days;
         this.place = place;
         cos = Math.cos(Math.toRadians(lat / 1e7));
     }
@@ -39,6 +46,36 @@ final class Spot {
         squares += away * away;
         runs++;
         place = new Place(lon, lat, seconds);
+    }
+
+    /** Moves this spot to the mean of its visits, which are in order, and counts them instead of its runs. */
+    void refine(List<Visit> visits) {
+        double east = 0;
+        double north = 0;
+        double weights = 0;
+        seconds = 0;
+        for (Visit visit : visits) {
+            Centre centre = visit.centre();
+            double visitWeight = centre.weight() * Math.min(1, visit.seconds() / FULL_WEIGHT_SECONDS);
+            east += visitWeight * Metres.turn(lon, centre.lon());
+            north += visitWeight * (centre.lat() - lat);
+            weights += visitWeight;
+            seconds += visit.seconds();
+        }
+        if (weights > 0) {
+            lon += east / weights;
+            lat += north / weights;
+        }
+        days = (int) visits.stream()
+                .mapToLong(visit -> Math.floorDiv(visit.start(), Fix.DAY))
+                .distinct()
+                .count();
+        place = new Place(lon, lat, Math.max(1, seconds));
+    }
+
+    /** On how many days somebody came here; 0 for a spot that is new. */
+    int days() {
+        return days;
     }
 
     /** Compares this spot with the one beside it that has most runs. */

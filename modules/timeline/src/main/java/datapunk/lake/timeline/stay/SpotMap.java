@@ -50,6 +50,22 @@ final class SpotMap {
         return kept;
     }
 
+    /** The spots that were visited, each moved to the mean of its visits. This map must not be used afterwards. */
+    SpotMap refined(List<Visit> visits) {
+        Map<Spot, List<Visit>> bySpot = new HashMap<>();
+        visits.forEach(visit ->
+                bySpot.computeIfAbsent(visit.spot(), _ -> new ArrayList<>()).add(visit));
+        SpotMap refined = new SpotMap();
+        for (Spot spot : spots) {
+            List<Visit> own = bySpot.get(spot);
+            if (own != null) {
+                spot.refine(own);
+                refined.add(spot);
+            }
+        }
+        return refined;
+    }
+
     /** All spots, in the order in which they were added. */
     List<Spot> spots() {
         return spots;

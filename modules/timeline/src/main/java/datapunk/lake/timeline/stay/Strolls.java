@@ -1,0 +1,140 @@
+package datapunk.lake.timeline.stay;
+
+import datapunk.lake.timeline.track.Track;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Finds visits to a zoo, a park or an airport: many short stops at unfamiliar spots, a short walk apart. They are one
+ * stay, not a dozen. Errands are different, because their shops are visited on other days too.
+ */
+final class Strolls {
+    /** A spot that was visited on more days is a place of its own. */
+    private static final int UNFAMILIAR_DAYS = 2;
+    /** So is one at which somebody stayed longer, seconds. */
+    private static final double LONGEST_STOP = 2700;
+
+    private static final int LEAST_STOPS = 3;
+    /** At least one stop is shorter than this, seconds. */
+    private static final double BRIEF_STOP = 840;
+
+    private static final double SHORTEST_STOP = 170;
+    private static final double LEAST_SECONDS = 1800;
+    private static final double LEAST_RESTING_SHARE = 0.3;
+    private static final double LONGEST_WALK_SECONDS = 1500;
+    private static final double WALKING_SPEED = 1.8;
+    private static final double LARGEST_RADIUS = 600;
+    /** Each metre of radius must be paid for by this many seconds of the visit. */
+    private static final double SECONDS_PER_METRE = 7;
+
+    private final Track track;
+    private final List<Visit> visits;
+    private final List<Visit> strolls = new ArrayList<>();
+
+    private Strolls(Track track, List<Visit> visits) {
+        this.track = track;
+        this.visits = visits;
+    }
+
+    /** The visits in order, with one for each stroll instead of its parts. */
+    static List<Visit> merge(Track track, Track thin, List<Visit> visits) {
+        Strolls finder = new Strolls(track, visits);
+        finder.find(thin);
+        List<Visit> merged = new ArrayList<>(visits);
+        for (Visit stroll : finder.strolls) {
+            merged.removeIf(visit -> visit.start() < stroll.end() && visit.end() > stroll.start());
+        }
+        merged.addAll(finder.strolls);
+        merged.sort(Comparator.comparingLong(Visit::start));
+        return merged;
+    }
+
+    private void find(Track thin) {
+        List<Run> stops = new ArrayList<>();
+        int next = 0;
+        boolean isInterrupted = false;
+        for (Run run : RunFinder.find(thin, SHORTEST_STOP)) {
+            boolean isOwnPlace = run.seconds() > LONGEST_STOP;
+            while (next < visits.size() && visits.get(next).end() <= run.start()) {
+                isInterrupted |= isOwnPlace(visits.get(next++));
+            }
+            for (int i = next; i < visits.size() && visits.get(i).start() < run.end(); i++) {
+                isOwnPlace |= isOwnPlace(visits.get(i));
+            }
+            if (isOwnPlace || isInterrupted || (!stops.isEmpty() && !isWalk(stops.getLast(), run))) {
+                choose(stops);
+                stops.clear();
+            }
+            isInterrupted = false;
+            if (!isOwnPlace) {
+                stops.add(run);
+            }
+        }
+        choose(stops);
+    }
+
+    private static boolean isOwnPlace(Visit visit) {
+        return visit.seconds() > LONGEST_STOP || (visit.spot().days() > UNFAMILIAR_DAYS && visit.seconds() >= 600);
+    }
+
+    private boolean isWalk(Run from, Run to) {
+        double seconds = (to.start() - from.end()) / 1000.0;
+        return seconds <= LONGEST_WALK_SECONDS
+                && from.metresTo(to) <= WALKING_SPEED * (seconds + 120)
+                && !Excursions.isRecorded(track, from.end(), to.start());
+    }
+
+    /** Takes the best window of consecutive stops, then looks for more before and after it. */
+    private void choose(List<Run> stops) {
+        int bestFirst = 0;
+        int bestEnd = 0;
+        double best = 0;
+        for (int first = 0; first < stops.size(); first++) {
+            double diameter = 0;
+            for (int last = first + 1; last < stops.size() && diameter <= 2 * LARGEST_RADIUS; last++) {
+                for (int i = first; i < last; i++) {
+                    diameter = Math.max(diameter, stops.get(i).metresTo(stops.get(last)));
+                }
+                List<Run> window = stops.subList(first, last + 1);
+                double score = seconds(window) - SECONDS_PER_METRE * diameter / 2;
+                if (score > best && diameter <= 2 * LARGEST_RADIUS && isStroll(window)) {
+                    best = score;
+                    bestFirst = first;
+                    bestEnd = last + 1;
+                }
+            }
+        }
+        if (best > 0) {
+            add(stops.subList(bestFirst, bestEnd));
+            choose(stops.subList(0, bestFirst));
+            choose(stops.subList(bestEnd, stops.size()));
+        }
+    }
+
+    private static double seconds(List<Run> window) {
+        return (window.getLast().end() - window.getFirst().start()) / 1000.0;
+    }
+
+    private static boolean isStroll(List<Run> window) {
+        return window.size() >= LEAST_STOPS
+                && seconds(window) >= LEAST_SECONDS
+                && window.stream().anyMatch(run -> run.seconds() < BRIEF_STOP)
+                && window.stream().mapToDouble(Run::seconds).sum() >= LEAST_RESTING_SHARE * seconds(window);
+    }
+
+    private void add(List<Run> window) {
+        Spot middle = new Spot(window.getFirst());
+        window.forEach(run -> middle.add(run, 1));
+        long start = window.getFirst().start();
+        long end = window.getLast().end();
+        for (Visit visit : visits) {
+            if (visit.start() < window.getLast().end()
+                    && visit.end() > window.getFirst().start()) {
+                start = Math.min(start, visit.start());
+                end = Math.max(end, visit.end());
+            }
+        }
+        strolls.add(new Visit(middle, start, end, new Centre(middle.lon(), middle.lat(), 0)));
+    }
+}
