@@ -2,6 +2,7 @@ package datapunk.lake.bench;
 
 import datapunk.lake.bench.cache.CacheBench;
 import datapunk.lake.bench.formats.FormatsBench;
+import datapunk.lake.bench.timeline.ModesBench;
 import datapunk.lake.bench.timeline.TimelineBench;
 import datapunk.lake.bench.web.WebBench;
 import picocli.CommandLine;
@@ -22,6 +23,7 @@ import picocli.CommandLine.Command;
             LargeBench.class,
             FormatsBench.class,
             TimelineBench.class,
+            ModesBench.class,
             CacheBench.class,
             WebBench.class
         })

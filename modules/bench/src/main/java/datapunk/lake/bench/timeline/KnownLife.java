@@ -5,6 +5,7 @@ import datapunk.lake.timeline.track.Track;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * What a person really did, and what their devices recorded of it.
@@ -15,6 +16,11 @@ import java.util.Set;
  * @param devices the fixes of each device
  */
 record KnownLife(String name, List<KnownStay> stays, List<KnownMove> moves, Map<Long, Track> devices) {
+
+    /** This life with only some of its moves labelled. */
+    KnownLife only(Predicate<KnownMove> kept) {
+        return new KnownLife(name, stays, moves.stream().filter(kept).toList(), devices);
+    }
 
     /**
      * A stay. Times are UTC milliseconds, positions degrees.

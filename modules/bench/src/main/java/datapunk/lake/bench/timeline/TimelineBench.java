@@ -5,6 +5,7 @@ import datapunk.lake.sample.life.LifeGenerator;
 import datapunk.lake.sample.people.Person;
 import datapunk.lake.timeline.Habits;
 import datapunk.lake.timeline.Timeline;
+import datapunk.lake.timeline.move.ModeModel;
 import datapunk.lake.timeline.stated.Statements;
 import datapunk.lake.timeline.track.DeviceDay;
 import datapunk.lake.timeline.track.PersonalDevice;
@@ -94,10 +95,20 @@ public final class TimelineBench implements Callable<Integer> {
     }
 
     static Timeline workOut(KnownLife life, Gazetteer gazetteer) {
+        return workOut(life, gazetteer, ModeModel.bundled());
+    }
+
+    static Timeline workOut(KnownLife life, Gazetteer gazetteer, ModeModel model) {
+        Track track = track(life);
+        Habits habits = Habits.learn(List.of(track), List.of(), gazetteer, model);
+        return Timeline.of(track, Statements.NONE, List.of(), habits, gazetteer);
+    }
+
+    /** The points of the device that the person carried. */
+    static Track track(KnownLife life) {
         List<DeviceDay> days = new ArrayList<>();
         life.devices().forEach((device, track) -> days.addAll(DeviceDay.of(device, track)));
-        Track track = PersonalDevice.choose(days).track(life.devices());
-        return Timeline.of(track, Statements.NONE, List.of(), Habits.learn(List.of(track), gazetteer), gazetteer);
+        return PersonalDevice.choose(days).track(life.devices());
     }
 
     private Stream<KnownLife> all() throws IOException {
@@ -121,7 +132,9 @@ public final class TimelineBench implements Callable<Integer> {
                 s.boundary(),
                 s.modes(),
                 s.distance(),
-                s.countries(), s.coverage().untoldShare(), s.coverage().stayShare());
+                s.countries(),
+                s.coverage().untoldShare(),
+                s.coverage().stayShare());
     }
 
     private static JsonObject summary(List<Score> scores) {
@@ -141,12 +154,24 @@ public final class TimelineBench implements Callable<Integer> {
                 .put("mode_accuracy_recorded", mean(scores, s -> s.coverage().modeAccuracy()))
                 .put("untold_share", mean(scores, s -> s.coverage().untoldShare()))
                 .put("travel_as_stay_share", mean(scores, s -> s.coverage().stayShare()))
-                .put("invented_flights", scores.stream().mapToInt(s -> s.coverage().inventedFlights()).sum())
-                .put("moves_through_gaps", scores.stream().mapToInt(s -> s.coverage().movesThroughGaps()).sum());
+                .put(
+                        "invented_flights",
+                        scores.stream()
+                                .mapToInt(s -> s.coverage().inventedFlights())
+                                .sum())
+                .put(
+                        "moves_through_gaps",
+                        scores.stream()
+                                .mapToInt(s -> s.coverage().movesThroughGaps())
+                                .sum());
     }
 
     private static double mean(List<Score> scores, ToDoubleFunction<Score> value) {
-        return rounded(scores.stream().mapToDouble(value).filter(Double::isFinite).average().orElse(0));
+        return rounded(scores.stream()
+                .mapToDouble(value)
+                .filter(Double::isFinite)
+                .average()
+                .orElse(0));
     }
 
     private static double rounded(double value) {
