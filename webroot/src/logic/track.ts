@@ -17,7 +17,7 @@ export interface Track {
 /** How many points the rest of a line may be shortened to. */
 const MOST = 20_000
 
-/** The points of a day, in order of time. Nobody knows by which means one moved. @param others sources that are not the person's @param ignored runs of outliers */
+/** The points of a day, in order of time. Nobody knows by which means one moved. @param others sources that are not the person's */
 export function trackOf(day: Pick<Day, 'fixes'>, others: string[], outliers: Outlier[] = []): Track {
   const column = (name: string) => day.fixes.columns.indexOf(name)
   const [t, x, y] = [column('time'), column('lon'), column('lat')]
@@ -25,12 +25,10 @@ export function trackOf(day: Pick<Day, 'fixes'>, others: string[], outliers: Out
   const runs = outliers.map((run) => [Date.parse(run.start), Date.parse(run.end)] as const)
   const isIgnored = (time: number) => runs.some(([start, end]) => time >= start && time <= end)
   const rows = day.fixes.rows.filter((row) => !others.includes(String(row[source])) && !isIgnored(Number(row[t])))
-  const runs = ignored.map((run) => [Date.parse(run.start), Date.parse(run.end)] as const)
   const every = Math.ceil(rows.length / MOST)
   const all = rows
     .filter((_, i) => i % every === 0)
     .map((row) => ({ time: new Date(row[t] as string | number).getTime(), at: [Number(row[x]), Number(row[y])] as LonLat }))
-    .filter((p) => !runs.some(([first, last]) => first <= p.time && p.time <= last))
     .sort((a, b) => a.time - b.time)
   const start = all[0]?.time ?? 0
   const path = all.map((p) => p.at)

@@ -2,7 +2,6 @@
   import CalendarIcon from '@lucide/svelte/icons/calendar'
   import { untrack } from 'svelte'
   import { outliers } from '../api/edits'
-  import { outliers } from '../api/edits'
   import * as api from '../api/lake'
   import { type Device, devices as recorders } from '../api/settings'
   import type { DiaryDay, Entry, UnassignedDay } from '../api/types'
