@@ -75,12 +75,19 @@ public record Timeline(List<Stay> stays, List<Move> moves, Map<UUID, Rule> rules
                         .toList(),
                 moves.stream()
                         .filter(m -> isIn(m.start(), m.end(), from, to))
-                        .map(m -> m.during(Math.max(from, m.start()), Math.min(to, m.end())))
+                        .map(m -> clip(m, Math.max(from, m.start()), Math.min(to, m.end())))
                         .toList(),
                 rules,
                 outliers.stream()
                         .filter(o -> o.start() >= from && o.start() < to)
                         .toList());
+    }
+
+    /** A move that loses time loses distance in proportion, so that it gets no faster. */
+    private static Move clip(Move move, long start, long end) {
+        return start == move.start() && end == move.end()
+                ? move
+                : move.during(start, end).ofLength((int) (move.metres() * (end - start) / (move.end() - move.start())));
     }
 
     private static boolean isIn(long start, long end, long from, long to) {

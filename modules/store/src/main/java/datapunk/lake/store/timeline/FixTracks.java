@@ -28,8 +28,7 @@ import java.util.stream.Collectors;
 
 /** Reads the fixes of an account as tracks, only the columns that they need. */
 final class FixTracks {
-    private static final String COLUMNS =
-            "b.day,b.part::int,b.t,b.lon,b.lat,b.accuracy,b.speed,b.method,b.device,b.samples";
+    private static final String COLUMNS = "b.day,b.part::int,b.t,b.lon,b.lat,b.accuracy,b.speed,b.method,b.device";
     private static final double PER_METRE = 1000;
 
     private final Connection connection;
@@ -44,15 +43,15 @@ final class FixTracks {
         this.shard = shard;
     }
 
-    /** The fixes of some days of a stream, by device. */
+    /** The fixes of some days of a stream, by device, without detected activities. */
     Map<Long, Track> byDevice(long stream, Collection<Integer> days) throws SQLException {
         Map<Long, Track> tracks = new HashMap<>();
         String list = days.stream().map(String::valueOf).collect(Collectors.joining(","));
         var hidden = new HiddenFixes(connection, shard, Collections.min(days), Collections.max(days) + 1);
         CopyReader.read(
                 connection,
-                "select " + COLUMNS + " from block b where b.shard_key = " + shard + " and b.stream = " + stream
-                        + " and b.day = any ('{" + list + "}'::int[]) order by b.day, b.part",
+                "select " + COLUMNS + ",null::bytea from block b where b.shard_key = " + shard + " and b.stream = "
+                        + stream + " and b.day = any ('{" + list + "}'::int[]) order by b.day, b.part",
                 row -> {
                     Block block = Block.read(row);
                     BitSet skipped = hidden.in(stream, block.day, block.part, block.times);
@@ -78,7 +77,7 @@ final class FixTracks {
         CopyReader.read(
                 connection,
                 "select d.role,d.stream,d.device," + COLUMNS
-                        + " from device_day d join block b on b.shard_key = d.shard_key"
+                        + ",b.samples from device_day d join block b on b.shard_key = d.shard_key"
                         + " and b.stream = d.stream and b.day = d.day where (d.own or d.fills) and d.shard_key = "
                         + shard + " and d.day >= " + Math.floorDiv(from, Fix.DAY) + " and d.day < " + endDay
                         + " order by b.day, b.part",

@@ -9,7 +9,7 @@ import java.util.Optional;
 /** What was learned from all days of a person, as it is kept. */
 record HabitsRow(Connection connection, int shard) {
     Optional<Habits> known() throws SQLException {
-        try (var s = connection.prepareStatement("select habits from timeline where shard_key = ? and habits <> ''")) {
+        try (var s = connection.prepareStatement("select habits from timeline where shard_key = ?")) {
             s.setInt(1, shard);
             try (var found = s.executeQuery()) {
                 return found.next()

@@ -14,6 +14,3 @@ alter table device_day
     add column lat_last  int         not null default 0,
     add column role      int         not null default 0;
 update device_day set role = 1 where fills;
-
--- Their format has changed. Empty habits are learned again when they are first needed.
-update timeline set habits = '';

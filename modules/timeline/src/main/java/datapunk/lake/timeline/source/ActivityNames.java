@@ -42,6 +42,7 @@ public final class ActivityNames {
             new Mode("run", "\\b(trail)?run(ning)?\\b|\\bjog|lauf(en)?\\b|course à pied|carrera|corsa|corrida|hardlo"),
             new Mode("hiking", "\\bhik(e|ing)|\\btrekking$|backpacking|mountaineering|wander|randonn|senderismo"),
             new Mode("walk", "walk|on foot|pedestrian|\\bgehen|spazier|\\bmarche|camina|cammina|wandel"),
+            new Mode("e_bike", "\\b(e ?(mountain )?bik|e ?mtb|pedelec)"),
             new Mode("cycle", "cycl|bik(e|ing)|\\b(ride|mtb|vtt|rad)\\b|radfahr|fahrrad|rennrad|vélo|cicl|fiets"));
 
     private ActivityNames() {}
