@@ -54,7 +54,7 @@ public record Timeline(List<Stay> stays, List<Move> moves, Map<UUID, Rule> rules
         var preferences = Preferences.of(habits.model(), habits.modes(), habits.routes(), corrections);
         var finder = new MoveFinder(track, cleaned.track(), gazetteer, preferences);
         var merger = new MoveMerger(cleaned.track(), finder, stated.moves());
-        List<Stay> stays = Corrector.stays(merger.makeRoom(merged.stays()), corrections);
+        List<Stay> stays = Corrector.stays(merger.makeRoom(merged.stays()), corrections, habits.places());
         List<Move> moves = finder.around(stays, merger.moves(stays));
         Map<UUID, Rule> rules = new HashMap<>(merged.rules());
         rules.putAll(merger.rules());

@@ -3014,9 +3014,11 @@ components:
               text: {type: string, description: The reason in one English sentence.}
         next: {$ref: '#/components/schemas/Next'}
         generation: {$ref: '#/components/schemas/WorkedOut'}
-    MoveEndPoint:
+    CorrectionPosition:
       type: object
-      description: Of an added move. Default is the position of the stay or move next to it, at most 24 hours away.
+      description: |
+        `from` and `to` of `add-move` default to the stay or move next to it, at most 24 hours away. `place` of
+        `retime-stay` is optional, and keeps the stay if it is no longer detected.
       examples:
         - {"lon": 12.4921, "lat": 55.6867}
       required: [lon, lat]
@@ -3064,8 +3066,14 @@ components:
           properties:
             start: {type: string, format: date-time}
             end: {type: string, format: date-time}
-        from: {$ref: '#/components/schemas/MoveEndPoint'}
-        to: {$ref: '#/components/schemas/MoveEndPoint'}
+        radius:
+          type: integer
+          minimum: 100
+          maximum: 1000
+          description: Optional for `name-place`, in metres. Beyond 100 it only names a place that you have not named.
+        place: {$ref: '#/components/schemas/CorrectionPosition'}
+        from: {$ref: '#/components/schemas/CorrectionPosition'}
+        to: {$ref: '#/components/schemas/CorrectionPosition'}
         metres: {type: number, minimum: 1, maximum: 80000000, description: Of an added move. Default is the straight line.}
         points:
           type: array

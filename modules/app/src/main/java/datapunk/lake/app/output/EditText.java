@@ -8,14 +8,32 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Corrections, notes and outliers as lines of text, from the JSON of the API. */
 public final class EditText {
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);
-    private static final Set<String> UNLISTED = Set.of("kind", "within", "subject");
+    private static final List<String> FIELDS = List.of(
+            "at",
+            "start",
+            "end",
+            "first",
+            "last",
+            "date",
+            "first_day",
+            "last_day",
+            "mode",
+            "lat",
+            "lon",
+            "from",
+            "to",
+            "metres",
+            "source",
+            "device",
+            "payload",
+            "points",
+            "name",
+            "text");
     private static final int VALUE_WIDTH = 40;
     private static final int MOST_OUTLIERS = 10;
 
@@ -33,23 +51,22 @@ public final class EditText {
                             .formatted(
                                     made.getString("id"),
                                     correction.getString("kind"),
-                                    correction.stream()
-                                            .filter(field -> !UNLISTED.contains(field.getKey()))
-                                            .map(EditText::field)
+                                    FIELDS.stream()
+                                            .filter(correction::containsKey)
+                                            .map(name -> field(name, correction.getValue(name)))
                                             .collect(Collectors.joining(", ")));
                 })
                 .toList();
     }
 
-    private static String field(Map.Entry<String, Object> field) {
-        return switch (field.getValue()) {
+    private static String field(String name, Object value) {
+        return switch (value) {
             case JsonArray points ->
                 TextFormat.number(points.size(), "point") + " from "
                         + points.getJsonObject(0).getString("time");
-            case JsonObject at -> field.getKey() + " " + at.getDouble("lat") + "," + at.getDouble("lon");
+            case JsonObject at -> name + " " + at.getDouble("lat") + "," + at.getDouble("lon");
             case String text when text.isEmpty() -> "deleted";
-            case Object value ->
-                field.getKey() + " " + TextFormat.line(value.toString().replaceAll("\\s+", " "), VALUE_WIDTH);
+            default -> name + " " + TextFormat.line(value.toString().replaceAll("\\s+", " "), VALUE_WIDTH);
         };
     }
 

@@ -13,8 +13,15 @@ import java.util.OptionalLong;
  */
 public sealed interface Correction {
 
-    /** What a place is called. */
-    record NamePlace(int lon, int lat, String name) implements Correction {}
+    /** What a place is called. @param radius metres up to which the name looks for a place that has none */
+    record NamePlace(int lon, int lat, String name, int radius) implements Correction {
+        /** The centre of a place may move this many metres and keep its name. */
+        public static final int RADIUS = 100;
+
+        public NamePlace(int lon, int lat, String name) {
+            this(lon, lat, name, RADIUS);
+        }
+    }
 
     /** A stay was at another place. */
     record MoveStay(long at, int lon, int lat, Optional<Span> within) implements Correction {
@@ -23,10 +30,11 @@ public sealed interface Correction {
         }
     }
 
-    /** A stay began and ended at other times. */
-    record RetimeStay(long at, long start, long end, Optional<Span> within) implements Correction {
+    /** A stay began and ended at other times. @param place where it was, in case it is no longer detected */
+    record RetimeStay(long at, long start, long end, Optional<Span> within, Optional<Position> place)
+            implements Correction {
         public RetimeStay(long at, long start, long end) {
-            this(at, start, end, Optional.empty());
+            this(at, start, end, Optional.empty(), Optional.empty());
         }
     }
 

@@ -44,3 +44,31 @@ set value = c.value || jsonb_build_object('within', jsonb_build_object(
         'end', to_char(least(s.t_end, '2100-12-31Z') at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"')))
 from spans s
 where c.shard_key = s.shard_key and c.id = s.id and c.at >= '1900-01-01Z' and c.at < '2100-12-31Z';
+
+-- A retimed stay is one that the user vouches for, also if the new algorithm does not detect it.
+update correction c
+set value = c.value || jsonb_build_object('place', jsonb_build_object('lon', s.lon / 1e7::float8, 'lat', s.lat / 1e7::float8))
+from stay s
+where c.value ->> 'kind' = 'retime-stay' and s.shard_key = c.shard_key and s.corrected
+  and s.t_start <= c.at and s.t_end > c.at;
+
+-- The new algorithm makes one place of a campus or a park, whose centre can be far from that of a named part. A name
+-- may follow it, unless its place was minor beside a neighbour: the kiosk must not give its name to the home next door.
+with near as (
+    select c.shard_key, c.id, p.minutes,
+           111195 * (point(p.lon / 1e7 * cosd(p.lat / 1e7), p.lat / 1e7)
+                     <-> point((c.value ->> 'lon')::float8 * cosd(p.lat / 1e7), (c.value ->> 'lat')::float8)) as metres
+    from correction c
+    join place p on p.shard_key = c.shard_key and abs(p.lat / 1e7 - (c.value ->> 'lat')::float8) < 0.003
+    where c.value ->> 'kind' = 'name-place'
+), major as (
+    select shard_key, id
+    from near
+    where metres <= 300
+    group by shard_key, id
+    having min(metres) <= 100 and 4::bigint * (array_agg(minutes order by metres))[1] >= max(minutes)
+)
+update correction c
+set value = c.value || '{"radius": 300}'
+from major m
+where c.shard_key = m.shard_key and c.id = m.id;

@@ -79,7 +79,7 @@ public final class AddedMoves {
                             straight / 1000.0));
         }
         double kmh = metres * 3600.0 / (move.end() - move.start());
-        int limit = limit(TravelMode.ofCode(move.mode()));
+        int limit = TravelMode.ofCode(move.mode()).speedLimit();
         if (kmh > limit) {
             throw new Refused(
                     "move-too-fast",
@@ -93,19 +93,6 @@ public final class AddedMoves {
         }
         return new AddMove(
                 move.start(), move.end(), move.mode(), Optional.of(from), Optional.of(to), OptionalInt.of(metres));
-    }
-
-    private static int limit(TravelMode mode) {
-        return switch (mode) {
-            case WALK -> 15;
-            case RUN -> 30;
-            case CYCLE -> 60;
-            case FERRY -> 100;
-            case BUS -> 160;
-            case CAR -> 220;
-            case TRAIN -> 400;
-            case PLANE -> 1300;
-        };
     }
 
     private static Optional<Position> neighbour(List<Stay> stays, List<Move> moves, long time, boolean isBefore) {

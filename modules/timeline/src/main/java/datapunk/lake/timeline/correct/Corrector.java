@@ -18,6 +18,7 @@ import datapunk.lake.model.correction.Correction.SetNote;
 import datapunk.lake.model.correction.Correction.Span;
 import datapunk.lake.model.correction.Correction.SplitStay;
 import datapunk.lake.timeline.move.Move;
+import datapunk.lake.timeline.stay.Places;
 import datapunk.lake.timeline.stay.Stay;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,9 @@ public final class Corrector {
     /** How far a boundary may shift past a correction's moment. Less than half of the shortest stay. */
     private static final long TOLERANCE = 240_000;
 
+    /** How far the centre of a place may have moved since a correction, in metres. */
+    private static final double SAME_PLACE = 40;
+
     private final List<Stay> stays;
 
     private Corrector(List<Stay> stays) {
@@ -47,6 +51,16 @@ public final class Corrector {
         return List.copyOf(corrector.stays);
     }
 
+    /**
+     * The same, with each corrected stay at the centre of the known place that it is at. A correction holds the centre as
+     * it was then, and would otherwise make a second place beside it.
+     */
+    public static List<Stay> stays(List<Stay> stays, List<Correction> corrections, Places places) {
+        return stays(stays, corrections).stream()
+                .map(stay -> stay.isCorrected() ? places.snapped(stay, SAME_PLACE) : stay)
+                .toList();
+    }
+
     /** The corrected moves, in order. */
     public static List<Move> moves(List<Move> moves, List<Correction> corrections) {
         return MoveCorrector.apply(moves, corrections);
@@ -56,7 +70,7 @@ public final class Corrector {
         switch (correction) {
             case MoveStay move -> relocate(move);
             case RetimeStay retime -> retime(retime);
-            case MergeStays(long first, long last) -> merge(nearest(first), nearest(last));
+            case MergeStays(long first, long last) -> merge(first, last);
             case SplitStay(long at) -> {
                 int i = indexOf(at);
                 if (i >= 0 && stays.get(i).start() < at) {
@@ -87,15 +101,14 @@ public final class Corrector {
     private void retime(RetimeStay retime) {
         List<Stay> targets = targets(retime.at(), retime.within());
         int i = nearest(retime.at());
-        if (i >= 0) {
-            Stay stay = stays.get(i);
-            if (targets.isEmpty()) {
-                // The stay has been joined with a neighbour, which keeps its own time.
-                retime.within().ifPresent(span -> clear(span.start(), span.end(), REST));
-            }
+        Optional<Stay> known = retime.place()
+                .filter(_ -> targets.isEmpty())
+                .map(place -> new Stay(retime.start(), retime.end(), place.lon(), place.lat(), 0))
+                .or(() -> i < 0 ? Optional.empty() : Optional.of(stays.get(i)));
+        known.ifPresent(stay -> {
             stays.removeAll(targets);
             insert(Stay.corrected(retime.start(), retime.end(), stay.lon(), stay.lat(), stay));
-        }
+        });
     }
 
     /**
@@ -149,8 +162,17 @@ public final class Corrector {
         return -1;
     }
 
-    private void merge(int first, int last) {
-        if (first < 0 || last <= first) {
+    /** If the first or last stay is no longer detected, those between the two moments are still merged. */
+    private void merge(long from, long to) {
+        int first = nearest(from);
+        int last = nearest(to);
+        first = first >= 0
+                ? first
+                : (int) stays.stream().filter(s -> s.start() < from).count();
+        last = last >= 0
+                ? last
+                : (int) stays.stream().filter(s -> s.start() < to).count() - 1;
+        if (last <= first) {
             return;
         }
         List<Stay> merged = stays.subList(first, last + 1);

@@ -26,7 +26,7 @@ final class MoveSlices {
                 end,
                 move.mode(),
                 (int) Math.round(move.metres() * share),
-                (int) Math.round(move.fixes() * timeShare),
+                (int) Math.ceil(move.fixes() * timeShare),
                 move.isCorrected(),
                 path,
                 move.detail());

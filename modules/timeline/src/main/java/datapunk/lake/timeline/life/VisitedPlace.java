@@ -40,8 +40,6 @@ public record VisitedPlace(
         boolean isNamed,
         String address) {
     private static final int LEAST_DAYS_AT_HOME = 30;
-    /** The middle of a place may move so far when it is worked out again, metres. */
-    private static final double SAME_PLACE = 100;
 
     /** What a source calls a place. @param address empty if it does not say */
     public record StatedName(String name, String address) {}
@@ -61,18 +59,31 @@ public record VisitedPlace(
         return found;
     }
 
-    /** The same places, called as the person calls them; the last name counts. */
+    /**
+     * The same places, called as the person calls them; the last name counts. A name without a place close by goes to the
+     * nearest one within its radius that the user has not named.
+     */
     public static List<VisitedPlace> named(List<VisitedPlace> places, List<Correction> corrections) {
-        List<VisitedPlace> named = new ArrayList<>(places);
+        Map<VisitedPlace, String> names = new HashMap<>();
+        List<NamePlace> unplaced = new ArrayList<>();
         for (Correction correction : corrections) {
-            if (correction instanceof NamePlace(int lon, int lat, String name)) {
-                named.stream()
-                        .filter(p -> p.metresTo(lon, lat) <= SAME_PLACE)
-                        .min(Comparator.comparingDouble(p -> p.metresTo(lon, lat)))
-                        .ifPresent(p -> named.set(named.indexOf(p), p.named(name)));
+            if (correction instanceof NamePlace name) {
+                nearest(places, name, NamePlace.RADIUS)
+                        .ifPresentOrElse(p -> names.put(p, name.name()), () -> unplaced.add(name));
             }
         }
-        return named;
+        List<VisitedPlace> free =
+                places.stream().filter(p -> !names.containsKey(p)).toList();
+        unplaced.forEach(name -> nearest(free, name, name.radius()).ifPresent(p -> names.put(p, name.name())));
+        return places.stream()
+                .map(p -> Optional.ofNullable(names.get(p)).map(p::named).orElse(p))
+                .toList();
+    }
+
+    private static Optional<VisitedPlace> nearest(List<VisitedPlace> places, NamePlace name, int radius) {
+        return places.stream()
+                .filter(p -> p.metresTo(name.lon(), name.lat()) <= radius)
+                .min(Comparator.comparingDouble(p -> p.metresTo(name.lon(), name.lat())));
     }
 
     private double metresTo(int toLon, int toLat) {

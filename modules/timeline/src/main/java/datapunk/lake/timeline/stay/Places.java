@@ -80,6 +80,19 @@ public final class Places {
                 false);
     }
 
+    /** The stay at the centre of a known place within some metres of it, or unchanged if there is none. */
+    public Stay snapped(Stay stay, double metres) {
+        Spot spot = spots.nearest(stay.lon(), stay.lat(), ADDRESS);
+        if (spot == null) {
+            return stay;
+        }
+        int lon = Metres.longitude(spot.place().lon());
+        int lat = (int) Math.round(spot.place().lat());
+        return Metres.between(stay.lon(), stay.lat(), lon, lat, Math.cos(Math.toRadians(lat / 1e7))) <= metres
+                ? new Stay(stay.start(), stay.end(), lon, lat, stay.fixes(), stay.statedBy(), stay.isCorrected())
+                : stay;
+    }
+
     /** These places, and those of a track that are not known yet. */
     public Places with(Track track) {
         SpotMap all = new SpotMap();

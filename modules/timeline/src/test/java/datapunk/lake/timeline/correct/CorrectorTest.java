@@ -9,6 +9,7 @@ import datapunk.lake.model.correction.Correction.Delete;
 import datapunk.lake.model.correction.Correction.HideStay;
 import datapunk.lake.model.correction.Correction.MergeStays;
 import datapunk.lake.model.correction.Correction.MoveStay;
+import datapunk.lake.model.correction.Correction.Position;
 import datapunk.lake.model.correction.Correction.RetimeStay;
 import datapunk.lake.model.correction.Correction.SetMode;
 import datapunk.lake.model.correction.Correction.Span;
@@ -132,7 +133,21 @@ class CorrectorTest {
     @Test
     void retimingAStayThatWasJoinedWithItsNeighbourKeepsTheNeighbour() {
         assertEquals(
-                "0-400 at 1, 420-470 at 1, 500-960 at 2, 980-1380 at 1",
-                after(new RetimeStay(440 * MINUTE, 420 * MINUTE, 470 * MINUTE, within(400, 500))));
+                "0-420 at 1, 420-470 at 7, 470-480 at 1, 500-960 at 2, 980-1380 at 1",
+                after(new RetimeStay(
+                        440 * MINUTE, 420 * MINUTE, 470 * MINUTE, within(400, 500), Optional.of(new Position(7, 7)))));
+    }
+
+    @Test
+    void aRetimedStayComesBackWhenItIsNoLongerDetected() {
+        assertEquals(
+                "0-480 at 1, 485-495 at 7, 500-960 at 2, 980-1380 at 1",
+                after(new RetimeStay(
+                        490 * MINUTE, 485 * MINUTE, 495 * MINUTE, within(480, 500), Optional.of(new Position(7, 7)))));
+    }
+
+    @Test
+    void theRemainingStaysAreMergedWhenTheFirstIsNoLongerDetected() {
+        assertEquals("0-480 at 1, 500-1380 at 2", after(new MergeStays(490 * MINUTE, 1000 * MINUTE)));
     }
 }

@@ -1,6 +1,7 @@
 package datapunk.lake.bus.store.correction;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.model.correction.Correction.NamePlace;
 import datapunk.lake.model.correction.Correction.Point;
 import datapunk.lake.model.correction.Correction.Position;
 import datapunk.lake.model.correction.Correction.Span;
@@ -24,6 +25,7 @@ final class CorrectionFields {
     private static final Set<String> MODES = Set.of("walk", "run", "cycle", "car", "bus", "train", "ferry", "plane");
     private static final Set<String> PAYLOADS = Set.of("most-complete", "most-accurate", "newest-export");
     private static final int LONGEST_NAME = 200;
+    private static final int WIDEST_RADIUS = 1000;
     private static final int LONGEST_NOTE = 10_000;
     /** Twice around the earth. */
     private static final int MOST_METRES = 80_000_000;
@@ -34,7 +36,7 @@ final class CorrectionFields {
 
     private CorrectionFields() {}
 
-    static Optional<Position> endPoint(JsonObject json, String name) {
+    static Optional<Position> optionalPosition(JsonObject json, String name) {
         return switch (json.getValue(name)) {
             case null -> Optional.empty();
             case JsonObject at -> Optional.of(new Position(degrees(at, "lon", 180), degrees(at, "lat", 90)));
@@ -49,6 +51,15 @@ final class CorrectionFields {
             when time(span, "start") <= time(json, "at") && time(json, "at") < time(span, "end") ->
                 Optional.of(new Span(time(span, "start"), time(span, "end")));
             default -> throw malformed("within must be an object with a start and an end that enclose at.");
+        };
+    }
+
+    static int radius(JsonObject json) {
+        return switch (json.getValue("radius")) {
+            case null -> NamePlace.RADIUS;
+            case Integer metres when metres >= NamePlace.RADIUS && metres <= WIDEST_RADIUS -> metres;
+            default ->
+                throw malformed("radius must be whole metres from " + NamePlace.RADIUS + " to " + WIDEST_RADIUS + ".");
         };
     }
 

@@ -3,14 +3,15 @@ package datapunk.lake.bus.store.correction;
 import static datapunk.lake.bus.store.correction.CorrectionFields.date;
 import static datapunk.lake.bus.store.correction.CorrectionFields.degrees;
 import static datapunk.lake.bus.store.correction.CorrectionFields.device;
-import static datapunk.lake.bus.store.correction.CorrectionFields.endPoint;
 import static datapunk.lake.bus.store.correction.CorrectionFields.malformed;
 import static datapunk.lake.bus.store.correction.CorrectionFields.metres;
 import static datapunk.lake.bus.store.correction.CorrectionFields.mode;
 import static datapunk.lake.bus.store.correction.CorrectionFields.name;
 import static datapunk.lake.bus.store.correction.CorrectionFields.note;
+import static datapunk.lake.bus.store.correction.CorrectionFields.optionalPosition;
 import static datapunk.lake.bus.store.correction.CorrectionFields.payload;
 import static datapunk.lake.bus.store.correction.CorrectionFields.points;
+import static datapunk.lake.bus.store.correction.CorrectionFields.radius;
 import static datapunk.lake.bus.store.correction.CorrectionFields.requireOrder;
 import static datapunk.lake.bus.store.correction.CorrectionFields.source;
 import static datapunk.lake.bus.store.correction.CorrectionFields.subject;
@@ -51,17 +52,13 @@ public final class CorrectionJson {
     /** Writes a correction. */
     public static JsonObject of(Correction correction) {
         return switch (correction) {
-            case NamePlace(int lon, int lat, String name) ->
-                position("name-place", lon, lat).put("name", name);
+            case NamePlace(int lon, int lat, String name, int radius) -> {
+                JsonObject json = position("name-place", lon, lat).put("name", name);
+                yield radius == NamePlace.RADIUS ? json : json.put("radius", radius);
+            }
             case MoveStay(long at, int lon, int lat, Optional<Span> within) ->
                 withSpan(position("move-stay", lon, lat).put("at", text(at)), within);
-            case RetimeStay(long at, long start, long end, Optional<Span> within) ->
-                withSpan(
-                        kind("retime-stay")
-                                .put("at", text(at))
-                                .put("start", text(start))
-                                .put("end", text(end)),
-                        within);
+            case RetimeStay stay -> of(stay);
             case MergeStays(long first, long last) ->
                 kind("merge-stays").put("first", text(first)).put("last", text(last));
             case SplitStay(long at) -> kind("split-stay").put("at", text(at));
@@ -110,6 +107,15 @@ public final class CorrectionJson {
         };
     }
 
+    private static JsonObject of(RetimeStay stay) {
+        JsonObject json = kind("retime-stay")
+                .put("at", text(stay.at()))
+                .put("start", text(stay.start()))
+                .put("end", text(stay.end()));
+        stay.place().ifPresent(place -> json.put("place", position(place.lon(), place.lat())));
+        return withSpan(json, stay.within());
+    }
+
     private static JsonObject of(AddMove move) {
         JsonObject json = kind("add-move")
                 .put("start", text(move.start()))
@@ -146,12 +152,18 @@ public final class CorrectionJson {
     /** Reads a correction; fault {@code correction-malformed} with a sentence that says what is wrong. */
     public static Correction read(JsonObject json) {
         return switch (String.valueOf(json.getValue("kind"))) {
-            case "name-place" -> new NamePlace(degrees(json, "lon", 180), degrees(json, "lat", 90), name(json));
+            case "name-place" ->
+                new NamePlace(degrees(json, "lon", 180), degrees(json, "lat", 90), name(json), radius(json));
             case "move-stay" ->
                 new MoveStay(time(json, "at"), degrees(json, "lon", 180), degrees(json, "lat", 90), within(json));
             case "retime-stay" -> {
                 requireOrder(json, "start", "end");
-                yield new RetimeStay(time(json, "at"), time(json, "start"), time(json, "end"), within(json));
+                yield new RetimeStay(
+                        time(json, "at"),
+                        time(json, "start"),
+                        time(json, "end"),
+                        within(json),
+                        optionalPosition(json, "place"));
             }
             case "merge-stays" -> {
                 requireOrder(json, "first", "last");
@@ -204,8 +216,8 @@ public final class CorrectionJson {
                 time(json, "start"),
                 time(json, "end"),
                 mode(json),
-                endPoint(json, "from"),
-                endPoint(json, "to"),
+                optionalPosition(json, "from"),
+                optionalPosition(json, "to"),
                 metres(json));
     }
 }
