@@ -23,7 +23,7 @@
       <svelte:element this={r.href ? 'a' : 'span'} href={r.href}>
         {#if r.year}<em class="num dim">{r.year}</em>{/if}
         <i class="dot" class:hatched={r.hue === undefined} style:--c={r.hue === undefined ? 'transparent' : `var(--town${r.hue})`}></i>
-        <span>{r.text}</span>
+        <span class="name">{r.text}</span>
         {#if r.number}<span class="small num dim">{r.number}</span>{/if}
       </svelte:element>
     </li>
@@ -53,7 +53,13 @@
     display: none;
   }
 
+  .name {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+
   .small {
+    flex: none;
     margin-inline-start: auto;
     font-weight: 400;
   }
