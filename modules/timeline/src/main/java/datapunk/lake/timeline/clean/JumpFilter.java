@@ -18,6 +18,8 @@ final class JumpFilter {
     private static final double AIR_DELAY = 900;
     /** Cost of a jump of one kilometre too far; it grows with the square root. */
     private static final double JUMP_COST = 10;
+    /** The same for distance across dropped points that the speeds before and after them do not explain. */
+    private static final double BRIDGE_COST = 6;
     /** Cost per metre that only a flight explains, so that one lone point abroad is not two flights. */
     private static final double FLIGHT_COST = 2e-5;
     /** A point covers at most so many seconds on each side. */
@@ -94,7 +96,7 @@ final class JumpFilter {
                 if (from < to - 1 && track.time(firsts[to] - 1) - track.time(firsts[from + 1]) > LONGEST_DROP) {
                     break;
                 }
-                double link = to == groups ? 0 : cost(firsts[from + 1] - 1, firsts[to]);
+                double link = to == groups ? 0 : link(firsts[from + 1] - 1, firsts[to]);
                 double cost = costs[from] + covered[to] - covered[from + 1] + link;
                 if (cost < costs[to]) {
                     costs[to] = cost;
@@ -116,6 +118,25 @@ final class JumpFilter {
         double before = fix == 0 ? COVERED : Math.min(COVERED, track.seconds(fix - 1, fix) / 2);
         double after = fix + 1 == track.size() ? COVERED : Math.min(COVERED, track.seconds(fix, fix + 1) / 2);
         return (before + after + 1) / 60 * (track.isRepeated(fix) ? REPEATED : track.isCoarse(fix) ? COARSE : 1);
+    }
+
+    /** Dropping points until a jump fits into their time invents a journey, so it removes only a part of its cost. */
+    private double link(int last, int next) {
+        if (next == last + 1) {
+            return cost(last, next);
+        }
+        double explained = 1.5 * Math.max(speed(last - 1), speed(next)) * track.seconds(last, next);
+        double invented = track.metres(last, next) - explained - 3 * (track.sigma(last) + track.sigma(next));
+        return cost(last, next) + BRIDGE_COST * Math.sqrt(Math.max(0, invented) / 1000);
+    }
+
+    /** The speed from a point to the next as far as it is movement, not noise or a jump. */
+    private double speed(int fix) {
+        if (fix < 0 || fix + 1 >= track.size() || cost(fix, fix + 1) > 0) {
+            return 0;
+        }
+        double metres = track.metres(fix, fix + 1) - track.sigma(fix) - track.sigma(fix + 1);
+        return Math.max(0, metres) / Math.max(1, track.seconds(fresh[fix], fix + 1));
     }
 
     /** The cost of going straight from one point to a later one. */

@@ -59,7 +59,7 @@ public final class Sampler {
             sigma += track.sigma(first + i) / third;
         }
         double metres = Math.sqrt(east * east + north * north);
-        return sigma <= ACCURATE_SIGMA && metres > SLOW_WALK * seconds && metres > 3 * sigma / Math.sqrt(third);
+        return sigma <= ACCURATE_SIGMA && metres > SLOW_WALK * seconds && metres > 4 * sigma / Math.sqrt(third);
     }
 
     private static int central(Track track, int first, int end) {
