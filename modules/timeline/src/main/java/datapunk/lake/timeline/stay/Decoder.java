@@ -17,7 +17,7 @@ final class Decoder {
     private static final int FIXES_IN_STEP = 256;
     private static final int BEAM = 25;
     /** Sequences that end at a spot and are so much worse than the best one never become the best. */
-    private static final double HOPELESS = 40;
+    private static final double HOPELESS = 18;
 
     private static final double LEAVE = 3;
     private static final double ARRIVE = 4.5;
@@ -104,7 +104,7 @@ final class Decoder {
     /** The most likely sequences up to a fix, best first. */
     private List<Node> follow(int fix, List<Node> ends) {
         candidates.clear();
-        double reach = 150 + 2 * Math.min(150, track.sigma(fix));
+        double reach = 60 + 2.5 * Math.min(150, track.sigma(fix));
         map.within(track.lon(fix), track.lat(fix), reach, candidates::add);
         for (Node end : ends) {
             if (end.spot != null && !candidates.contains(end.spot)) {
@@ -125,9 +125,10 @@ final class Decoder {
 
     private Node bestUnderWay(int fix, List<Node> ends) {
         Node best = ends.getFirst();
+        Node bestAtSpot = best.spot != null || ends.size() == 1 ? best : ends.get(1);
         double least = Double.POSITIVE_INFINITY;
         for (Node end : ends) {
-            if (end.spot == null || end.cost < ends.getFirst().cost + LEAVE) {
+            if (end.spot == null || end == bestAtSpot) {
                 double cost = end.cost + (end.spot == null ? goingOn(fix) : LEAVE + leaving(fix, end.spot));
                 if (cost < least) {
                     least = cost;
@@ -141,15 +142,24 @@ final class Decoder {
     /** @param ends best first, so that the others need not be looked at */
     private Node bestAt(Spot spot, int fix, List<Node> ends) {
         double away = track.metresTo(fix, spot.lon(), spot.lat());
-        // Nobody arrives at a spot while their phone repeats a position elsewhere.
-        double misfit = track.isRepeated(fix) ? position(fix, away) - position(fix, 0) : 0;
         Node best = ends.getFirst();
         double least = Double.POSITIVE_INFINITY;
         for (Node end : ends) {
-            if (end.cost >= least) {
+            if (end.spot == spot) {
+                best = end;
+                least = end.cost;
+            }
+        }
+        double arrive = ARRIVE + spot.rarity() - SPARSE_RELIEF * Math.clamp((cadence - 120) / 180, 0, 1);
+        if (track.isRepeated(fix) && ends.getFirst().cost + arrive < least) {
+            // Nobody arrives at a spot while their phone repeats a position elsewhere.
+            arrive += position(fix, away) - position(fix, 0);
+        }
+        for (Node end : ends) {
+            if (end.cost + arrive >= least) {
                 break;
             }
-            double cost = end.cost + (end.spot == spot ? 0 : misfit + arrival(end.spot, spot, fix));
+            double cost = end.spot == spot ? end.cost : end.cost + arrive + unseen(end.spot, spot, fix);
             if (cost < least) {
                 least = cost;
                 best = end;
@@ -159,23 +169,21 @@ final class Decoder {
         return new Node(spot, best, least + moving + (track.isRepeated(fix) ? REPEATED_AT_SPOT : position(fix, away)));
     }
 
-    private double arrival(@Nullable Spot from, Spot to, int fix) {
-        double arrive = ARRIVE + to.rarity() - SPARSE_RELIEF * Math.clamp((cadence - 120) / 180, 0, 1);
+    /** The cost of getting to a spot without a fix on the way. */
+    private double unseen(@Nullable Spot from, Spot to, int fix) {
         if (from == null) {
-            return fix == 0
-                    ? arrive
-                    : arrive + Math.min(SILENT_ARRIVAL, unexplained(track.metresTo(fix - 1, to.lon(), to.lat())));
+            return fix == 0 ? 0 : Math.min(SILENT_ARRIVAL, unexplained(track.metresTo(fix - 1, to.lon(), to.lat())));
         }
         double metres = from.metresTo(to);
         if (metres / fastest(metres) >= pause + 30) {
             return Double.POSITIVE_INFINITY;
         }
-        return arrive + Math.min(MOST_MISSED, Math.min(Metres.usualSeconds(metres), pause) / Math.max(90, cadence));
+        return Math.min(MOST_MISSED, Math.min(Metres.usualSeconds(metres), pause) / Math.max(90, cadence));
     }
 
     /** How many fixes are missing in the part of the pause that travelling so many metres does not explain. */
     private double unexplained(double metres) {
-        return Math.max(0, (pause - 2 * Metres.usualSeconds(metres)) / cadence - 2);
+        return pause <= 2 * cadence ? 0 : Math.max(0, (pause - 2 * Metres.usualSeconds(metres)) / cadence - 2);
     }
 
     /** Highest usual speed over a distance in metres: in a town, between towns, in the air; metres a second. */

@@ -1,5 +1,6 @@
 package datapunk.lake.timeline.stay;
 
+import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,9 +29,13 @@ final class Grounds {
     /** Usual distance of runs from the spot they belong to, metres. */
     private static final double USUAL_SCATTER = 21;
 
-    private static final double CLASS_CHANGES_A_DAY = 2.5;
+    private static final double CLASS_CHANGES_A_DAY = 2.2;
     /** Mean length of a visit to a building of a campus; errands are shorter. */
-    private static final double CLASS_SECONDS = 2400;
+    private static final double CLASS_SECONDS = 3000;
+
+    private static final double LONGEST_CLASS_SECONDS = 3 * 3600;
+    private static final double SHORTEST_VISIT = 600;
+    private static final int LEAST_BUILDINGS = 3;
 
     private record Pair(Spot a, Spot b) {
         /** The same pair for both directions. */
@@ -41,9 +46,11 @@ final class Grounds {
     }
 
     private final List<Visit> visits;
+    private final Set<Spot> routines;
 
     private Grounds(List<Visit> visits) {
         this.visits = visits;
+        routines = Routines.find(visits);
     }
 
     /** Merges the places of spots that are one, as far as these visits (in order) tell. */
@@ -72,7 +79,7 @@ final class Grounds {
             }
         }
         returns.forEach((pair, count) -> {
-            if (count >= 2 && count >= RETURNS * all.getOrDefault(pair.b, 0)) {
+            if (count >= 2 && !routines.contains(pair.b) && count >= RETURNS * all.getOrDefault(pair.b, 0)) {
                 merge(pair.a.place(), pair.b.place());
             }
         });
@@ -90,8 +97,9 @@ final class Grounds {
     private static final class Campus {
         final Set<Long> days = new LinkedHashSet<>();
         final Set<Spot> spots = new LinkedHashSet<>();
+        final Map<Spot, DoubleSummaryStatistics> visits = new LinkedHashMap<>();
         int changes;
-        int visits;
+        int irregularChanges;
 
         /** Whether people change often, or seldom but so that their positions are widely scattered. */
         boolean isOne() {
@@ -102,14 +110,22 @@ final class Grounds {
                 runs += spot.runs() - 1;
             }
             double scatter = squares / Math.max(1, runs) / USUAL_SCATTER / USUAL_SCATTER;
-            return days.size() >= LEAST_DAYS && (scatter * changes / days.size() >= CHANGES_A_DAY || hasClasses());
+            return days.size() >= LEAST_DAYS
+                    && (scatter * irregularChanges / days.size() >= CHANGES_A_DAY || hasClasses());
         }
 
-        /** Whether people spend hours in several buildings a day, none of which is their main one. */
+        /**
+         * Whether people spend hours in each of several buildings, like classes or wards. Lunch is shorter than that,
+         * and a day in an office or a night at home is longer.
+         */
         private boolean hasClasses() {
-            double all = spots.stream().mapToDouble(Spot::seconds).sum();
-            double most = spots.stream().mapToDouble(Spot::seconds).max().orElse(0);
-            return changes >= CLASS_CHANGES_A_DAY * days.size() && all >= CLASS_SECONDS * visits && 2 * most < all;
+            long buildings = visits.values().stream()
+                    .filter(v -> v.getCount() >= 2 && v.getAverage() >= CLASS_SECONDS)
+                    .count();
+            return changes >= CLASS_CHANGES_A_DAY * days.size()
+                    && buildings >= LEAST_BUILDINGS
+                    && visits.values().stream()
+                            .noneMatch(v -> v.getCount() >= 2 && v.getAverage() > LONGEST_CLASS_SECONDS);
         }
     }
 
@@ -121,12 +137,17 @@ final class Grounds {
             Place centre = centre(centres, visit.spot().place());
             Campus campus = campuses.computeIfAbsent(centre, _ -> new Campus());
             campus.spots.add(visit.spot());
-            campus.visits += visit.seconds() >= 600 ? 1 : 0;
+            if (visit.seconds() >= SHORTEST_VISIT) {
+                campus.visits
+                        .computeIfAbsent(visit.spot(), _ -> new DoubleSummaryStatistics())
+                        .accept(visit.seconds());
+            }
             Visit before = visits.get(Math.max(0, i - 1));
             if (before.spot().place() != visit.spot().place()
                     && centre(centres, before.spot().place()) == centre
                     && visit.start() - before.end() < SOON) {
                 campus.changes++;
+                campus.irregularChanges += routines.contains(before.spot()) || routines.contains(visit.spot()) ? 0 : 1;
                 campus.days.add(visit.start() / DAY);
             }
         }

@@ -128,6 +128,7 @@ public final class Places {
             }
         }
         return Strolls.merge(track, thin, joined).stream()
+                .map(visit -> Edges.tighten(track, visit))
                 .filter(v -> v.end() - v.start() >= SHORTEST)
                 .map(visit -> stay(visit, track))
                 .toList();

@@ -9,6 +9,9 @@ final class Spot {
     /** A shorter visit counts less for the position: some of its points are from the way there. */
     private static final double FULL_WEIGHT_SECONDS = 1200;
 
+    /** A spot that was learned from a single run fits that run by construction, which is no evidence. */
+    private static final double SEEN_ONCE = 4;
+
     private double lon;
     private double lat;
     private final double cos;
@@ -80,7 +83,7 @@ final class Spot {
 
     /** Compares this spot with the one beside it that has most runs. */
     void compare(int mostRuns) {
-        rarity = Math.min(4, Math.log((double) mostRuns / runs));
+        rarity = Math.min(4, Math.log((double) mostRuns / runs)) + (runs == 1 ? SEEN_ONCE : 0);
     }
 
     /** Longitude, 1e-7 degrees. */
@@ -108,7 +111,7 @@ final class Spot {
         return squares;
     }
 
-    /** How unlikely a visit is compared with the spots beside it: negative logarithm, 0 to 4. */
+    /** How unlikely a visit is compared with the spots beside it: a negative logarithm. */
     double rarity() {
         return rarity;
     }

@@ -1,8 +1,10 @@
 package datapunk.lake.timeline.stay;
 
+import datapunk.lake.timeline.track.Motion;
 import datapunk.lake.timeline.track.Track;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -17,7 +19,7 @@ final class Strolls {
 
     private static final int LEAST_STOPS = 3;
     /** At least one stop is shorter than this, seconds. */
-    private static final double BRIEF_STOP = 840;
+    private static final double BRIEF_STOP = 660;
 
     private static final double SHORTEST_STOP = 170;
     private static final double LEAST_SECONDS = 1800;
@@ -43,9 +45,20 @@ final class Strolls {
         finder.find(thin);
         List<Visit> merged = new ArrayList<>(visits);
         for (Visit stroll : finder.strolls) {
-            merged.removeIf(visit -> visit.start() < stroll.end() && visit.end() > stroll.start());
+            Visit whole = stroll;
+            for (Iterator<Visit> others = merged.iterator(); others.hasNext(); ) {
+                Visit other = others.next();
+                if (other.start() < stroll.end() && other.end() > stroll.start()) {
+                    others.remove();
+                    whole = new Visit(
+                            whole.spot(),
+                            Math.min(whole.start(), other.start()),
+                            Math.max(whole.end(), other.end()),
+                            whole.centre());
+                }
+            }
+            merged.add(whole);
         }
-        merged.addAll(finder.strolls);
         merged.sort(Comparator.comparingLong(Visit::start));
         return merged;
     }
@@ -82,7 +95,18 @@ final class Strolls {
         double seconds = (to.start() - from.end()) / 1000.0;
         return seconds <= LONGEST_WALK_SECONDS
                 && from.metresTo(to) <= WALKING_SPEED * (seconds + 120)
-                && !Excursions.isRecorded(track, from.end(), to.start());
+                && !Excursions.isRecorded(track, from.end(), to.start())
+                && !isRidden(from.end(), to.start());
+    }
+
+    /** Whether the phone mostly detected a vehicle in a period: a courier's stops are not a stroll. */
+    private boolean isRidden(long start, long end) {
+        int balance = 0;
+        for (int i = track.firstFrom(start); i < track.size() && track.time(i) <= end; i++) {
+            Motion motion = track.motion(i);
+            balance += motion == Motion.ON_FOOT ? -1 : motion.compareTo(Motion.ON_BICYCLE) >= 0 ? 1 : 0;
+        }
+        return balance > 0;
     }
 
     /** Takes the best window of consecutive stops, then looks for more before and after it. */
@@ -106,7 +130,10 @@ final class Strolls {
             }
         }
         if (best > 0) {
-            add(stops.subList(bestFirst, bestEnd));
+            if (!Excursions.isRecorded(
+                    track, stops.get(bestFirst).start(), stops.get(bestEnd - 1).end())) {
+                add(stops.subList(bestFirst, bestEnd));
+            }
             choose(stops.subList(0, bestFirst));
             choose(stops.subList(bestEnd, stops.size()));
         }
@@ -128,13 +155,6 @@ final class Strolls {
         window.forEach(run -> middle.add(run, 1));
         long start = window.getFirst().start();
         long end = window.getLast().end();
-        for (Visit visit : visits) {
-            if (visit.start() < window.getLast().end()
-                    && visit.end() > window.getFirst().start()) {
-                start = Math.min(start, visit.start());
-                end = Math.max(end, visit.end());
-            }
-        }
         strolls.add(new Visit(middle, start, end, new Centre(middle.lon(), middle.lat(), 0)));
     }
 }

@@ -24,7 +24,7 @@ public final class Metres {
     /** The shortest way from one longitude to another, 1e-7 degrees: negative to the west. */
     public static double turn(double from, double to) {
         double east = to - from;
-        return east - WHOLE_TURN * Math.rint(east / WHOLE_TURN);
+        return Math.abs(east) < WHOLE_TURN / 2 ? east : east - WHOLE_TURN * Math.rint(east / WHOLE_TURN);
     }
 
     /** The same longitude between -180 and 180 degrees, in 1e-7 degrees. */
