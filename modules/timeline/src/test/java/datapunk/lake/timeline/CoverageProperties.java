@@ -78,7 +78,7 @@ class CoverageProperties {
     @Test
     void aSilenceThatEndsNearbyIsAStay() {
         Seeds.forEach(80, random -> {
-            Itinerary day = new Itinerary(random, INLAND).stay(30).anyTravel().stay(random.nextBoolean() ? 0 : 20);
+            Itinerary day = new Itinerary(random, INLAND).stay(30).anyTravel().stay(random.nextBoolean() ? 0.5 : 20);
             long start = day.now();
             long end = day.silence(random.nextDouble(40, 1500), day.ahead(random.nextDouble(850)))
                     .now();

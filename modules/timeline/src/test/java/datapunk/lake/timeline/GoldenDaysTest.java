@@ -84,13 +84,13 @@ class GoldenDaysTest {
         isDrawn(
                 "passing",
                 phone().stay(9 * HOUR, 20)
-                        .go(SHOP, 8)
+                        .go(SHOP, 5)
                         .stay(40, 5)
-                        .go(HOME, 8)
+                        .go(HOME, 5)
                         .stay(3 * HOUR, 20)
-                        .go(WORK, 14)
+                        .go(WORK, 10)
                         .stay(3 * HOUR, 15)
-                        .go(HOME, 14)
+                        .go(HOME, 10)
                         .stay(3 * HOUR, 20)
                         .track);
     }

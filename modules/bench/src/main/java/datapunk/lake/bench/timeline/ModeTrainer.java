@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** Fits the mode model on real labelled traces, on simulated trips and on the synthetic people of the sample. */
 final class ModeTrainer {
@@ -28,7 +29,10 @@ final class ModeTrainer {
     private static final double SAMPLE = 0.05;
     private static final double REAL = 0.2;
     private static final int STEP_UNITS = 24;
-    private static final int RIDE_UNITS = 40;
+    private static final int RIDE_UNITS = 32;
+    /** Their mean is steadier than any one of them on rides unlike the training data. */
+    private static final int RIDE_NETWORKS = 3;
+
     private static final int DRAWS = 1_500_000;
 
     private final List<LabelledRoute> simulated = new ArrayList<>();
@@ -68,8 +72,13 @@ final class ModeTrainer {
                 real.addAll(LabelledRoute.of(variant, life.moves()));
             }
         }
-        Network steps = NetworkFitter.fit(examples(real, LabelledRoute::steps), STEP_UNITS, DRAWS);
-        return new ModeModel(steps, NetworkFitter.fit(examples(real, route -> route.rides(steps)), RIDE_UNITS, DRAWS));
+        Network steps = NetworkFitter.fit(examples(real, LabelledRoute::steps), STEP_UNITS, DRAWS, 1);
+        List<Example> rides = examples(real, route -> route.rides(steps));
+        return new ModeModel(
+                steps,
+                Network.mean(IntStream.range(0, RIDE_NETWORKS)
+                        .mapToObj(seed -> NetworkFitter.fit(rides, RIDE_UNITS, DRAWS, seed))
+                        .toList()));
     }
 
     private static Track withoutActivities(Track track) {

@@ -15,14 +15,15 @@ final class NetworkFitter {
     /** @param right the classes that count as right; a tram may be shown as a bus or a train */
     record Example(double[] features, boolean[] right, double weight) {}
 
-    private final Random random = new Random(1);
+    private final Random random;
     private final int inputs;
     private final double[] means;
     private final double[] deviations;
     private final double[][] hidden;
     private final double[][] output;
 
-    private NetworkFitter(List<Example> examples, int units) {
+    private NetworkFitter(List<Example> examples, int units, long seed) {
+        random = new Random(seed);
         inputs = examples.getFirst().features.length;
         means = new double[inputs];
         deviations = new double[inputs];
@@ -40,8 +41,8 @@ final class NetworkFitter {
     }
 
     /** A network with so many hidden units, after so many examples, which are drawn by their weight. */
-    static Network fit(List<Example> examples, int units, int draws) {
-        NetworkFitter fitter = new NetworkFitter(examples, units);
+    static Network fit(List<Example> examples, int units, int draws, long seed) {
+        NetworkFitter fitter = new NetworkFitter(examples, units, seed);
         double[] cumulative = examples.stream().mapToDouble(Example::weight).toArray();
         for (int i = 1; i < cumulative.length; i++) {
             cumulative[i] += cumulative[i - 1];

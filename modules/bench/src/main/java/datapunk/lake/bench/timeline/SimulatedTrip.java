@@ -141,20 +141,27 @@ final class SimulatedTrip {
     }
 
     private void transit() {
+        boolean isByTaxi = chance(0.1);
+        if (isByTaxi) {
+            leg(TravelMode.CAR, this::drive);
+        }
         int rides = chance(0.3) ? 2 : 1;
         for (int i = 0; i < rides; i++) {
-            double metres = i == 0 ? spread(80, 1200) : spread(30, 400);
+            boolean isBus = !isByTaxi && chance(0.52);
+            double metres = i == 0 && !isByTaxi ? spread(80, 1200) : spread(30, 400);
             leg(TravelMode.WALK, () -> {
+                boolean isIndoors = !isBus && chance(0.4);
+                isUnderground = isIndoors && metres < 300;
                 walk(metres);
+                isUnderground = isIndoors;
                 pause(spread(20, 800));
             });
-            if (chance(0.48)) {
-                leg(TravelMode.BUS, this::bus);
-            } else {
-                leg(TravelMode.TRAIN, this::train);
-            }
+            leg(isBus ? TravelMode.BUS : TravelMode.TRAIN, isBus ? this::bus : this::train);
         }
         leg(TravelMode.WALK, () -> walk(spread(80, 1200)));
+        if (isByTaxi && chance(0.5)) {
+            leg(TravelMode.CAR, this::drive);
+        }
     }
 
     private void bus() {

@@ -17,6 +17,25 @@ public final class Network {
         this.output = output;
     }
 
+    /** One network whose scores are the mean of those of several with the same inputs and classes. */
+    public static Network mean(List<Network> members) {
+        double[][] hidden =
+                members.stream().flatMap(member -> Arrays.stream(member.hidden)).toArray(double[][]::new);
+        double[][] output = new double[members.getFirst().output.length][hidden.length + 1];
+        int offset = 0;
+        for (Network member : members) {
+            int units = member.hidden.length;
+            for (int c = 0; c < output.length; c++) {
+                for (int unit = 0; unit < units; unit++) {
+                    output[c][offset + unit] = member.output[c][unit] / members.size();
+                }
+                output[c][hidden.length] += member.output[c][units] / members.size();
+            }
+            offset += units;
+        }
+        return new Network(hidden, output);
+    }
+
     /** Reads what {@link #text} wrote. */
     public static Network parse(String text) {
         return new Network(rows(text, "hidden "), rows(text, "output "));

@@ -88,7 +88,7 @@ public final class FreeTime {
         }
         Route route = new Route(points);
         boolean linksStays = before != null && after != null && before.isStay && after.isStay;
-        return Stretches.of(route, sea).stream()
+        return Stretches.of(route, track, sea).stream()
                 .filter(stretch -> leadsAway(stretch.route())
                         || (linksStays && stretch.route().steps() == route.steps()))
                 .toList();

@@ -34,19 +34,16 @@ public final class MoveFinder {
     /** All moves in order: the reported ones, and those derived for the rest of the time. Entries must not overlap. */
     public List<Move> around(List<Stay> stays, List<Move> reported) {
         List<Move> moves = new ArrayList<>(reported);
-        legs(stays, reported).forEach(leg -> moves.add(move(leg.route(), leg.mode(), "")));
+        travel(stays, reported).forEach(stretch -> moves.addAll(moves(stretch)));
         moves.sort(Comparator.comparingLong(Move::start));
         return ReportedRides.extend(moves, reported);
     }
 
-    List<Leg> legs(List<Stay> stays, List<Move> reported) {
-        return new FreeTime(track, sea)
-                .travel(stays, reported).stream()
-                        .flatMap(stretch -> legs(stretch).stream())
-                        .toList();
+    List<Stretch> travel(List<Stay> stays, List<Move> reported) {
+        return new FreeTime(track, sea).travel(stays, reported);
     }
 
-    private List<Leg> legs(Stretch stretch) {
+    List<Leg> legs(Stretch stretch) {
         Route route = stretch.route();
         return switch (stretch.kind()) {
             case FLIGHT -> only(route, TravelMode.PLANE);
@@ -88,8 +85,13 @@ public final class MoveFinder {
 
     /** The moves along a reported route whose mode is unknown or impossible. */
     public List<Move> inferred(Route route) {
-        return Stretches.of(route, sea).stream()
-                .flatMap(stretch -> legs(stretch).stream())
+        return Stretches.of(route, track, sea).stream()
+                .flatMap(stretch -> moves(stretch).stream())
+                .toList();
+    }
+
+    private List<Move> moves(Stretch stretch) {
+        return legs(stretch).stream()
                 .map(leg -> move(leg.route(), leg.mode(), ""))
                 .toList();
     }

@@ -36,10 +36,11 @@ public record Preferences(ModeModel model, UsualModes usual, Set<TravelMode> dis
 
     /** The mode that the user last set for the same route. */
     Optional<TravelMode> corrected(Route route) {
-        return routes.reversed().stream()
-                .filter(known -> known.matches(route))
-                .findFirst()
-                .map(CorrectedRoute::mode)
-                .filter(mode -> allows(mode, route));
+        for (int i = routes.size() - 1; i >= 0; i--) {
+            if (routes.get(i).matches(route)) {
+                return Optional.of(routes.get(i).mode()).filter(mode -> allows(mode, route));
+            }
+        }
+        return Optional.empty();
     }
 }

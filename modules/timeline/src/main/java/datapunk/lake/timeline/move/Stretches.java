@@ -19,6 +19,7 @@ public final class Stretches {
     /** A vehicle that is seen this fast before and after a silence went on through it. */
     private static final double RIDING_SPEED = 20;
 
+    private static final double TAXIING_SPEED = 2.5;
     private static final double FLIGHT_SPEED = 220;
     private static final double TAKE_OFF_AND_LANDING_SECONDS = 1200;
     /** Less of a silence than this is not left over as a gap beside a flight or crossing, seconds. */
@@ -43,18 +44,20 @@ public final class Stretches {
     public record Stretch(Route route, Kind kind) {}
 
     private final Route route;
+    private final Track track;
     private final Sea sea;
     private final Kind[] kinds;
 
-    private Stretches(Route route, Sea sea) {
+    private Stretches(Route route, Track track, Sea sea) {
+        this.track = track;
         this.route = route;
         this.sea = sea;
         kinds = new Kind[route.steps()];
     }
 
     /** The stretches in order, without the gaps. */
-    static List<Stretch> of(Route route, Sea sea) {
-        Stretches finder = new Stretches(route, sea);
+    static List<Stretch> of(Route route, Track track, Sea sea) {
+        Stretches finder = new Stretches(route, track, sea);
         for (int step = 0; step < route.steps(); step++) {
             finder.kinds[step] = finder.kind(step);
         }
@@ -64,7 +67,7 @@ public final class Stretches {
     }
 
     /** Whether a step lasts much longer than covering it takes, with a wait of up to 12 minutes. */
-    static boolean isTooSlow(double metres, double seconds) {
+    private static boolean isTooSlow(double metres, double seconds) {
         double onFoot = Math.min(metres, 1500) / 1.1;
         double riding = Math.min(metres, 20_000) / 7 + Math.max(0, metres - 20_000) / 18;
         return seconds > Math.min(LONGEST_UNSEEN_RIDE_SECONDS, 720 + Math.max(onFoot, riding));
@@ -90,7 +93,14 @@ public final class Stretches {
             }
             return metres >= 2 * SHORTEST_FLIGHT ? Kind.FLIGHT : Kind.GAP;
         }
-        return isTooSlow(metres, seconds) ? Kind.GAP : Kind.LAND;
+        return isTooSlow(metres, hasCoarsePoints(step) ? seconds / 2 : seconds) ? Kind.GAP : Kind.LAND;
+    }
+
+    /** Whether the device kept recording, but too coarsely for waypoints: on a slow subway ride, for example. */
+    private boolean hasCoarsePoints(int step) {
+        int points = track.firstFrom(route.points().get(step + 1).time())
+                - track.firstFrom(route.points().get(step).time() + 1);
+        return points >= 3 && route.metres(step) > 1000 && route.seconds(step) <= LONGEST_UNSEEN_RIDE_SECONDS;
     }
 
     private boolean isUnseenFlight(int step) {
@@ -148,11 +158,14 @@ public final class Stretches {
                 && TravelMode.PLANE.isPossible(route.part(first, end).metres(), seconds);
     }
 
+    /** Whether a step next to a flight is its climb or descent, or the plane taxiing. */
     private boolean isOnRunway(int step, int edge) {
+        boolean isSeen = route.seconds(step < edge ? edge : edge - 1) <= RECORDED_SECONDS;
+        boolean isTaxiing = isSeen && route.speed(step) > TAXIING_SPEED;
         return kinds[step] == Kind.LAND
                 && route.seconds(step) <= RECORDED_SECONDS
-                && route.speed(step) > 2 * RIDING_SPEED
-                && Math.abs(route.secondsTo(step) - route.secondsTo(edge)) < 2 * TAKE_OFF_AND_LANDING_SECONDS;
+                && (route.speed(step) > 2 * RIDING_SPEED || isTaxiing)
+                && Math.abs(route.secondsTo(step) - route.secondsTo(edge)) < TAKE_OFF_AND_LANDING_SECONDS;
     }
 
     private void markRecordedCrossings() {

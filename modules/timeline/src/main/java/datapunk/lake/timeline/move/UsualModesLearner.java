@@ -1,6 +1,8 @@
 package datapunk.lake.timeline.move;
 
 import datapunk.lake.model.correction.Correction;
+import datapunk.lake.model.correction.Correction.SetMode;
+import datapunk.lake.timeline.move.Stretches.Stretch;
 import datapunk.lake.timeline.route.Route;
 import datapunk.lake.timeline.stay.Stay;
 import java.util.ArrayList;
@@ -22,33 +24,50 @@ public final class UsualModesLearner {
     /** If all ways differ more from straight lines, longer or shorter, speeds are stated in another unit. */
     private static final double LONGEST_DETOUR = 2;
 
+    /** After so many stretches of travel a sample of the rest is enough: one in a number that fits no daily routine. */
+    private static final int ALL_STRETCHES = 300;
+
+    private static final int ONE_IN = 7;
+
     private final double[] minutes = new double[MODES];
     private final double[][] straight = new double[MODES][UsualModes.CLASSES];
     private final double[][] travelled = new double[MODES][UsualModes.CLASSES];
 
-    private final List<Correction> corrections;
+    private final List<SetMode> corrections;
     private final List<CorrectedRoute> routes = new ArrayList<>();
+    private int stretches;
 
     /** A learner that also remembers the routes whose mode these corrections set. */
     public UsualModesLearner(List<Correction> corrections) {
-        this.corrections = corrections;
+        this.corrections = corrections.stream()
+                .filter(SetMode.class::isInstance)
+                .map(SetMode.class::cast)
+                .toList();
     }
 
     /** Adds the travel around some stays, which are in order. */
     public void add(MoveFinder finder, List<Stay> stays) {
-        for (Leg leg : finder.legs(stays, List.of())) {
-            Route route = leg.route();
-            TravelMode mode = leg.mode();
-            for (Correction correction : corrections) {
-                if (correction instanceof Correction.SetMode set
-                        && set.at() >= route.start()
-                        && set.at() < route.end()) {
-                    routes.add(CorrectedRoute.of(set, route));
-                    mode = routes.getLast().mode();
-                }
+        for (Stretch stretch : finder.travel(stays, List.of())) {
+            boolean isSampled = ++stretches <= ALL_STRETCHES || stretches % ONE_IN == 0;
+            if (isSampled || corrections.stream().anyMatch(set -> isIn(set, stretch.route()))) {
+                finder.legs(stretch).forEach(this::add);
             }
-            add(route, mode);
         }
+    }
+
+    private static boolean isIn(SetMode correction, Route route) {
+        return correction.at() >= route.start() && correction.at() < route.end();
+    }
+
+    private void add(Leg leg) {
+        TravelMode mode = leg.mode();
+        for (SetMode correction : corrections) {
+            if (isIn(correction, leg.route())) {
+                routes.add(CorrectedRoute.of(correction, leg.route()));
+                mode = routes.getLast().mode();
+            }
+        }
+        add(leg.route(), mode);
     }
 
     private void add(Route route, TravelMode mode) {
