@@ -97,9 +97,12 @@ const JOINED = 900
 
 type Route = Pick<Move, 'mode' | 'path' | 'seconds'> & { points?: number }
 
+/** Whether a move was reported or added rather than recorded, so that only its ends are known. */
+const isReported = (move: Route): boolean => move.points !== undefined && move.points <= 1
+
 /** Whether no line is drawn from a position to the next. Flights, crossings and reported moves are known without points. */
 const breaksAfter = (move: Route, i: number): boolean =>
-  move.mode !== 'plane' && move.mode !== 'ferry' && move.points !== 0 && (move.seconds[i + 1] ?? 0) - (move.seconds[i] ?? 0) > JOINED
+  move.mode !== 'plane' && move.mode !== 'ferry' && !isReported(move) && (move.seconds[i + 1] ?? 0) - (move.seconds[i] ?? 0) > JOINED
 
 /** The positions before and after each silence that breaks the line of a move. */
 export const breaksOf = (move: Route): LonLat[] => move.path.filter((_, i) => breaksAfter(move, i) || (i > 0 && breaksAfter(move, i - 1)))
@@ -113,7 +116,7 @@ export function pieces(move: Route): Piece[] {
     const from = path[i]
     const apart = (move.seconds[i + 1] ?? 0) - (move.seconds[i] ?? 0)
     if (!from || breaksAfter(move, i)) return
-    const thin = apart > DENSE || move.points === 0
+    const thin = apart > DENSE || isReported(move)
     const before = out.at(-1)
     if (before?.thin === thin && before.path.at(-1) === from) before.path.push(to)
     else out.push({ path: [from, to], thin })

@@ -37,14 +37,17 @@ class FirstTrackIT extends BrowserTestCase {
         Path file = Files.writeString(folder.resolve("walk.gpx"), gpx + "</trkseg></trk></gpx>");
         try (LakeClient client = lake.client()) {
             String id = client.startImport(List.of(file));
-            Await.until("the walk is imported", () -> client.ledger(id).getString("status").equals("done"));
+            Await.until(
+                    "the walk is imported",
+                    () -> client.ledger(id).getString("status").equals("done"));
         }
     }
 
     private List<String> terminal(String date) {
         LocalDate day = LocalDate.parse(date);
         try (LakeClient client = lake.client()) {
-            var diary = client.life("diary", day, day.plusDays(1)).mergeIn(client.life("unassigned", day, day.plusDays(1)));
+            var diary =
+                    client.life("diary", day, day.plusDays(1)).mergeIn(client.life("unassigned", day, day.plusDays(1)));
             return LifeText.day(day, diary, Instant.now());
         }
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,6 +19,32 @@ import org.junit.jupiter.api.io.TempDir;
 class ExportIT {
     @TempDir
     Path folder;
+
+    @Test
+    void theModeDetailIsExportedAfterTheReleasedColumns() throws Exception {
+        Path ride = Files.writeString(folder.resolve("ride.gpx"), """
+                <gpx version="1.1" xmlns="http://www.topografix.com/GPX/1/1"><trk><type>subway</type><trkseg>
+                <trkpt lat="52.480" lon="13.43"><time>2025-12-05T08:00:00Z</time></trkpt>
+                <trkpt lat="52.490" lon="13.42"><time>2025-12-05T08:02:00Z</time></trkpt>
+                <trkpt lat="52.499" lon="13.41"><time>2025-12-05T08:04:00Z</time></trkpt>
+                </trkseg></trk></gpx>""");
+        try (var lake = LakeUnderTest.fresh(folder.resolve("data"))) {
+            var http = new LakeHttp(lake);
+            lake.load(ride);
+            List<String> csv = http.text("/api/moves?format=csv").lines().toList();
+            assertEquals(
+                    "duration_s,from.name,from.lon,from.lat,to.name,to.lon,to.lat,from.town,to.town,start_zone,mode_detail",
+                    csv.getFirst().substring(csv.getFirst().indexOf("duration_s")));
+            assertEquals(
+                    "240,Neukölln,13.43,52.48,Kreuzberg,13.41,52.499,Berlin,Berlin,Europe/Berlin,subway",
+                    csv.getLast().substring(csv.getLast().indexOf("240,Neu")));
+            JsonObject properties = new JsonObject(http.text("/api/moves?format=geojson"))
+                    .getJsonArray("features")
+                    .getJsonObject(0)
+                    .getJsonObject("properties");
+            assertEquals("train subway", properties.getString("mode") + " " + properties.getString("mode_detail"));
+        }
+    }
 
     @Test
     void aListIsExportedWholeOrWithALinkToItsNextPage() {

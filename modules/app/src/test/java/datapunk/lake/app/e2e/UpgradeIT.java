@@ -23,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -108,6 +109,12 @@ class UpgradeIT {
 
     private static void answersAre(Map<String, String> expected, LakeUnderTest lake)
             throws IOException, InterruptedException {
+        Await.until(
+                "the timeline is derived, which happens after the start",
+                () -> !lake.client
+                        .life("years", LocalDate.of(2015, 1, 1), LocalDate.of(2016, 1, 1))
+                        .getJsonArray("years")
+                        .isEmpty());
         answers(lake).forEach((question, answer) -> assertEquals(expected.get(question), answer, question));
     }
 

@@ -53,7 +53,7 @@ final class Tracer {
 
     /** Whether a move is known without points along it: a crossing, or one that a source or the user reports. */
     private static boolean isUnrecorded(Move move) {
-        return move.mode() == TravelMode.FERRY || move.fixes() == 0;
+        return move.mode() == TravelMode.FERRY || move.fixes() <= 1;
     }
 
     /** Takes a stay. */
