@@ -18,7 +18,7 @@ public record Gap(long start, long end) {
         return nextStart - end > TOLERANCE;
     }
 
-    /** The gaps of a day, in order. @param covered the stays and moves that overlap it, in order */
+    /** The gaps that the stays and moves of a day leave. Both lists are in order. */
     static List<Gap> of(LocalDay day, List<Span> covered) {
         List<Gap> gaps = new ArrayList<>();
         long until = day.start();

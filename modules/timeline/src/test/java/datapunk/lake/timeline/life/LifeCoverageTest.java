@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 class LifeCoverageTest {
     private static final int LIVES = 300;
     private static final long MINUTE = 60_000;
+    private static final List<TravelMode> MODES = List.of(TravelMode.values());
 
     /** Berlin, Los Angeles, Kathmandu, Auckland, Honolulu, the open Atlantic. */
     private static final int[][] POSITIONS = {
@@ -46,7 +47,7 @@ class LifeCoverageTest {
             long end = now + length(random);
             int[] to = random.nextInt(5) == 0 ? POSITIONS[random.nextInt(POSITIONS.length)] : at;
             if (hasOnlyMoves || random.nextBoolean()) {
-                TravelMode mode = TravelMode.values()[random.nextInt(TravelMode.values().length)];
+                TravelMode mode = MODES.get(random.nextInt(MODES.size()));
                 Path path = Path.of(at[0], at[1], to[0], to[1]);
                 moves.add(new Move(now, end, mode, 1 + random.nextInt(500_000), 2, false, path));
             } else {
@@ -60,7 +61,7 @@ class LifeCoverageTest {
 
     /** From a minute to five days, short times most often. */
     private static long length(Random random) {
-        return (long) Math.pow(7200, random.nextDouble()) * MINUTE;
+        return Math.round(Math.pow(7200, random.nextDouble())) * MINUTE;
     }
 
     private static long overlap(LocalDay day, long start, long end) {
