@@ -23,6 +23,10 @@ final class Recordings {
 
     private static final double FASTEST_RIDE = 12;
     private static final double FASTEST_DRIVE = 55;
+    /** Time left open for unrecorded travel between a phone and a recording, seconds. */
+    private static final double SHORTEST_GAP = 40 * 60;
+
+    private static final double LONGEST_GAP = 135 * 60;
 
     private final Track phone;
     private final Track watch;
@@ -90,8 +94,14 @@ final class Recordings {
         if (!continues && (during == 0 || along < during) && !isPlausible(first, last, from, to)) {
             return;
         }
-        int departure = departure(from, first);
-        int arrival = arrival(to, last);
+        int departure = from;
+        while (departure > copied && isWithoutPerson(departure - 1, first, stayedBehind)) {
+            departure--;
+        }
+        int arrival = to;
+        while (arrival < phone.size() && isWithoutPerson(arrival, last, stayedBehind)) {
+            arrival++;
+        }
         if ((!continues && isJump(departure - 1, first)) || isJump(arrival, last)) {
             return;
         }
@@ -161,28 +171,15 @@ final class Recordings {
                 && (!hasAfter || TrackMerger.isInReach(phone, to, watch, last));
     }
 
-    /** The first of the phone's fixes that was made after the person left for the start of a recording. */
-    private int departure(int from, int first) {
-        int fix = from;
-        while (fix > copied && isWithoutPerson(fix - 1, first)) {
-            fix--;
-        }
-        return fix;
-    }
-
-    /** The first of the phone's fixes at which the person can be back from the end of a recording. */
-    private int arrival(int to, int last) {
-        int fix = to;
-        while (fix < phone.size() && isWithoutPerson(fix, last)) {
-            fix++;
-        }
-        return fix;
-    }
-
-    /** The phone must rest there: if it is on its way from or to the recording, it is with the person. */
-    private boolean isWithoutPerson(int phoneFix, int watchFix) {
+    /**
+     * Whether a phone rests too far from the start or end of a recording for the person to be with it. If it stayed
+     * behind, nobody knows how and when they travelled in between: that time is left long enough to show as a gap.
+     */
+    private boolean isWithoutPerson(int phoneFix, int watchFix, boolean stayedBehind) {
+        double seconds = Math.abs(phone.time(phoneFix) - watch.time(watchFix)) / 1000.0;
+        double unknown = Math.min(LONGEST_GAP, SHORTEST_GAP + TrackMerger.metres(phone, phoneFix, watch, watchFix) / 7);
         return !TrackMerger.isNear(phone, phoneFix, watch, watchFix)
-                && !TrackMerger.isInReach(phone, phoneFix, watch, watchFix)
+                && (!TrackMerger.isInReach(phone, phoneFix, watch, watchFix) || (stayedBehind && seconds < unknown))
                 && isAt(Math.max(0, phone.firstFrom(watch.time(watchFix)) - 1), phoneFix);
     }
 

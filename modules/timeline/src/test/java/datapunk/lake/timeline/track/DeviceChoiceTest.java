@@ -5,6 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import datapunk.lake.geo.Gazetteer;
+import datapunk.lake.timeline.Habits;
+import datapunk.lake.timeline.Timeline;
+import datapunk.lake.timeline.move.Move;
+import datapunk.lake.timeline.stated.Statements;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +24,8 @@ import org.junit.jupiter.api.Test;
 class DeviceChoiceTest {
     private static final long HOUR = 3_600_000;
     private static final double WORK = 2.5;
+    private static final int HOME_LON = 250_000_000;
+    private static final int HOME_LAT = -200_000_000;
     private static final int PHONE = 1;
     private static final int OTHER = 2;
 
@@ -37,7 +44,8 @@ class DeviceChoiceTest {
             long end = Math.round(to * HOUR);
             for (long time = start; time < end; time += seconds * 1000L) {
                 double km = fromKm + (toKm - fromKm) * (time - start) / (end - start);
-                track.add(time, 0, (int) (km * 1000 / Metres.PER_E7), 10, false, Double.NaN, Motion.UNKNOWN);
+                int lat = HOME_LAT + (int) (km * 1000 / Metres.PER_E7);
+                track.add(time, HOME_LON, lat, 10, false, Double.NaN, Motion.UNKNOWN);
             }
             return this;
         }
@@ -169,12 +177,21 @@ class DeviceChoiceTest {
     }
 
     @Test
-    void aOneWayRideLeavesTimeToGetBackToThePhone() {
+    void theUnrecordedReturnFromAOneWayRideIsAGap() {
         Device ride = new Device(OTHER).move(129, 132, 0, 68, 10);
         Track track = merged(week(), ride);
         assertEquals(ride.track.size(), count(track, OTHER));
-        assertEquals(0, count(track, PHONE, 129, 132.9));
-        assertEquals(40, count(track, PHONE, 134, 144));
+        assertEquals(0, count(track, PHONE, 129, 134));
+        assertEquals(36, count(track, PHONE, 135, 144));
+        Gazetteer gazetteer = Gazetteer.load();
+        Timeline timeline =
+                Timeline.of(track, Statements.NONE, List.of(), Habits.learn(List.of(track), gazetteer), gazetteer);
+        assertEquals(
+                68_000,
+                timeline.in(120 * HOUR, 144 * HOUR).moves().stream()
+                        .mapToInt(Move::metres)
+                        .sum(),
+                3400);
     }
 
     @Test
