@@ -1,16 +1,10 @@
 package datapunk.lake.store.timeline;
 
-import datapunk.lake.model.ActivitySamples;
 import datapunk.lake.model.Fix;
-import datapunk.lake.model.PositioningMethod;
-import datapunk.lake.model.table.DayTable;
 import datapunk.lake.pg.CopyReader;
-import datapunk.lake.pg.RowBytes;
-import datapunk.lake.store.block.BlockRows;
 import datapunk.lake.store.timeline.DeviceDays.Device;
 import datapunk.lake.store.timeline.FillingRows.Filled;
 import datapunk.lake.timeline.track.Filling;
-import datapunk.lake.timeline.track.Motion;
 import datapunk.lake.timeline.track.PersonalDevice.Source;
 import datapunk.lake.timeline.track.Role;
 import datapunk.lake.timeline.track.Track;
@@ -18,7 +12,6 @@ import datapunk.lake.timeline.track.TrackMerger;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -28,8 +21,8 @@ import java.util.stream.Collectors;
 
 /** Reads the fixes of an account as tracks, only the columns that they need. */
 final class FixTracks {
-    private static final String COLUMNS = "b.day,b.part::int,b.t,b.lon,b.lat,b.accuracy,b.speed,b.method,b.device";
-    private static final double PER_METRE = 1000;
+    /** An eighth of the default heap, enough for nearly three million fixes. */
+    private static final long MOST_CACHED_BYTES = 32 << 20;
 
     private final Connection connection;
     private final int shard;
@@ -37,6 +30,13 @@ final class FixTracks {
     private final List<Device> others = new ArrayList<>();
 
     private final Map<Device, Integer> numbers = new HashMap<>();
+
+    /** All pieces of the days before {@link #cachedEnd}, in order. */
+    private final List<Piece> cached = new ArrayList<>();
+
+    private int cachedEnd = Integer.MIN_VALUE;
+
+    private record Piece(Role role, Device device, PackedFixes fixes) {}
 
     FixTracks(Connection connection, int shard) {
         this.connection = connection;
@@ -50,18 +50,35 @@ final class FixTracks {
         var hidden = new HiddenFixes(connection, shard, Collections.min(days), Collections.max(days) + 1);
         CopyReader.read(
                 connection,
-                "select " + COLUMNS + ",null::bytea from block b where b.shard_key = " + shard + " and b.stream = "
-                        + stream + " and b.day = any ('{" + list + "}'::int[]) order by b.day, b.part",
-                row -> {
-                    Block block = Block.read(row);
-                    BitSet skipped = hidden.in(stream, block.day, block.part, block.times);
-                    for (int i = 0; i < block.size(); i++) {
-                        if (!skipped.get(i)) {
-                            block.copy(i, tracks.computeIfAbsent(block.device(i), _ -> new Track(1)));
-                        }
-                    }
-                });
+                "select " + PackedFixes.COLUMNS + ",null::bytea from block b where b.shard_key = " + shard
+                        + " and b.stream = " + stream + " and b.day = any ('{" + list + "}'::int[])"
+                        + " order by b.day, b.part",
+                row -> PackedFixes.read(row, stream, hidden)
+                        .forEach((device, fixes) ->
+                                fixes.appendTo(tracks.computeIfAbsent(device, _ -> new Track(1)), Long.MIN_VALUE)));
         return tracks;
+    }
+
+    /**
+     * Keeps the first days in memory, as many as fit, for a derivation that reads all days several times.
+     *
+     * @param ends ascending days after which to check whether more fit
+     */
+    void cache(List<Integer> ends) throws SQLException {
+        dropCache();
+        long bytes = 0;
+        for (int i = 0; i < ends.size() && bytes < MOST_CACHED_BYTES; i++) {
+            for (Piece piece : read(Math.max(cachedEnd, TimelineRows.FIRST_DAY), ends.get(i))) {
+                cached.add(piece);
+                bytes += piece.fixes.bytes();
+            }
+            cachedEnd = ends.get(i);
+        }
+    }
+
+    void dropCache() {
+        cached.clear();
+        cachedEnd = Integer.MIN_VALUE;
     }
 
     /** The person's track on some days. @param endDay the day after the last */
@@ -71,31 +88,43 @@ final class FixTracks {
 
     /** The person's track from a time on, UTC milliseconds. @param endDay the day after the last */
     Track since(long from, int endDay) throws SQLException {
+        int firstDay = TimelineRows.day(from);
+        List<Piece> pieces = new ArrayList<>(cached);
+        pieces.removeIf(piece -> piece.fixes.day() < firstDay || piece.fixes.day() >= endDay);
+        if (endDay > cachedEnd) {
+            pieces.addAll(read(Math.max(firstDay, cachedEnd), endDay));
+        }
         Track primary = new Track(1024);
         Map<Source, Track> completing = new HashMap<>();
-        var hidden = new HiddenFixes(connection, shard, TimelineRows.day(from), endDay);
+        for (Piece piece : pieces) {
+            Track track = piece.role == Role.PRIMARY
+                    ? primary
+                    : completing.computeIfAbsent(
+                            new Source(piece.device.number(), piece.role), _ -> trackOf(piece.device));
+            piece.fixes.appendTo(track, from);
+        }
+        return TrackMerger.merge(primary, completing);
+    }
+
+    private List<Piece> read(int firstDay, int endDay) throws SQLException {
+        List<Piece> pieces = new ArrayList<>();
+        var hidden = new HiddenFixes(connection, shard, firstDay, endDay);
         CopyReader.read(
                 connection,
-                "select d.role,d.stream,d.device," + COLUMNS
+                "select d.role,d.stream,d.device," + PackedFixes.COLUMNS
                         + ",b.samples from device_day d join block b on b.shard_key = d.shard_key"
                         + " and b.stream = d.stream and b.day = d.day where (d.own or d.fills) and d.shard_key = "
-                        + shard + " and d.day >= " + Math.floorDiv(from, Fix.DAY) + " and d.day < " + endDay
-                        + " order by b.day, b.part",
+                        + shard + " and d.day >= " + firstDay + " and d.day < " + endDay + " order by b.day, b.part",
                 row -> {
                     Role role = Role.values()[row.int4()];
                     Device device = new Device(row.int8(), row.int8());
-                    Track track = role == Role.PRIMARY
-                            ? primary
-                            : completing.computeIfAbsent(new Source(device.number(), role), _ -> trackOf(device));
-                    Block block = Block.read(row);
-                    BitSet skipped = hidden.in(device.stream(), block.day, block.part, block.times);
-                    for (int i = 0; i < block.size(); i++) {
-                        if (block.time(i) >= from && block.device(i) == device.id() && !skipped.get(i)) {
-                            block.copy(i, track);
-                        }
+                    PackedFixes fixes =
+                            PackedFixes.read(row, device.stream(), hidden).get(device.id());
+                    if (fixes != null) {
+                        pieces.add(new Piece(role, device, fixes));
                     }
                 });
-        return TrackMerger.merge(primary, completing);
+        return pieces;
     }
 
     /** An empty track. A file may name any number of devices; those beyond the highest number share it. */
@@ -114,74 +143,5 @@ final class FixTracks {
         return Filling.of(track).stream()
                 .map(f -> new Filled(f.start(), f.end(), others.get(f.device() - 1)))
                 .toList();
-    }
-
-    /** One row of the table. Columns have one value for each fix, one for all, or none. */
-    private record Block(
-            int day,
-            int part,
-            int[] times,
-            int[] lons,
-            int[] lats,
-            int[] accuracies,
-            int[] speeds,
-            int[] methods,
-            long[] devices,
-            ActivitySamples[] samples) {
-
-        static Block read(RowBytes row) {
-            int day = row.int4();
-            int part = row.int4();
-            int[] times = row.int4s(DayTable.NONE);
-            return new Block(
-                    day,
-                    part,
-                    times,
-                    row.int4s(DayTable.NONE),
-                    row.int4s(DayTable.NONE),
-                    row.int4s(DayTable.NONE),
-                    row.int4s(DayTable.NONE),
-                    row.int4s(DayTable.NONE),
-                    row.int8s(Fix.NO_DEVICE),
-                    BlockRows.samples(row.bytes(), times.length));
-        }
-
-        int size() {
-            return times.length;
-        }
-
-        long time(int fix) {
-            return day * Fix.DAY + times[fix];
-        }
-
-        long device(int fix) {
-            return devices.length == 0 ? Fix.NO_DEVICE : devices[devices.length == 1 ? 0 : fix];
-        }
-
-        private static int value(int[] column, int fix) {
-            return column.length == 0 ? DayTable.NONE : column[column.length == 1 ? 0 : fix];
-        }
-
-        private static double metres(int[] column, int fix) {
-            int value = value(column, fix);
-            return value == DayTable.NONE ? Double.NaN : value / PER_METRE;
-        }
-
-        /** Appends a fix to a track; of several payloads under one key the first. */
-        void copy(int fix, Track track) {
-            long time = time(fix);
-            int last = track.size() - 1;
-            if (last >= 0 && track.time(last) == time && track.lon(last) == lons[fix] && track.lat(last) == lats[fix]) {
-                return;
-            }
-            track.add(
-                    time,
-                    lons[fix],
-                    lats[fix],
-                    metres(accuracies, fix),
-                    value(methods, fix) == PositioningMethod.CELL.code(),
-                    metres(speeds, fix),
-                    samples.length == 0 ? Motion.UNKNOWN : Motion.of(samples[fix]));
-        }
     }
 }

@@ -194,6 +194,7 @@ final class StoredLife {
     void workOutAll() throws SQLException {
         long begin = System.nanoTime();
         List<Days> parts = parts();
+        tracks.cache(parts.stream().map(Days::end).toList());
         List<Correction> corrections = new CorrectionRows(connection, shard).all();
         Habits habits = Habits.learn(() -> read(parts), corrections, Gazetteer.load());
         List<Window> derived = new ArrayList<>();
@@ -213,6 +214,7 @@ final class StoredLife {
                 from = to;
             }
         }
+        tracks.dropCache();
         Locks.consumer(connection, shard, ROWS);
         for (Window window : derived) {
             windows.store(window);
