@@ -11,6 +11,7 @@ import datapunk.lake.timeline.Phone.Position;
 import datapunk.lake.timeline.move.Move;
 import datapunk.lake.timeline.move.TravelMode;
 import datapunk.lake.timeline.stay.Stay;
+import datapunk.lake.timeline.track.Track;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,41 @@ class CoverageProperties {
                 long missing = trip[1] - trip[0] - covered(moves, trip[0], trip[1]);
                 assertTrue(missing <= 2 * MINUTE + 2000L * rate, missing + " ms are missing at " + rate + " s");
             }
+        });
+    }
+
+    @Test
+    void aRideOnAnotherContinentAppearsWithAllItsPoints() {
+        Seeds.forEach(20, random -> {
+            Itinerary life = new Itinerary(random, INLAND).travel(5000, 5);
+            double apart = random.nextBoolean() ? 25 * 60 : 500_000;
+            long start = life.silence(apart, new Position(144.96, -37.0)).now();
+            long end = life.travel(random.nextDouble(4000, 20_000), 6).now();
+            Track track = life.silence(apart, INLAND).travel(5000, 5).record(5, 4);
+            Timeline timeline = derive(track);
+            assertEquals(List.of(), timeline.outliers());
+            Move ride = timeline.moves().stream()
+                    .filter(m -> m.start() == start)
+                    .findFirst()
+                    .orElseThrow();
+            assertEquals(track.firstFrom(end) - track.firstFrom(start), ride.fixes());
+        });
+    }
+
+    @Test
+    void neighbouringStaysAreAWalkApart() {
+        Seeds.forEach(30, random -> {
+            Itinerary day = new Itinerary(random, INLAND)
+                    .stay(90)
+                    .travel(random.nextDouble(110, 220), 1.2)
+                    .stay(90);
+            List<Move> moves = derive(day.record(random.nextInt(1, 120), 5)).moves();
+            assertEquals(
+                    List.of(TravelMode.WALK), moves.stream().map(Move::mode).toList());
+            assertTrue(moves.getFirst().metres()
+                            * 1000.0
+                            / (moves.getFirst().end() - moves.getFirst().start())
+                    < 2.2);
         });
     }
 

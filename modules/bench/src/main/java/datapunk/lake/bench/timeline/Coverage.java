@@ -97,7 +97,7 @@ final class Coverage {
 
     /** The time of a flight within a silence is an estimate, so a labelled flight up to 12 hours away counts. */
     private static boolean isFlight(List<KnownMove> known, Move move) {
-        long slack = move.fixes() <= 1 ? 4 * LONG_GAP_MILLIS : 0;
+        long slack = move.path().seconds().length <= 2 ? 4 * LONG_GAP_MILLIS : 0;
         return known.stream()
                 .anyMatch(k -> k.modes().contains(TravelMode.PLANE)
                         && k.start() < move.end() + slack

@@ -101,15 +101,10 @@ final class SimulatedTrip {
     private void ownVehicle(boolean isBicycle) {
         parkingWalk();
         if (isBicycle) {
-            double cruise = chance(0.15) ? between(6.5, 9.5) : between(2.6, 6.5);
-            leg(
-                    TravelMode.CYCLE,
-                    () -> streets(
-                            spread(100, 1500) * cruise * (cruise > 6.5 ? 3 : 1.5),
-                            cruise,
-                            cruise > 6.5 ? 1500 : 400,
-                            between(0.05, 0.4),
-                            0.4));
+            double cruise = chance(0.25) ? between(6, 9.5) : between(2.6, 6.5);
+            boolean isTour = chance(cruise > 6.5 ? 0.4 : 0.1);
+            double metres = cruise * (isTour ? spread(1200, 9000) : spread(150, 2400));
+            leg(TravelMode.CYCLE, () -> streets(metres, cruise, isTour ? 1500 : 400, between(0.05, 0.4), 0.4));
         } else {
             leg(TravelMode.CAR, this::drive);
         }

@@ -22,6 +22,8 @@ final class JumpFilter {
     private static final double BRIDGE_COST = 6;
     /** Cost per metre that only a flight explains, so that one lone point abroad is not two flights. */
     private static final double FLIGHT_COST = 2e-5;
+
+    private static final double HIGHEST_FLIGHT_COST = 18;
     /** A point covers at most so many seconds on each side. */
     private static final double COVERED = 900;
     /** Coarse and repeated points count for these shares. */
@@ -145,13 +147,16 @@ final class JumpFilter {
         int to = fresh[next] > last ? fresh[next] : next;
         double metres = track.metres(from, to) - 3 * (track.sigma(from) + track.sigma(to));
         double seconds = track.seconds(from, to);
-        if (metres <= ROAD_SPEED * Math.min(seconds, COVERED) || isCruising(from, to)) {
+        if (metres <= ROAD_SPEED * Math.min(seconds, COVERED)
+                || track.seconds(last, to) > Track.SILENCE
+                || isCruising(from, to)) {
             return 0;
         }
         double onLand = Math.max(ROAD_SPEED * seconds, RAIL_SPEED * (seconds - RAIL_DELAY));
         double inTheAir = Math.max(onLand, AIR_SPEED * (seconds - AIR_DELAY));
         double flown = metres - ROAD_SPEED * Math.min(seconds, 2 * 3600);
-        return FLIGHT_COST * Math.max(0, flown) + JUMP_COST * Math.sqrt(Math.max(0, metres - inTheAir) / 1000);
+        return Math.clamp(FLIGHT_COST * flown, 0, HIGHEST_FLIGHT_COST)
+                + JUMP_COST * Math.sqrt(Math.max(0, metres - inTheAir) / 1000);
     }
 
     /** Whether a fast step continues the one before it or is continued by the next, as in a plane or express train. */

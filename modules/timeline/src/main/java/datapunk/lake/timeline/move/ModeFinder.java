@@ -8,6 +8,7 @@ import datapunk.lake.timeline.route.Route;
 import datapunk.lake.timeline.track.Motion;
 import datapunk.lake.timeline.track.Track;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,11 +18,13 @@ final class ModeFinder {
     private static final double WRONG_SURFACE = 3;
     /** The cost of overruling the segmenter on whether a ride is motorised. */
     private static final double OTHER_KIND = 1;
+    /** Less than this is not a ride but the error of a few points, metres. */
+    private static final double SHORTEST_RIDE = 200;
 
     private final Track raw;
     private final Preferences preferences;
 
-    /** @param raw all points, also those that were ignored */
+    /** Finds modes with the help of all points, also those that were ignored. */
     ModeFinder(Track raw, Preferences preferences) {
         this.raw = raw;
         this.preferences = preferences;
@@ -30,38 +33,47 @@ final class ModeFinder {
     /** The legs in order. A part that is too fast for every allowed mode has none. */
     List<Leg> find(Route route) {
         Signals signals = new Signals(raw, route);
-        List<Leg> legs = new ArrayList<>();
+        List<RideSequence.Part> parts = new ArrayList<>();
         for (Segment segment : Segmenter.cut(route, signals, preferences.model().steps())) {
             Route part = route.part(segment.first(), segment.end());
-            Optional<TravelMode> mode = preferences.corrected(part);
-            if (mode.isEmpty()) {
-                boolean isWalk = segment.isPlainWalk(route);
-                mode = isWalk ? Optional.of(TravelMode.WALK) : classify(route, signals, segment, part);
+            Optional<TravelMode> known = preferences.corrected(part);
+            if (known.isEmpty() && (segment.isPlainWalk(route) || part.metres() < SHORTEST_RIDE)) {
+                known = Optional.of(TravelMode.WALK);
             }
-            mode.ifPresent(found -> Leg.append(legs, new Leg(part, found)));
+            double[] costs = known.isPresent() ? only(known.get()) : costs(route, signals, segment, part);
+            parts.add(new RideSequence.Part(part, Arrays.stream(costs).boxed().toList()));
         }
         BackgroundWork.step();
-        return legs;
+        return RideSequence.legs(parts);
     }
 
-    private Optional<TravelMode> classify(Route route, Signals signals, Segment segment, Route part) {
-        double[] costs =
+    private static double[] only(TravelMode mode) {
+        double[] costs = impossible();
+        costs[mode.ordinal()] = 0;
+        return costs;
+    }
+
+    private static double[] impossible() {
+        double[] costs = new double[TravelMode.values().length];
+        Arrays.fill(costs, Double.POSITIVE_INFINITY);
+        return costs;
+    }
+
+    private double[] costs(Route route, Signals signals, Segment segment, Route part) {
+        double[] fitted =
                 preferences.model().rides().costs(RideFeatures.of(route, signals, segment.first(), segment.end()));
         Signals.Window all = signals.between(route.secondsTo(segment.first()), route.secondsTo(segment.end()));
-        Optional<TravelMode> best = Optional.empty();
-        double least = Double.POSITIVE_INFINITY;
-        for (int i = 0; i < costs.length; i++) {
+        double[] costs = impossible();
+        for (int i = 0; i < fitted.length; i++) {
             TravelMode mode = ModeModel.RIDE_CLASSES.get(i);
-            TravelMode kind = mode.compareTo(TravelMode.CAR) > 0 ? TravelMode.CAR : mode;
-            double cost = costs[i]
-                    + preferences.usual().cost(mode)
-                    + (kind == segment.kind() ? 0 : OTHER_KIND)
-                    + WRONG_SURFACE * all.share(mode == TravelMode.TRAIN ? Motion.ON_THE_ROAD : Motion.ON_RAILS);
-            if (cost < least && preferences.allows(mode, part)) {
-                least = cost;
-                best = Optional.of(mode);
+            TravelMode kind = mode.isMotorisedOnLand() ? TravelMode.CAR : mode;
+            if (preferences.allows(mode, part)) {
+                costs[mode.ordinal()] = fitted[i]
+                        + preferences.usual().cost(mode)
+                        + (kind == segment.kind() ? 0 : OTHER_KIND)
+                        + WRONG_SURFACE * all.share(mode == TravelMode.TRAIN ? Motion.ON_THE_ROAD : Motion.ON_RAILS);
             }
         }
-        return best;
+        return costs;
     }
 }

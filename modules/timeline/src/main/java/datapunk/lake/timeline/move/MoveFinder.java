@@ -111,7 +111,7 @@ public final class MoveFinder {
                 route.end(),
                 mode,
                 metres,
-                route.steps(),
+                track.firstFrom(route.end() + 1) - track.firstFrom(route.start()),
                 false,
                 Path.of(lonLats).at(seconds),
                 detail);

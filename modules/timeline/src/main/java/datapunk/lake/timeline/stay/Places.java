@@ -127,9 +127,11 @@ public final class Places {
                 joined.add(visit);
             }
         }
-        return Strolls.merge(track, thin, joined).stream()
+        List<Visit> kept = Strolls.merge(track, thin, joined).stream()
                 .map(visit -> Edges.tighten(track, visit))
                 .filter(v -> v.end() - v.start() >= SHORTEST)
+                .toList();
+        return Edges.withTimeToWalk(kept).stream()
                 .map(visit -> stay(visit, track))
                 .toList();
     }

@@ -6,6 +6,10 @@ record Visit(Spot spot, long start, long end, Centre centre) {
         return (end - start) / 1000.0;
     }
 
+    Visit during(long newStart, long newEnd) {
+        return new Visit(spot, newStart, newEnd, centre);
+    }
+
     /** This visit and a later one of the same place as one. */
     Visit until(Visit later) {
         Visit longer = later.seconds() > seconds() ? later : this;
