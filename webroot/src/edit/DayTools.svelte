@@ -9,8 +9,10 @@
   let { editor, span, parts }: { editor: DayEditor; span: DaySpan; parts: Part[] } = $props()
 
   const HOUR = 3_600_000
-  const ignored = $derived(editor.outliers.reduce((sum, run) => sum + run.points, 0))
-  const reasons = $derived([...new Set(editor.outliers.map((run) => w.edit.points.reasons[run.reason] ?? run.text))])
+  const reasons = $derived([...new Set(editor.outliers.map((run) => run.reason))].map((reason) => {
+    const runs = editor.outliers.filter((run) => run.reason === reason)
+    return `${w.edit.points.ignored(runs.reduce((sum, run) => sum + run.points, 0))} ${w.edit.points.reasons[reason] ?? runs[0]?.text}`
+  }))
 
   /** Suggests the first gap, or else the hour after noon. */
   function add() {
@@ -21,8 +23,8 @@
   const refocus = (button: HTMLElement) => void (editor.returnsTo(button.dataset['testid'] ?? '') && button.focus())
 </script>
 
-{#if ignored}
-  <p class="dim" data-testid="ignored">{w.edit.points.ignored(ignored)} {reasons.join(' ')} <button class="link" onclick={() => editor.open({ kind: 'points' }, 'edit-points')}>{w.edit.points.review}</button></p>
+{#if reasons.length}
+  <p class="dim small" data-testid="ignored">{reasons.join('\n')} <button class="link" onclick={() => editor.open({ kind: 'points' }, 'edit-points')}>{w.edit.points.review}</button></p>
 {/if}
 <div>
   <button class="button plain" onclick={add} data-testid="add-entry" {@attach refocus}><Plus size={18} strokeWidth={1.75} aria-hidden="true" />{w.edit.add.title}</button>
@@ -32,6 +34,7 @@
 <style>
   p {
     margin-top: var(--s16);
+    white-space: pre-line;
   }
 
   div {

@@ -50,10 +50,12 @@
     if (!g) return
     g.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, canvas.width / 2, canvas.height / 2)
     const inState = (state: DayPoint['state']) => (editor.points ?? []).filter((p) => p.state === state).map((p) => p.at)
+    g.globalAlpha = 0.45
+    draw(g, editor.selected.map((p) => p.at), '--accent', 'dot', 10)
+    g.globalAlpha = 1
     draw(g, inState('used'), '--text', 'dot', 3)
     draw(g, inState('ignored'), '--bad', 'ring', 4)
     draw(g, inState('excluded'), '--bad', 'cross', 4)
-    draw(g, editor.selected.map((p) => p.at), '--accent', 'ring', 8)
     draw(g, editor.pins, '--accent', 'dot', 7)
   })
 

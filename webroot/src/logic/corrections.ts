@@ -25,6 +25,8 @@ function localDay(at: unknown): DayNumber {
   return Date.UTC(d.getFullYear(), d.getMonth(), d.getDate()) / DAY
 }
 
+const excerpt = (text: string): string => text.replace(/^(.{120}).+$/su, '$1…')
+
 function placeAt(c: Correction, places: Place[]): Place | undefined {
   const at: [number, number] = [Number(c['lon']), Number(c['lat'])]
   let [best, metres]: [Place | undefined, number] = [undefined, NEAR]
@@ -60,7 +62,7 @@ export function tell(c: Correction, places: Place[], device: (id: string) => str
     }
     case 'set-note': {
       const days = c['subject'] === 'place' ? undefined : { from: dayOf(String(c['date'] ?? c['first_day'])), to: dayOf(String(c['date'] ?? c['last_day'])) }
-      return { text: c['text'] ? w.edit.listed.note : w.edit.listed.noteDeleted, quote: String(c['text']), days, place }
+      return { text: c['text'] ? w.edit.listed.note : w.edit.listed.noteDeleted, quote: excerpt(String(c['text'])), days, place }
     }
     default: return { text: say.unknown }
   }

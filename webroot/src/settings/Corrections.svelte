@@ -50,9 +50,6 @@
 
 <style>
   .quote {
-    display: block;
-    max-height: 4.5em;
-    overflow: hidden;
     overflow-wrap: anywhere;
   }
 

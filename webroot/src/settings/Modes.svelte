@@ -37,8 +37,13 @@
   .modes {
     display: grid;
     grid-template-columns: repeat(auto-fill, minmax(140px, 1fr));
-    gap: 0 var(--s40);
+    gap: 0 var(--s16);
     padding: 0 var(--s12) var(--s8);
+  }
+
+  .modes :global(button) {
+    flex-direction: row-reverse;
+    justify-content: flex-end;
   }
 
   @media (max-width: 700px) {

@@ -79,7 +79,7 @@ export const edit: typeof import('./en-edit').edit = {
   },
   modes: {
     title: 'Verkehrsmittel',
-    help: 'Schalte aus, was du nie benutzt, damit es nie vermutet wird. Was du selbst einträgst oder eine Quelle meldet, wird weiter angezeigt.',
+    help: 'Was ausgeschaltet ist, wird nie vermutet. Eigene Einträge und Angaben von Quellen bleiben.',
     busy: 'Alle Tage werden aktualisiert …',
     turnedOff: (mode) => `${mode} ausgeschaltet`,
     turnedOn: (mode) => `${mode} eingeschaltet`,

@@ -72,7 +72,7 @@ export const edit = {
   },
   modes: {
     title: 'Travel modes',
-    help: 'Turn off modes you never use, so that they are never guessed. Modes that you set or a source reports are still shown.',
+    help: 'A mode that is off is never guessed. It is still shown where you set it or a source reports it.',
     busy: 'Updating all days…',
     turnedOff: (mode: string) => `${mode} turned off`,
     turnedOn: (mode: string) => `${mode} turned on`,

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -35,7 +36,7 @@ public final class EditText {
             "name",
             "text");
     private static final int VALUE_WIDTH = 40;
-    private static final int MOST_OUTLIERS = 10;
+    private static final int MOST_TIMES = 5;
 
     private EditText() {}
 
@@ -91,20 +92,28 @@ public final class EditText {
         };
     }
 
-    /** The ignored points of a day, with the reasons. */
+    /** The ignored points of a day by reason, with the first few times of each. */
     public static List<String> outliers(List<JsonObject> outliers, ZoneId zone) {
         List<String> lines = new ArrayList<>();
-        lines.add("  "
-                + TextFormat.number(
-                        outliers.stream().mapToLong(o -> o.getLong("points")).sum(), "point") + " ignored:");
         outliers.stream()
-                .limit(MOST_OUTLIERS)
-                .forEach(o -> lines.add("    " + clock(o, "start", zone) + " – " + clock(o, "end", zone) + "  "
-                        + TextFormat.number(o.getLong("points"), "point") + ". " + o.getString("text")));
-        if (outliers.size() > MOST_OUTLIERS) {
-            lines.add("    and " + TextFormat.number(outliers.size() - MOST_OUTLIERS) + " more; --json lists all");
-        }
+                .collect(Collectors.groupingBy(o -> o.getString("text"), LinkedHashMap::new, Collectors.toList()))
+                .forEach((reason, runs) -> {
+                    long points =
+                            runs.stream().mapToLong(o -> o.getLong("points")).sum();
+                    List<String> times =
+                            runs.stream().map(o -> period(o, zone)).distinct().toList();
+                    int shown = Math.min(MOST_TIMES, times.size());
+                    lines.add("  " + TextFormat.number(points, "point") + " ignored. " + reason);
+                    lines.add("    " + String.join(", ", times.subList(0, shown))
+                            + (shown < times.size() ? " and " + (times.size() - shown) + " more" : ""));
+                });
         return lines;
+    }
+
+    private static String period(JsonObject outlier, ZoneId zone) {
+        String start = clock(outlier, "start", zone);
+        String end = clock(outlier, "end", zone);
+        return start.equals(end) ? start : start + " – " + end;
     }
 
     private static String clock(JsonObject outlier, String field, ZoneId zone) {

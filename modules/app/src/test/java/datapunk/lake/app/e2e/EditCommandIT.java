@@ -38,8 +38,8 @@ class EditCommandIT {
             for (String expected : List.of(
                     "14:00 – 15:00  Place",
                     "16:00 – 17:00    cycle, 9 km",
-                    "67 points ignored:\n    07:30 – 07:35  6 points. Too far",
-                    "18:00 – 19:00  61 points. Excluded by you.",
+                    "6 points ignored. Too far",
+                    "61 points ignored. Excluded by you.\n    18:00 – 19:00",
                     "Note on " + DATE + ":\n    Swim\n    Cold!")) {
                 assertTrue(day.contains(expected), day);
             }
