@@ -102,10 +102,12 @@ class CoverageProperties {
             for (int rate : RATES) {
                 List<Stay> stays = derive(day.record(rate, error)).stays();
                 assertEquals(expected.size(), stays.size(), "stays at " + rate + " s");
-                double slack = rate == 120 ? 3 * MINUTE : 2 * MINUTE;
+                long slack = rate == 120 ? 3 * MINUTE : 2 * MINUTE;
                 for (int i = 0; i < stays.size(); i++) {
-                    assertEquals(expected.get(i).start(), stays.get(i).start(), slack, "start at " + rate + " s");
-                    assertEquals(expected.get(i).end(), stays.get(i).end(), slack, "end at " + rate + " s");
+                    assertTrue(
+                            Math.abs(expected.get(i).start() - stays.get(i).start()) <= slack,
+                            "start at " + rate + " s");
+                    assertTrue(Math.abs(expected.get(i).end() - stays.get(i).end()) <= slack, "end at " + rate + " s");
                 }
             }
         });

@@ -69,7 +69,7 @@ class PlausibilityProperties {
             double wobble = random.nextDouble() * random.nextDouble() * 3;
             long interval = (long) (300 * Math.pow(20_000, random.nextDouble()));
             double accuracy = Math.pow(3000, random.nextDouble());
-            Motion motion = Motion.values()[random.nextInt(Motion.values().length)];
+            Motion motion = List.of(Motion.values()).get(random.nextInt(Motion.values().length));
             for (int i = random.nextInt(40); i >= 0; i--) {
                 heading += wobble * random.nextGaussian();
                 double metres = Math.min(2e6, speed * interval / 1000);
@@ -101,7 +101,8 @@ class PlausibilityProperties {
                         ? Path.NONE
                         : Path.of(track.lon(fix), track.lat(fix), track.lon(other), track.lat(other));
                 long start = track.time(fix) - random.nextInt(100_000);
-                String word = TravelMode.values()[random.nextInt(8)].code();
+                String word =
+                        List.of(TravelMode.values()).get(random.nextInt(8)).code();
                 reported.add(new StatedMove(
                         new UUID(0, i),
                         start,
@@ -156,7 +157,7 @@ class PlausibilityProperties {
             Itinerary day = new Itinerary(random, INLAND).stay(60).travel(500, 1.3);
             long start = day.now() + random.nextInt(20, 40) * MINUTE;
             Track track = day.travel(180_000, 30).travel(500, 1.3).stay(60).record(30, 8);
-            Position old = at(track, track.firstFrom(start - random.nextInt(2) * random.nextInt(20) * MINUTE) - 1);
+            Position old = at(track, track.firstFrom(start - MINUTE * random.nextInt(2) * random.nextInt(20)) - 1);
             Timeline timeline = derive(replaced(track, start, start + random.nextInt(2, 20) * MINUTE, _ -> old));
             assertEquals(2, timeline.stays().size());
             assertTrue(timeline.moves().stream().noneMatch(m -> m.mode() == TravelMode.PLANE));

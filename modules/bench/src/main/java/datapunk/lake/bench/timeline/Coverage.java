@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
  * What the timeline shows for labelled travel that was recorded, which is the time between points at most five minutes
  * apart. Also counts the moves that the recording does not support.
  */
+@SuppressWarnings("EnumOrdinal") // Ordinals only index arrays in memory.
 final class Coverage {
     private static final long RECORDED_MILLIS = 300_000;
     private static final long LONG_GAP_MILLIS = 3 * 3_600_000;

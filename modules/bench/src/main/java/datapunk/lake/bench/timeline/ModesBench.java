@@ -72,7 +72,11 @@ public final class ModesBench implements Callable<Integer> {
                 .orElse(life.name());
     }
 
-    /** Judges each group of moves with a model fitted without it. @return the share of time with the right mode */
+    /**
+     * Judges each group of moves with a model fitted without it.
+     *
+     * @return the share of time with the right mode
+     */
     private static double validate(
             ModeTrainer trainer, List<KnownLife> lives, BiFunction<KnownLife, KnownMove, String> group) {
         List<String> groups = lives.stream()

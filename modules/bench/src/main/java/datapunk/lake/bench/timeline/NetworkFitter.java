@@ -12,7 +12,8 @@ final class NetworkFitter {
     /** Noise on the standardised inputs, so that a few real routes are not learned by heart. */
     private static final double NOISE = 0.2;
 
-    /** @param right the classes that count as right; a tram may be shown as a bus or a train */
+    /** One input and the classes that count as right for it; a tram may be shown as a bus or a train. */
+    @SuppressWarnings("ArrayRecordComponent") // Never compared, and boxing would slow the fit down.
     record Example(double[] features, boolean[] right, double weight) {}
 
     private final Random random;

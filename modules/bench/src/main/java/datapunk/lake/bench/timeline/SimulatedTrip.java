@@ -13,7 +13,11 @@ import org.jspecify.annotations.Nullable;
  * stations. It teaches the mode model the cities, vehicles and speeds that the few real routes lack.
  */
 final class SimulatedTrip {
-    /** One second. Positions are metres from the start. @param mode null at the stays before and after the trip */
+    /**
+     * One second. Positions are metres from the start.
+     *
+     * @param mode null at the stays before and after the trip
+     */
     record Second(
             double east,
             double north,
@@ -143,7 +147,7 @@ final class SimulatedTrip {
         int rides = chance(0.3) ? 2 : 1;
         for (int i = 0; i < rides; i++) {
             boolean isBus = !isByTaxi && chance(0.52);
-            double metres = i == 0 && !isByTaxi ? spread(80, 1200) : spread(30, 400);
+            double metres = (i == 0 && !isByTaxi) ? spread(80, 1200) : spread(30, 400);
             leg(TravelMode.WALK, () -> {
                 boolean isIndoors = !isBus && chance(0.4);
                 isUnderground = isIndoors && metres < 300;
@@ -180,17 +184,17 @@ final class SimulatedTrip {
         double spacing = isMetro ? spread(800, 3000) : isRegional ? spread(2500, 9000) : spread(15_000, 130_000);
         double cruise = isMetro ? between(14, 24) : isRegional ? between(21, 39) : spread(20, chance(0.3) ? 85 : 48);
         int stations = (int) (isMetro ? spread(2, 18) : isRegional ? spread(2, 14) : spread(1, 4));
-        double tunnels = isMetro && chance(0.6) ? between(0.4, 1.1) : 0.03;
+        double tunnels = (isMetro && chance(0.6)) ? between(0.4, 1.1) : 0.03;
         double acceleration = isMetro ? between(0.5, 1) : isRegional ? between(0.25, 0.8) : between(0.1, 0.4);
         double radius = spread(800, 6000) * cruise / 20;
         for (int station = 0; station < stations; station++) {
-            isUnderground = chance(0.7) && station > 0 ? isUnderground : chance(tunnels);
+            isUnderground = (chance(0.7) && station > 0) ? isUnderground : chance(tunnels);
             double left = spacing * between(0.55, 1.45);
             double limit = cruise * between(0.85, 1.05);
             while (left > 0) {
                 double metres = Math.min(left, between(600, 2500));
                 left -= metres;
-                limit = isMetro || chance(0.85) ? limit : cruise * (chance(0.6) ? 1 : between(0.35, 0.9));
+                limit = (isMetro || chance(0.85)) ? limit : cruise * (chance(0.6) ? 1 : between(0.35, 0.9));
                 double exit = Math.min(limit, Math.sqrt(2 * acceleration * left));
                 travel(
                         metres,
@@ -199,7 +203,7 @@ final class SimulatedTrip {
                         acceleration,
                         (random.nextGaussian() + Math.sin(bearing - heading)) / radius / 2);
             }
-            pause(isMetro || isRegional ? between(25, 80) : spread(60, 480));
+            pause((isMetro || isRegional) ? between(25, 80) : spread(60, 480));
         }
         isUnderground = false;
     }
@@ -215,7 +219,7 @@ final class SimulatedTrip {
             travel(
                     piece,
                     limit,
-                    isJam && chance(0.4) ? 0 : limit,
+                    (isJam && chance(0.4)) ? 0 : limit,
                     1,
                     (random.nextGaussian() + Math.sin(bearing - heading)) / 4000);
             left -= piece;
@@ -243,7 +247,7 @@ final class SimulatedTrip {
             boolean turnsHere = chance(turns);
             boolean isJam = cruise > 8 && mode != TravelMode.CYCLE && chance(0.5 * (1.15 - flow));
             double limit = cruise * (isJam ? between(0.2, 0.55) : between(0.82, 1.12));
-            double exit = isRed || left <= 0 ? 0 : turnsHere ? Math.min(limit, 5) : limit;
+            double exit = (isRed || left <= 0) ? 0 : turnsHere ? Math.min(limit, 5) : limit;
             travel(piece, limit, exit, mode == TravelMode.CAR ? 1.5 : 0.8, random.nextGaussian() / 3000);
             pause(isRed ? spread(5, cruise > 8 ? 70 / flow : 70) : 0);
             if (mode != TravelMode.BUS && random.nextDouble() < U_TURNS * (mode == TravelMode.CAR ? 0.3 : 1)) {

@@ -15,7 +15,11 @@ final class Features {
         return this;
     }
 
-    /** Adds a logarithm. @param offset keeps values near zero, which are mostly noise, from dominating */
+    /**
+     * Adds a logarithm.
+     *
+     * @param offset keeps values near zero, which are mostly noise, from dominating
+     */
     Features log(double value, double offset) {
         values[size++] = Math.log(value + offset);
         return this;

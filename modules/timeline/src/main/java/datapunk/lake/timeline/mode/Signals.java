@@ -5,6 +5,7 @@ import datapunk.lake.timeline.track.Motion;
 import datapunk.lake.timeline.track.Track;
 
 /** What all points along a route say besides their position: detected activities, and how good reception was. */
+@SuppressWarnings("EnumOrdinal") // Ordinals only index arrays in memory.
 public final class Signals {
     private static final int MOTIONS = Motion.values().length;
     /** The column that counts coarse and repeated points. */

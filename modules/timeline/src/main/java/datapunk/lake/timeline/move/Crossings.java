@@ -20,7 +20,11 @@ final class Crossings {
     /** A fast or short crossing is a boat only if this share of it, from pier to pier, is at sea. */
     private static final double AT_SEA = 0.4;
 
-    /** Consecutive steps. @param end the step after the last */
+    /**
+     * Consecutive steps.
+     *
+     * @param end the step after the last
+     */
     record Crossing(int first, int end) {}
 
     private final Route route;

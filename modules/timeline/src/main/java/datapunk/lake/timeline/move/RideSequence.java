@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Chooses the modes of all rides of one route together. People change between buses and trains, but whoever is running,
  * cycling or driving mostly goes on that way after a short walk.
  */
+@SuppressWarnings("EnumOrdinal") // Ordinals only index arrays in memory.
 final class RideSequence {
     /** Costs of a change: between buses and trains, from or to one's own vehicle, and with no walk between. */
     private static final double TRANSFER = 0.3;

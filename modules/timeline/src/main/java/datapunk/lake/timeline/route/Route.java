@@ -42,7 +42,11 @@ public final class Route {
         return seconds.length - 1;
     }
 
-    /** Some steps as a route. @param end the step after the last */
+    /**
+     * Some steps as a route.
+     *
+     * @param end the step after the last
+     */
     public Route part(int first, int end) {
         return first == 0 && end == steps() ? this : new Route(points.subList(first, end + 1));
     }

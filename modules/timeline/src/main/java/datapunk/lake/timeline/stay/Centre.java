@@ -16,7 +16,11 @@ record Centre(double lon, double lat, double weight) {
     /** Points of one visit share an error of about this many metres, however many there are. */
     private static final double SHARED_ERROR = 10;
 
-    /** The weighted mean of the accurate points near a spot. @param end the point after the last */
+    /**
+     * The weighted mean of the accurate points near a spot.
+     *
+     * @param end the point after the last
+     */
     static Centre of(Track track, int first, int end, Spot spot) {
         double east = 0;
         double north = 0;

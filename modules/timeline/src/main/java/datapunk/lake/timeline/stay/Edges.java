@@ -59,7 +59,11 @@ final class Edges {
         return result;
     }
 
-    /** The first point from an edge inwards at which the device rests. @param direction 1 or -1 */
+    /**
+     * The first point from an edge inwards at which the device rests.
+     *
+     * @param direction 1 or -1
+     */
     private static int skipMovement(Track track, int edge, int limit, int direction) {
         int fix = edge;
         int ahead = edge;

@@ -17,7 +17,11 @@ public final class PlacesLearner {
         runs.addAll(RunFinder.find(Sampler.thin(track, Places.SAMPLING)));
     }
 
-    /** The second pass: finds which spots a track visits. @return its stays, as far as they are known by now */
+    /**
+     * The second pass: finds which spots a track visits.
+     *
+     * @return its stays, as far as they are known by now
+     */
     public List<Stay> addVisits(Track track) {
         Track thin = Sampler.thin(track, Places.SAMPLING);
         List<Visit> found = new Places(spots()).visits(thin);

@@ -92,11 +92,13 @@ final class Strolls {
     }
 
     private boolean isWalk(Run from, Run to) {
-        double seconds = (to.start() - from.end()) / 1000.0;
+        long start = from.end();
+        long end = to.start();
+        double seconds = (end - start) / 1000.0;
         return seconds <= LONGEST_WALK_SECONDS
                 && from.metresTo(to) <= WALKING_SPEED * (seconds + 120)
-                && !Excursions.isRecorded(track, from.end(), to.start())
-                && !isRidden(from.end(), to.start());
+                && !Excursions.isRecorded(track, start, end)
+                && !isRidden(start, end);
     }
 
     /** Whether the phone mostly detected a vehicle in a period: a courier's stops are not a stroll. */
