@@ -8,10 +8,12 @@ import datapunk.lake.app.client.EditClient;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code lake edit} takes local times, and {@code lake day} shows the result. */
+@Tag("slow")
 class EditCommandIT {
     private static LakeProgram.CommandResult run(LakeProgram program, String words) {
         var result = program.run(words.replace("DATE", DATE).split(" ", -1));

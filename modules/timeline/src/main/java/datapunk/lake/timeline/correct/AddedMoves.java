@@ -41,7 +41,11 @@ public final class AddedMoves {
         }
     }
 
-    /** Where an entry is at the time nearest to a given one. @param away milliseconds between the two times */
+    /**
+     * Where an entry is at the time nearest to a given one.
+     *
+     * @param away milliseconds between the two times
+     */
     private record Neighbour(long away, Position position) {}
 
     /**

@@ -16,7 +16,11 @@ import java.util.stream.Collectors;
 /** What {@code lake day} shows below the timeline: the notes on the day, its trip and its places, and its outliers. */
 public record DayEdits(List<JsonObject> notes, List<JsonObject> outliers, ZoneId zone) {
 
-    /** Loads them. @param diary the response of {@code /api/diary} for that day */
+    /**
+     * Loads them.
+     *
+     * @param diary the response of {@code /api/diary} for that day
+     */
     public static DayEdits of(LakeClient lake, LocalDate date, JsonObject diary) {
         var client = new EditClient(lake);
         Optional<JsonObject> day =

@@ -38,7 +38,12 @@ public final class LocalPeriod {
             description = "Time zone of FROM and TO. Default: from that day's positions.")
     private @Nullable String zone;
 
-    /** A period in a known zone. @param end exclusive @param words the period for a message */
+    /**
+     * A period in a known zone.
+     *
+     * @param end exclusive
+     * @param words the period for a message
+     */
     public record Resolved(Instant start, Instant end, ZoneId zone, String words) {}
 
     /** Valid arguments whose zone may still be unknown. */
@@ -57,7 +62,11 @@ public final class LocalPeriod {
         }
     }
 
-    /** Validates the arguments. @param endDate the day of TO, if it is not DATE */
+    /**
+     * Validates the arguments.
+     *
+     * @param endDate the day of TO, if it is not DATE
+     */
     public Parsed parse(@Nullable String endDate) {
         LocalDateTime start = time(date(date), from);
         LocalDateTime end = time(date(endDate == null ? date : endDate), to);
