@@ -131,8 +131,10 @@ final class DeviceDays {
                     || days.getValue().size() > 1) {
                 return OptionalLong.empty();
             }
-            List<Row> known = read(
-                    "stream = " + stream.id() + " and day = " + days.getValue().getFirst());
+            List<Row> ofDay = read("day = " + days.getValue().getFirst());
+            List<Row> known = ofDay.stream()
+                    .filter(row -> row.device.stream == stream.id())
+                    .toList();
             Map<Long, Track> now =
                     ofOthers.contains(stream.id()) ? Map.of() : tracks.byDevice(stream.id(), days.getValue());
             if (now.size() != known.size()) {
@@ -140,7 +142,7 @@ final class DeviceDays {
             }
             for (Row row : known) {
                 Track track = now.get(row.device.id);
-                if (track == null || !append(row, track)) {
+                if (track == null || !append(row, track, ofDay.size() == 1 && row.role.isPresent())) {
                     return OptionalLong.empty();
                 }
                 if (row.role.isPresent()) {
@@ -151,13 +153,14 @@ final class DeviceDays {
         return OptionalLong.of(since);
     }
 
-    private boolean append(Row row, Track track) throws SQLException {
+    /** The only device of a day remains its source however far it travels, so only a new hour needs a new choice. */
+    private boolean append(Row row, Track track, boolean isOnlySource) throws SQLException {
         DeviceDay before = row.day;
         DeviceDay now = DeviceDay.of(before.device(), track).getFirst();
         if (track.firstFrom(before.last().time() + 1) != before.fixes()
                 || now.fixes() == before.fixes()
                 || now.fixes() > before.fixes() + FEW_FIXES
-                || !now.isLike(before)) {
+                || !(isOnlySource ? now.hours() == before.hours() : now.isLike(before))) {
             return false;
         }
         try (var s = connection.prepareStatement(Sql.of(DeviceDays.class, "day_grown"))) {

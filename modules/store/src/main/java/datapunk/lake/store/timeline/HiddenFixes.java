@@ -32,7 +32,11 @@ final class HiddenFixes {
     private final VirtualActivities virtual;
     private final Map<Part, BitSet> overlapping = new HashMap<>();
 
-    /** Reads what is hidden on some days. @param endDay the day after the last */
+    /**
+     * Reads what is hidden on some days.
+     *
+     * @param endDay the day after the last
+     */
     HiddenFixes(Connection connection, int shard, int firstDay, int endDay) throws SQLException {
         virtual = new VirtualActivities(connection, shard, firstDay * Fix.DAY, endDay * Fix.DAY);
         Map<Day, List<BitSet>> files = new HashMap<>();
@@ -69,7 +73,11 @@ final class HiddenFixes {
         }
     }
 
-    /** The indexes of the hidden fixes of one block. @param times milliseconds of the day */
+    /**
+     * The indexes of the hidden fixes of one block.
+     *
+     * @param times milliseconds of the day
+     */
     BitSet in(long stream, int day, int part, int[] times) {
         BitSet hidden = (BitSet) overlapping
                 .getOrDefault(new Part(new Day(stream, day), part), new BitSet())

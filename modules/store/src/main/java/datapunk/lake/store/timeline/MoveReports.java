@@ -24,7 +24,7 @@ final class MoveReports {
 
     private MoveReports() {}
 
-    /** @param start UTC milliseconds @param end UTC milliseconds */
+    /** The move of a row, from its start to its end in UTC milliseconds. */
     static StatedMove read(ResultSet row, UUID id, long start, long end) throws SQLException {
         String word = Arrays.stream((String[]) row.getArray(NAMES).getArray())
                 .map(ActivityNames::modeWord)

@@ -12,6 +12,7 @@ import datapunk.lake.timeline.track.Track;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The fixes of one device in one block, reduced to what a track needs: about 12 bytes each. */
@@ -21,7 +22,7 @@ final class PackedFixes {
 
     private static final double PER_METRE = 1000;
     private static final int MOST_BYTES_PER_FIX = 32;
-    private static final Motion[] MOTIONS = Motion.values();
+    private static final List<Motion> MOTIONS = List.of(Motion.values());
 
     private final int day;
     /** Time, longitude and latitude of the last fix. */
@@ -51,7 +52,12 @@ final class PackedFixes {
             Motion motion = samples.length == 0 ? Motion.UNKNOWN : Motion.of(samples[i]);
             boolean isCell = value(methods, i) == PositioningMethod.CELL.code();
             byDevice.computeIfAbsent(device, _ -> new PackedFixes(day))
-                    .add(keys, i, value(accuracies, i), value(speeds, i), 2 * motion.ordinal() + (isCell ? 1 : 0));
+                    .add(
+                            keys,
+                            i,
+                            value(accuracies, i),
+                            value(speeds, i),
+                            2 * MOTIONS.indexOf(motion) + (isCell ? 1 : 0));
         }
         byDevice.values().forEach(fixes -> fixes.bytes = Arrays.copyOf(fixes.bytes, fixes.size));
         return byDevice;
@@ -113,7 +119,7 @@ final class PackedFixes {
             double speed = metres(next(in));
             int flags = (int) next(in);
             if (time >= from) {
-                track.add(time, (int) lon, (int) lat, accuracy, flags % 2 == 1, speed, MOTIONS[flags / 2]);
+                track.add(time, (int) lon, (int) lat, accuracy, flags % 2 == 1, speed, MOTIONS.get(flags / 2));
             }
         }
     }

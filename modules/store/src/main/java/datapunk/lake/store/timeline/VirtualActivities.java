@@ -25,7 +25,11 @@ final class VirtualActivities {
     /** Points may be this far outside the reported time of their activity, milliseconds. */
     private static final long MARGIN = 60_000;
 
-    /** One activity, UTC milliseconds. @param stream of the fixes of its source */
+    /**
+     * One activity, UTC milliseconds.
+     *
+     * @param stream of the fixes of its source
+     */
     record Activity(long stream, long start, long end) {
         boolean covers(long time) {
             return time >= start - MARGIN && time <= end + MARGIN;

@@ -17,7 +17,11 @@ import java.util.UUID;
  * @param duplicates for each report that was left out, the one that is used instead
  */
 public record ReportedMoves(List<StatedMove> moves, Map<UUID, UUID> duplicates) {
-    /** One report. @param isChosen whether the person chose the activity, instead of an app detecting it */
+    /**
+     * One report.
+     *
+     * @param isChosen whether the person chose the activity, instead of an app detecting it
+     */
     public record Report(StatedMove move, boolean isChosen) {}
 
     private static final Comparator<Report> BEST_FIRST = Comparator.comparing((Report r) -> !r.isChosen)

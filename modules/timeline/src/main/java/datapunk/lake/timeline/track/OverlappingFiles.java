@@ -16,7 +16,12 @@ public final class OverlappingFiles {
     /** A recording with fewer fixes hides no other. */
     private static final int LEAST_FIXES = 10;
 
-    /** Consecutive fixes of one file. @param first index in the day @param last index in the day, inclusive */
+    /**
+     * Consecutive fixes of one file.
+     *
+     * @param first index in the day
+     * @param last index in the day, inclusive
+     */
     private record Recording(BitSet file, int first, int last) {}
 
     private OverlappingFiles() {}
