@@ -98,7 +98,7 @@ class CoverageProperties {
                 day.anyTravel().stay(random.nextBoolean() ? 15 : random.nextDouble(15, 120));
             }
             List<Part> expected = day.parts.stream().filter(Part::isStay).toList();
-            double error = random.nextDouble(2, 15);
+            double error = random.nextInt(5) == 0 ? 0 : random.nextDouble(2, 20);
             for (int rate : RATES) {
                 List<Stay> stays = derive(day.record(rate, error)).stays();
                 assertEquals(expected.size(), stays.size(), "stays at " + rate + " s");

@@ -1,6 +1,7 @@
 package datapunk.lake.timeline.move;
 
 import datapunk.lake.timeline.route.Route;
+import datapunk.lake.timeline.route.Waypoint;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -14,6 +15,9 @@ public final class UsualModes {
 
     /** The share of the usual detour that steps of each class miss: short ones follow the bends. */
     private static final double[] BENDS = {0.15, 0.4, 0.75, 1, 1};
+
+    private static final double CERTAIN_SIGMAS = 4;
+    private static final double LONGEST_COMBINED_SECONDS = 100;
 
     static final int CLASSES = DURATIONS.length + 1;
 
@@ -79,11 +83,23 @@ public final class UsualModes {
         return costs[mode.ordinal()];
     }
 
-    /** The distance travelled along a route, which is longer than its straight steps. */
+    /**
+     * The distance travelled along a route, which is longer than its straight steps. Steps that are hardly longer than
+     * the error of their points are measured together, or the noise would add up.
+     */
     double metres(Route route, TravelMode mode) {
         double metres = 0;
+        int from = 0;
         for (int step = 0; step < route.steps(); step++) {
-            metres += route.metres(step) * detour(mode, classOf(route.seconds(step)));
+            Waypoint to = route.points().get(step + 1);
+            double straight =
+                    from == step ? route.metres(step) : route.points().get(from).metresTo(to);
+            if (straight >= CERTAIN_SIGMAS * to.sigma()
+                    || route.secondsTo(step + 1) - route.secondsTo(from) >= LONGEST_COMBINED_SECONDS
+                    || step + 1 == route.steps()) {
+                metres += straight * detour(mode, classOf(route.seconds(step)));
+                from = step + 1;
+            }
         }
         return metres;
     }

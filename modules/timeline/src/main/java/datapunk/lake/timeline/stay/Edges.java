@@ -74,7 +74,8 @@ final class Edges {
                 }
                 ahead += direction;
             }
-            if (track.sigma(fix) > LARGEST_SIGMA || track.metres(fix, ahead) < LEAST_METRES) {
+            if (track.sigma(fix) > LARGEST_SIGMA
+                    || track.metres(fix, ahead) < Math.max(LEAST_METRES, 1.2 * track.sigma(fix))) {
                 break;
             }
             fix += direction;

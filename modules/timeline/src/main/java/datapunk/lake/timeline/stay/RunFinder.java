@@ -17,6 +17,7 @@ final class RunFinder {
     /** A device that repeats its position for so long is at rest, and not only unsure; seconds. */
     private static final double REST = 1500;
 
+    private static final double FREQUENT = 150;
     private static final double PAUSE = 7200;
 
     private final Track track;
@@ -66,7 +67,7 @@ final class RunFinder {
             if (!isUsable(i)) {
                 continue;
             }
-            if (track.metresTo(i, lon, lat) <= 35 + Math.min(45, 0.85 * Decoder.likelySigma(track.sigma(i)))
+            if (track.metresTo(i, lon, lat) <= radius(i)
                     && track.seconds(Math.max(last, lastRepeated), i) <= Track.SILENCE) {
                 if (track.isRepeated(i) && !isAtRest(i)) {
                     lastRepeated = i;
@@ -81,20 +82,31 @@ final class RunFinder {
                 break;
             }
         }
-        long end = outlier < 0 ? track.time(last) : end(last, outlier);
+        int latest = Math.max(last, lastRepeated);
+        long end = outlier < 0 ? track.time(latest) : end(last, latest, outlier);
         if (end - track.time(first) >= shortest * 1000) {
             runs.add(new Run(track.time(first), end, lon, lat));
         }
-        return Math.max(last, lastRepeated) + 1;
+        return latest + 1;
     }
 
-    /** When a device must have left to be at the next fix in time. */
-    private long end(int last, int next) {
+    /** How far a fix may be from its run, metres. Where fixes are rare, a generous radius would join neighbours. */
+    private double radius(int fix) {
+        boolean isFrequent = track.seconds(fix - 1, fix) <= FREQUENT;
+        return 35 + Math.min(45, isFrequent ? 1.2 * track.sigma(fix) : 0.85 * Decoder.likelySigma(track.sigma(fix)));
+    }
+
+    /** When a device must have left to be at the next fix in time, after its last fresh and its latest fix. */
+    private long end(int last, int latest, int next) {
         double away = track.metresTo(next, lon, lat);
         if (track.seconds(last, next) > Track.SILENCE || Silence.isGap(track, next, away)) {
-            return track.time(last);
+            return track.time(latest);
         }
-        return Math.max(track.time(last), track.time(next) - Math.round(1000 * Metres.usualSeconds(away)));
+        double needed = Metres.usualSeconds(away);
+        if (latest > last && next + 1 < track.size()) {
+            needed = Math.min(needed, away * track.seconds(next, next + 1) / Math.max(1, track.metres(next, next + 1)));
+        }
+        return Math.max(track.time(last), track.time(next) - Math.round(1000 * needed));
     }
 
     private boolean isAtRest(int fix) {

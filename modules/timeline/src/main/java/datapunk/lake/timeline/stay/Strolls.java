@@ -4,8 +4,10 @@ import datapunk.lake.timeline.track.Motion;
 import datapunk.lake.timeline.track.Track;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Finds visits to a zoo, a park or an airport: many short stops at unfamiliar spots, a short walk apart. They are one
@@ -17,9 +19,12 @@ final class Strolls {
     /** So is one at which somebody stayed longer, seconds. */
     private static final double LONGEST_STOP = 2700;
 
+    /** A longer stop at the start or end is a meal or an errand nearby, seconds. */
+    private static final double LONGEST_OUTER_STOP = 1800;
+
     private static final int LEAST_STOPS = 3;
     /** At least one stop is shorter than this, seconds. */
-    private static final double BRIEF_STOP = 660;
+    private static final double BRIEF_STOP = 720;
 
     private static final double SHORTEST_STOP = 170;
     private static final double LEAST_SECONDS = 1800;
@@ -33,6 +38,7 @@ final class Strolls {
     private final Track track;
     private final List<Visit> visits;
     private final List<Visit> strolls = new ArrayList<>();
+    private final Set<Run> brief = new HashSet<>();
 
     private Strolls(Track track, List<Visit> visits) {
         this.track = track;
@@ -68,12 +74,17 @@ final class Strolls {
         int next = 0;
         boolean isInterrupted = false;
         for (Run run : RunFinder.find(thin, SHORTEST_STOP)) {
+            double longest = run.seconds();
             boolean isOwnPlace = run.seconds() > LONGEST_STOP;
             while (next < visits.size() && visits.get(next).end() <= run.start()) {
                 isInterrupted |= isOwnPlace(visits.get(next++));
             }
             for (int i = next; i < visits.size() && visits.get(i).start() < run.end(); i++) {
                 isOwnPlace |= isOwnPlace(visits.get(i));
+                longest = Math.max(longest, visits.get(i).seconds());
+            }
+            if (longest < BRIEF_STOP) {
+                brief.add(run);
             }
             if (isOwnPlace || isInterrupted || (!stops.isEmpty() && !isWalk(stops.getLast(), run))) {
                 choose(stops);
@@ -145,10 +156,11 @@ final class Strolls {
         return (window.getLast().end() - window.getFirst().start()) / 1000.0;
     }
 
-    private static boolean isStroll(List<Run> window) {
+    private boolean isStroll(List<Run> window) {
         return window.size() >= LEAST_STOPS
+                && Math.max(window.getFirst().seconds(), window.getLast().seconds()) <= LONGEST_OUTER_STOP
                 && seconds(window) >= LEAST_SECONDS
-                && window.stream().anyMatch(run -> run.seconds() < BRIEF_STOP)
+                && window.stream().anyMatch(brief::contains)
                 && window.stream().mapToDouble(Run::seconds).sum() >= LEAST_RESTING_SHARE * seconds(window);
     }
 
