@@ -111,14 +111,14 @@ public final class Stretches {
                 : !isRiding(step) && Arrays.stream(UNSEEN_FLIGHTS).anyMatch(f -> metres >= f[0] && speed >= f[1]);
     }
 
-    /** Whether the points on both sides of a silence show a ride at a speed that explains it. */
+    /** Whether the points next to a silence show a ride that explains it; on both sides, if it could be a take-off. */
     private boolean isRiding(int step) {
         double before = recordedSpeed(step - 1);
         double after = recordedSpeed(step + 1);
         double fastest = Math.max(before, after);
         return fastest < FLYING_SPEED
                 && route.speed(step) < 1.3 * fastest
-                && Math.min(before, after) > RIDING_SPEED / 4
+                && (Math.min(before, after) > RIDING_SPEED / 4 || fastest < 2 * RIDING_SPEED)
                 && fastest > RIDING_SPEED;
     }
 
