@@ -145,9 +145,10 @@ class ManyFilesIT extends BrowserTestCase {
             session.screenshot("read-better");
             better.getByText("Read again").click();
             better.waitFor(GONE);
-            session.awaitTrue("""
+            // waitForFunction would take the promise itself for true.
+            session.page.waitForCondition(() -> (Boolean) session.page.evaluate("""
                     async () => (await (await fetch('/api/imports')).json()).imports
-                      .every((one) => !['queued', 'running', 'waiting'].includes(one.status))""");
+                      .every((one) => !['queued', 'running', 'waiting'].includes(one.status))"""));
             session.page.reload();
             Locator account = session.page
                     .locator("li[data-testid=ledger]")
