@@ -5,30 +5,16 @@ set -eu
 here=$(cd "$(dirname -- "$0")" && pwd)
 jar=$1
 out=$here/../../modules/app/src/test/resources/corrected
-java=${JAVA_HOME:?must name a JDK 25}/bin/java
-LAKE_DATA=$(mktemp -d /tmp/lake-release-XXXXXX)
-export LAKE_DATA LAKE_PORT=18480 LAKE_BACKUP_KEEP=0
-url=http://127.0.0.1:$LAKE_PORT
+# shellcheck source=tools/release/lake.sh
+. "$here/lake.sh"
 
-lake() { "$java" -jar "$jar" "$@"; }
-api() {
-  path=$1
-  shift
-  curl -sS --fail-with-body -H "Authorization: Bearer $token" "$@" "$url$path"
-}
 correct() { api /api/corrections --json "{\"corrections\":[{$1}]}" >/dev/null; }
 # The position of the stay at a time, as the page would send it.
 at() { api "/api/stays?from=$1:00Z&to=$1:01Z" | grep -o '"lon":[^,]*,"lat":[^,]*'; }
 
 mkdir "$out" "$LAKE_DATA/sample"
 touch "$LAKE_DATA/sample/eleven-years.zip"
-lake up >"$LAKE_DATA.log" 2>&1 &
-trap 'lake stop; rm -rf "$LAKE_DATA" "$LAKE_DATA.log"' EXIT
-until grep -q 'access token' "$LAKE_DATA.log" && curl -fs "$url/health/ready" >/dev/null; do
-  kill -0 $!
-  sleep 1
-done
-token=$(sed -n '/access token.*:$/{n;s/ //gp;}' "$LAKE_DATA.log")
+start_lake
 
 # Three days, in UTC: home, a motorway at 07:00, work, a cafe from 12:10 to 13:00, work, the motorway at 16:00, home.
 # On the first day the phone claims Beirut from 05:30 to 06:10.

@@ -6,28 +6,15 @@ here=$(cd "$(dirname -- "$0")" && pwd)
 jar=$1
 app=$here/../../modules/app
 out=$app/src/test/resources/releases/$2
-java=${JAVA_HOME:?must name a JDK 25}/bin/java
-LAKE_DATA=$(mktemp -d /tmp/lake-release-XXXXXX)
-export LAKE_DATA LAKE_PORT=18480 LAKE_MQTT_PORT=18483 LAKE_BACKUP_KEEP=0
-url=http://127.0.0.1:$LAKE_PORT
+# shellcheck source=tools/release/lake.sh
+. "$here/lake.sh"
+export LAKE_MQTT_PORT=18483
 key=synthetic-device-key-0123456789
 
-lake() { "$java" -jar "$jar" "$@"; }
-api() {
-  path=$1
-  shift
-  curl -sS --fail-with-body -H "Authorization: Bearer $token" "$@" "$url$path"
-}
 first_id() { sed 's/^{"id":"\([^"]*\)".*/\1/'; }
 
 mkdir "$out"
-lake up >"$LAKE_DATA.log" 2>&1 &
-trap 'lake stop; rm -rf "$LAKE_DATA" "$LAKE_DATA.log"' EXIT
-until grep -q 'access token' "$LAKE_DATA.log" && curl -fs "$url/health/ready" >/dev/null; do
-  kill -0 $!
-  sleep 1
-done
-token=$(sed -n '/access token.*:$/{n;s/ //gp;}' "$LAKE_DATA.log")
+start_lake
 
 cp -R "$here/input" "$LAKE_DATA/input"
 lake import "$LAKE_DATA/input/Records.json" "$LAKE_DATA/input/mail.mbox"
