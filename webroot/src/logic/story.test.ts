@@ -59,7 +59,7 @@ describe('a way is drawn as well as it is known', () => {
   test('a silence has two open ends, unless the move is a crossing or is reported without points', () => {
     const move = moveOf(at('10:00'), at('12:00'), 'car', 9000, [[5, 52], [6, 52]], [0, 7200])
     expect([pieces(move), breaksOf(move)]).toEqual([[], move.path])
-    for (const known of [{ ...move, mode: 'ferry' as const }, { ...move, points: 0 }]) expect([pieces(known), breaksOf(known)]).toEqual([[{ path: move.path, thin: true }], []])
+    for (const known of [{ ...move, mode: 'ferry' as const }, { ...move, points: 0 }, { ...move, points: 2 }]) expect([pieces(known), breaksOf(known)]).toEqual([[{ path: move.path, thin: true }], []])
   })
   test('one position is no way', () => expect(way([0])).toEqual([]))
   test('a ferry over the date line does not sail around the map', () => expect(way([0, 30, 60], [[179.9, -17], [-179.9, -17], [-179.7, -17]])[0]?.map((x) => (typeof x === 'number' ? Number(x.toFixed(3)) : x))).toEqual(['dense', 179.9, 180.3]))

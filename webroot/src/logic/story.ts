@@ -98,7 +98,7 @@ const JOINED = 900
 type Route = Pick<Move, 'mode' | 'path' | 'seconds'> & { points?: number }
 
 /** Whether a move was reported or added rather than recorded, so that only its ends are known. */
-const isReported = (move: Route): boolean => move.points !== undefined && move.points <= 1
+const isReported = (move: Route): boolean => move.points !== undefined && move.points <= 2
 
 /** Whether no line is drawn from a position to the next. Flights, crossings and reported moves are known without points. */
 const breaksAfter = (move: Route, i: number): boolean =>
