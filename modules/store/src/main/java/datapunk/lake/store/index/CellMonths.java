@@ -6,10 +6,10 @@ import datapunk.lake.pg.RowBytes;
 import datapunk.lake.pg.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,18 +121,15 @@ final class CellMonths {
     private static Map<Long, Row> taken(Connection connection, int shard, long stream, long[] sums)
             throws SQLException {
         Map<Long, Row> rows = new HashMap<>();
-        try (Statement s = connection.createStatement()) {
-            s.execute(Sql.of(CellMonths.class, "cell_month_keys"));
-            s.execute("truncate cell_month_key");
-        }
-        var keys = new CopyWriter(connection, "copy cell_month_key(tile,month) from stdin (format binary)");
+        var tiles = new StringJoiner(",");
+        var months = new StringJoiner(",");
         for (int i = 0; i < sums.length; i += 2) {
             if (i == 0 || sums[i] >>> 13 != sums[i - 2] >>> 13) {
-                keys.row(2).int4(tile(sums[i])).int4(month(sums[i]));
+                tiles.add(String.valueOf(tile(sums[i])));
+                months.add(String.valueOf(month(sums[i])));
             }
         }
-        keys.end();
-        String take = Sql.of(CellMonths.class, "cell_month_take").formatted(shard, stream);
+        String take = Sql.of(CellMonths.class, "cell_month_take").formatted(tiles, months, shard, stream);
         CopyReader.read(connection, take, row -> put(rows, row));
         return rows;
     }

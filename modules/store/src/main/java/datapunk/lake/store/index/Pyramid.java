@@ -6,13 +6,13 @@ import datapunk.lake.pg.CopyWriter;
 import datapunk.lake.pg.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.StringJoiner;
 
 /**
  * Writes the table {@code pyramid}: the number of fixes in each cell of each level. One row holds the 256 × 256 cells
@@ -43,7 +43,7 @@ public final class Pyramid {
         this.stream = stream;
     }
 
-    private record Key(long tile, int month) {}
+    private record Key(int level, long tile, int month) {}
 
     /** A tile that changes. @param from index of its first change among the codes */
     private record TileChange(Key key, LongList codes, int from) {}
@@ -57,9 +57,6 @@ public final class Pyramid {
         }
         all.sort();
         boolean empty = isEmpty();
-        try (Statement s = connection.createStatement()) {
-            s.execute(Sql.of(Pyramid.class, "pyramid_keys"));
-        }
         for (int level : LEVELS) {
             collect(level, ALL_TIME, all, empty);
             if (level <= MONTH_LEVEL) {
@@ -67,8 +64,8 @@ public final class Pyramid {
                     collect(level, month.getKey(), month.getValue(), empty);
                 }
             }
-            flush(level, empty);
         }
+        flush(empty);
     }
 
     /** Collects the tiles that change in a month, and writes them whenever there are enough. */
@@ -79,17 +76,17 @@ public final class Pyramid {
             long tile = codes.get(i) >>> shift;
             if (tile != last) {
                 if (tileChanges.size() == TILES_AT_ONCE) {
-                    flush(level, empty);
+                    flush(empty);
                 }
-                tileChanges.add(new TileChange(new Key(tile, month), codes, i));
+                tileChanges.add(new TileChange(new Key(level, tile, month), codes, i));
                 last = tile;
             }
         }
     }
 
-    private void flush(int level, boolean empty) throws SQLException {
+    private void flush(boolean empty) throws SQLException {
         if (!tileChanges.isEmpty()) {
-            write(level, empty ? Map.of() : taken(level));
+            write(empty ? Map.of() : taken());
             tileChanges.clear();
         }
     }
@@ -104,35 +101,35 @@ public final class Pyramid {
     }
 
     /** Deletes the rows of the tiles that will change and returns them. */
-    private Map<Key, byte[]> taken(int level) throws SQLException {
-        try (Statement s = connection.createStatement()) {
-            s.execute("truncate pyramid_key");
-        }
-        var keys = new CopyWriter(connection, "copy pyramid_key(tile,month) from stdin (format binary)");
+    private Map<Key, byte[]> taken() throws SQLException {
+        var levels = new StringJoiner(",");
+        var tiles = new StringJoiner(",");
+        var months = new StringJoiner(",");
         for (TileChange w : tileChanges) {
-            keys.row(2).int8(w.key().tile()).int4(w.key().month());
+            levels.add(String.valueOf(w.key().level()));
+            tiles.add(String.valueOf(w.key().tile()));
+            months.add(String.valueOf(w.key().month()));
         }
-        keys.end();
         Map<Key, byte[]> rows = new HashMap<>();
         CopyReader.read(
                 connection,
-                Sql.of(Pyramid.class, "pyramid_take").formatted(shard, stream, level),
-                row -> rows.put(new Key(row.int8(), row.int4()), row.bytes()));
+                Sql.of(Pyramid.class, "pyramid_take").formatted(levels, tiles, months, shard, stream),
+                row -> rows.put(new Key(row.int4(), row.int8(), row.int4()), row.bytes()));
         return rows;
     }
 
-    private void write(int level, Map<Key, byte[]> before) throws SQLException {
+    private void write(Map<Key, byte[]> before) throws SQLException {
         var copy = new CopyWriter(
                 connection, "copy pyramid(shard_key,stream,month,level,tile,cells) from stdin (format binary)");
         for (TileChange w : tileChanges) {
-            gather(w.codes(), w.from(), w.key().tile(), tileShift(level));
+            gather(w.codes(), w.from(), w.key().tile(), tileShift(w.key().level()));
             packedTile.sum(before.getOrDefault(w.key(), NOTHING), cells, counts, n);
             if (packedTile.size() > 0) {
                 copy.row(6)
                         .int4(shard)
                         .int8(stream)
                         .int4(w.key().month())
-                        .int2(level)
+                        .int2(w.key().level())
                         .int8(w.key().tile());
                 copy.bytes(packedTile.array(), packedTile.size());
             }
