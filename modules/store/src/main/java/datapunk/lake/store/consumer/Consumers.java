@@ -55,22 +55,21 @@ public final class Consumers {
     public Optional<Change> catchUp(Owner owner, boolean ended) throws SQLException {
         int shard = owner.shard();
         List<Change> changes = new ArrayList<>();
-        for (ChangeConsumer consumer : consumers) {
-            if (consumer.waitsForTheEnd() && !ended) {
-                continue;
-            }
+        List<ChangeConsumer> running = consumers.stream()
+                .filter(consumer -> ended || !consumer.waitsForTheEnd())
+                .toList();
+        connections.transaction(c -> run(c, "begin", running, shard));
+        for (ChangeConsumer consumer : running) {
             try {
-                run("begin", consumer, shard);
                 while (advance(consumer, owner, changes)) {
                     LOG.fine(() -> "event=consumer-advanced name=" + consumer.name());
                 }
-                run("succeeded", consumer, shard);
             } catch (SQLException | RuntimeException e) {
                 if (SqlFaults.of(e).fault().category() != Fault.Category.LAKE) {
                     throw e;
                 }
                 LOG.log(Level.SEVERE, "event=consumer-failed name=" + consumer.name(), e);
-                run("failed", consumer, shard);
+                connections.transaction(c -> run(c, "failed", List.of(consumer), shard));
             }
         }
         return changes.isEmpty() ? Optional.empty() : Optional.of(changes.getLast());
@@ -83,20 +82,22 @@ public final class Consumers {
             Locks.consumer(c, owner.shard(), consumer.name());
             ChangeBuilder shown = new ChangeBuilder();
             boolean mayHaveMore = consumer.advance(c, owner.shard(), shown);
+            if (!mayHaveMore) {
+                run(c, "succeeded", List.of(consumer), owner.shard());
+            }
             return new Advanced(mayHaveMore, shownChanges.log(c, owner, shown));
         });
         advanced.change.ifPresent(changes::add);
         return advanced.mayHaveMore;
     }
 
-    private void run(String statement, ChangeConsumer consumer, int shard) throws SQLException {
-        connections.transaction(c -> {
-            try (var s = c.prepareStatement(Sql.of(Consumers.class, statement))) {
-                s.setInt(1, shard);
-                s.setString(2, consumer.name());
-                return s.executeUpdate();
-            }
-        });
+    private static int run(Connection connection, String statement, List<ChangeConsumer> some, int shard)
+            throws SQLException {
+        try (var s = connection.prepareStatement(Sql.of(Consumers.class, statement))) {
+            s.setInt(1, shard);
+            s.setObject(2, some.stream().map(ChangeConsumer::name).toArray(String[]::new));
+            return s.executeUpdate();
+        }
     }
 
     /** Marks everything as not processed, so that it is derived again when the consumers catch up. */

@@ -1,1 +1,1 @@
-update consumer set failures = 0, retry = null where shard_key = ? and name = ? and failures > 0
+update consumer set failures = 0, retry = null where shard_key = ? and name = any (?) and failures > 0

@@ -7,7 +7,7 @@ from (select g.shard_key
       left join consumer c on c.shard_key = g.shard_key and c.name = n.name
       where (c.retry is null or c.retry < now())
         and case when n.name = 'map' then exists (select from pending p where p.shard_key = g.shard_key)
-                 else c.version < n.version or exists (select from day_change d where d.shard_key = g.shard_key and d.gen > coalesce(c.gen, 0)) end
+                 else c.version < n.version or (select max(d.gen) from day_change d where d.shard_key = g.shard_key) > coalesce(c.gen, 0) end
       union
       select t.shard_key
       from timeline t
