@@ -23,7 +23,7 @@ final class SupervisedProcess {
     private static final Logger LOG = Logger.getLogger(SupervisedProcess.class.getName());
     private static final long MIN_PAUSE_MILLIS = 200;
     private static final long MAX_PAUSE_MILLIS = 5_000;
-    private static final long POLL_MILLIS = 60_000;
+    private static final long POLL_MILLIS = 500;
     private static final long SETTLED_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long LOG_BYTES = 16L << 20;
 
@@ -140,8 +140,8 @@ final class SupervisedProcess {
             while (true) {
                 long since = System.nanoTime();
                 ProcessHandle watched = current();
-                while (!ProcessLiveness.endsWithin(watched.pid(), POLL_MILLIS)) {
-                    continue;
+                while (ProcessLiveness.isAlive(watched.pid())) {
+                    TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
                 }
                 pause = System.nanoTime() - since > SETTLED_NANOS ? MIN_PAUSE_MILLIS : pause;
                 if (!restartAfter(pause, watched.pid())) {
