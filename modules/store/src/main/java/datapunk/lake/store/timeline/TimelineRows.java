@@ -37,7 +37,8 @@ final class TimelineRows {
     /** Answers that show stays and moves depend on these. */
     static final Set<ObservationKind> SHOWN_LIKE = Set.of(ObservationKind.STAY, ObservationKind.MOVE);
 
-    private static final long FIVE_MINUTES = 300_000;
+    /** How far totals and the route map may lag behind a live phone; milliseconds. */
+    private static final long QUARTER_HOUR = 900_000;
 
     private final Connection connection;
     private final int shard;
@@ -57,7 +58,7 @@ final class TimelineRows {
         if (known.stays().equals(timeline.stays()) && known.moves().equals(timeline.moves())) {
             return;
         }
-        news |= !roughly(known).equals(roughly(timeline));
+        news |= !roughly(known, from).equals(roughly(timeline, from));
         note(known.stays(), timeline.stays(), Stay::start, Stay::end);
         note(known.moves(), timeline.moves(), Move::start, Move::end);
         try (var s = connection.createStatement()) {
@@ -111,23 +112,21 @@ final class TimelineRows {
         }
     }
 
-    /** Whether a stay was added or removed, or the end of a stay or of the last move has passed a five-minute mark. */
+    /** Whether a stay was added or removed, or the end of a stay or of the last move has passed a quarter hour. */
     boolean hasNews() {
         return news;
     }
 
-    private static List<Long> roughly(Timeline timeline) {
+    private static List<Long> roughly(Timeline timeline, long from) {
         List<Long> ends = new ArrayList<>();
         timeline.stays().forEach(stay -> ends.add(roughly(stay.end())));
-        ends.add(
-                timeline.moves().isEmpty()
-                        ? 0
-                        : roughly(timeline.moves().getLast().end()));
+        ends.add(roughly(
+                timeline.moves().isEmpty() ? from : timeline.moves().getLast().end()));
         return ends;
     }
 
     private static long roughly(long time) {
-        return Math.ceilDiv(time, FIVE_MINUTES);
+        return Math.ceilDiv(time, QUARTER_HOUR);
     }
 
     /** The UTC day of a time in milliseconds. */
