@@ -9,12 +9,16 @@ import datapunk.lake.sample.SampleTakeout;
 import datapunk.lake.testkit.Fixtures;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.Year;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -95,6 +99,63 @@ class ReportedModesIT {
                         0, 12.3)
                 + "</Track></Lap><Creator><Name>" + creator + "</Name></Creator></Activity></Activities>"
                 + "</TrainingCenterDatabase>";
+    }
+
+    /** The same six kilometres as a FIT ride. Field numbers are those of Garmin's FIT profile. */
+    private Path fit(int manufacturer, int subSport) throws IOException {
+        int start = (int) (START.getEpochSecond() - 631_065_600);
+        var data = ByteBuffer.allocate(8192).position(12);
+        data.put(HexFormat.of().parseHex("4000010000" + "03000100010284020284" + "0004"));
+        data.putShort((short) manufacturer).putShort((short) 0);
+        data.put(HexFormat.of().parseHex("4000010014" + "03fd0486000485010485"));
+        for (int i = 0; i <= 360; i++) {
+            data.put((byte) 0).putInt(start + 5 * i).putInt(semicircles(51.3 + i * 0.00015));
+            data.putInt(semicircles(12.3));
+        }
+        data.put(HexFormat.of().parseHex("4000010012" + "04fd0486020486050100060100"));
+        data.put((byte) 0).putInt(start + 1800).putInt(start).put((byte) 2).put((byte) subSport);
+        int end = data.position();
+        data.put(0, HexFormat.of().parseHex("0c203408" + "00000000" + "2e464954"));
+        data.order(ByteOrder.LITTLE_ENDIAN).putInt(4, end - 12);
+        return Files.write(files.resolve("ride.fit"), Arrays.copyOf(data.array(), end + 2));
+    }
+
+    private static int semicircles(double degrees) {
+        return (int) Math.round(degrees / 180 * (1L << 31));
+    }
+
+    @Test
+    void fitFilesFromZwiftOrWithAVirtualSportGiveNoMove() throws IOException {
+        int garmin = 1;
+        int road = 7;
+        load(fit(garmin, road));
+        assertEquals(List.of("cycle"), timeline.modes());
+        int zwift = 260;
+        int virtualActivity = 58;
+        for (int[] marks : new int[][] {{zwift, road}, {garmin, virtualActivity}}) {
+            undoAll();
+            load(fit(marks[0], marks[1]));
+            assertEquals(361, lake.client.summary().getInteger("fixes"));
+            assertEquals(List.of(), timeline.moves());
+        }
+    }
+
+    @Test
+    void appleHealthSaysWhetherARouteWasIndoors() throws IOException {
+        String export = """
+                <?xml version="1.0" encoding="UTF-8"?>
+                <HealthData locale="en_GB">
+                 <Workout workoutActivityType="HKWorkoutActivityTypeCycling" sourceName="Watch"
+                   startDate="2024-05-11 11:00:00 +0200" endDate="2024-05-11 11:30:00 +0200">
+                  <MetadataEntry key="HKIndoorWorkout" value="%d"/>
+                 </Workout>
+                </HealthData>""";
+        load("route.gpx", gpx(""));
+        load("export.xml", export.formatted(0));
+        assertEquals(List.of("cycle"), timeline.modes());
+        lake.client.undo(imports.removeLast());
+        load("export.xml", export.formatted(1));
+        assertEquals(List.of(), timeline.moves());
     }
 
     @Test

@@ -39,7 +39,10 @@ class ActivityNamesTest {
         for (String type : List.of("VirtualRide", "Virtual Run", "virtual_activity", "indoor_cycling", "17")) {
             assertTrue(ActivityNames.isVirtual(type), type);
         }
+        assertTrue(ActivityNames.isVirtual("biking.stationary"));
+        assertTrue(ActivityNames.isVirtual("Stationary Bike"));
         assertFalse(ActivityNames.isVirtual("road"));
+        assertFalse(ActivityNames.isVirtual("stationary"), "a phone at rest");
         assertTrue(ActivityNames.isSimulator("Zwift - Volcano Flat in Watopia"));
         assertFalse(ActivityNames.isSimulator("Zwift legs, real hills"));
     }
