@@ -4,6 +4,7 @@ import static datapunk.lake.timeline.Itinerary.INLAND;
 import static datapunk.lake.timeline.Itinerary.MINUTE;
 import static datapunk.lake.timeline.Itinerary.derive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.model.correction.Correction;
@@ -13,6 +14,7 @@ import datapunk.lake.timeline.move.Move;
 import datapunk.lake.timeline.move.Path;
 import datapunk.lake.timeline.move.TravelMode;
 import datapunk.lake.timeline.stated.StatedMove;
+import datapunk.lake.timeline.stay.PlacesLearner;
 import datapunk.lake.timeline.track.Motion;
 import datapunk.lake.timeline.track.Track;
 import java.util.ArrayList;
@@ -149,6 +151,52 @@ class PlausibilityProperties {
                     home.firstFrom(end) - home.firstFrom(start),
                     timeline.outliers().getFirst().fixes());
         });
+    }
+
+    @Test
+    void aBurstOfRandomPositionsIsIgnoredAsAWhole() {
+        Seeds.forEach(20, random -> {
+            Itinerary day = new Itinerary(random, INLAND);
+            long start = day.now() + random.nextInt(120, 400) * MINUTE;
+            long end = start + random.nextInt(3, 90) * MINUTE;
+            Track home = day.stay(720).record(5, 5);
+            Timeline timeline = derive(replaced(home, start, end, _ -> anywhere(random)));
+            assertEquals(List.of(), timeline.moves());
+            assertEquals(1, timeline.stays().size());
+            assertEquals(
+                    home.firstFrom(end) - home.firstFrom(start),
+                    timeline.outliers().stream().mapToInt(Outlier::fixes).sum());
+        });
+    }
+
+    @Test
+    void aWeekOfRandomPositionsGivesNoStayAndNoMove() {
+        var random = new Random(1);
+        var track = new Track(0);
+        for (long time = 0; time < 7 * 24 * 60 * MINUTE; time += 15_000) {
+            Itinerary.add(track, time, anywhere(random), 5);
+        }
+        Timeline timeline = derive(track);
+        assertEquals(List.of(), timeline.stays());
+        assertEquals(List.of(), timeline.moves());
+    }
+
+    @Test
+    void morePlacesThanTheHeapHoldsAreRefused() {
+        var day = new Itinerary(new Random(1), INLAND);
+        Track track =
+                day.stay(60).travel(2000, 5).stay(60).travel(2000, 5).stay(60).record(60, 5);
+        var learner = new PlacesLearner(2 * 4096);
+        learner.addStops(track);
+        assertEquals(
+                "The points rest at 3 different places, but the heap holds 2. Raise LAKE_HEAP, or undo the import that"
+                        + " added them.",
+                assertThrows(IllegalStateException.class, () -> learner.addVisits(track))
+                        .getMessage());
+    }
+
+    private static Position anywhere(Random random) {
+        return new Position(random.nextDouble(-180, 180), random.nextDouble(-89, 89));
     }
 
     @Test

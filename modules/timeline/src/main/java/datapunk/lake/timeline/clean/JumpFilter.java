@@ -37,6 +37,10 @@ final class JumpFilter {
     private static final double SAME_VELOCITY = 0.7;
 
     private static final long LONGEST_DROP = 24 * 3_600_000;
+    /** More than a day has minutes. It bounds the work where jumps make many groups. */
+    private static final int MOST_DROPPED_GROUPS = 2000;
+    /** A lone point after a jump is linked across at most so many groups, so that random points cost little time. */
+    private static final int LONE_REACH = 12;
 
     private final Track track;
     /** For each point the one that first had its position: a repeat says nothing new about time. */
@@ -90,16 +94,22 @@ final class JumpFilter {
         double[] costs = new double[groups + 1];
         double[] bounds = new double[groups + 1];
         int[] before = new int[groups + 1];
+        int[] notLone = lastNotLone(firsts);
         for (int to = 0; to <= groups; to++) {
             long time = track.time(firsts[Math.min(to, groups - 1)]);
             costs[to] = to < groups && time - track.time(0) <= LONGEST_DROP ? covered[to] : Double.MAX_VALUE;
             before[to] = -1;
-            for (int from = to - 1; from >= 0 && bounds[from] + covered[to] < costs[to]; from--) {
+            int earliest = Math.max(0, to - 1 - MOST_DROPPED_GROUPS);
+            for (int from = to - 1;
+                    from >= earliest && bounds[from] + covered[to] < costs[to];
+                    from = to - from < LONE_REACH ? from - 1 : notLone[from]) {
                 if (from < to - 1 && track.time(firsts[to] - 1) - track.time(firsts[from + 1]) > LONGEST_DROP) {
                     break;
                 }
-                double link = to == groups ? 0 : link(firsts[from + 1] - 1, firsts[to]);
-                double cost = costs[from] + covered[to] - covered[from + 1] + link;
+                double cost = costs[from] + covered[to] - covered[from + 1];
+                if (cost < costs[to] && to < groups) {
+                    cost += link(firsts[from + 1] - 1, firsts[to], costs[to] - cost);
+                }
                 if (cost < costs[to]) {
                     costs[to] = cost;
                     before[to] = from;
@@ -116,20 +126,37 @@ final class JumpFilter {
         return dropped;
     }
 
+    /** For each group the last one before it that is not a single point after a jump, or -1. */
+    private int[] lastNotLone(int[] firsts) {
+        int[] last = new int[firsts.length];
+        last[0] = -1;
+        for (int group = 0; group + 1 < firsts.length; group++) {
+            int first = firsts[group];
+            boolean isLone = first > 0 && firsts[group + 1] == first + 1 && cost(first - 1, first) > 0;
+            last[group + 1] = isLone ? last[group] : group;
+        }
+        return last;
+    }
+
     private double minutes(int fix) {
         double before = fix == 0 ? COVERED : Math.min(COVERED, track.seconds(fix - 1, fix) / 2);
         double after = fix + 1 == track.size() ? COVERED : Math.min(COVERED, track.seconds(fix, fix + 1) / 2);
         return (before + after + 1) / 60 * (track.isRepeated(fix) ? REPEATED : track.isCoarse(fix) ? COARSE : 1);
     }
 
-    /** Dropping points until a jump fits into their time invents a journey, so it removes only a part of its cost. */
-    private double link(int last, int next) {
-        if (next == last + 1) {
-            return cost(last, next);
+    /**
+     * Dropping points until a jump fits into their time invents a journey, so it removes only a part of its cost.
+     *
+     * @param limit a higher cost need not be exact
+     */
+    private double link(int last, int next, double limit) {
+        double cost = cost(last, next);
+        if (next == last + 1 || cost > limit) {
+            return cost;
         }
         double explained = 1.5 * Math.max(speed(last - 1), speed(next)) * track.seconds(last, next);
         double invented = track.metres(last, next) - explained - 3 * (track.sigma(last) + track.sigma(next));
-        return cost(last, next) + BRIDGE_COST * Math.sqrt(Math.max(0, invented) / 1000);
+        return cost + BRIDGE_COST * Math.sqrt(Math.max(0, invented) / 1000);
     }
 
     /** The speed from a point to the next as far as it is movement, not noise or a jump. */

@@ -60,6 +60,9 @@ final class ModeFinder {
     }
 
     private double[] costs(Route route, Signals signals, Segment segment, Route part) {
+        if (ModeModel.RIDE_CLASSES.stream().noneMatch(mode -> preferences.allows(mode, part))) {
+            return impossible(); // Features take memory in proportion to the distance.
+        }
         double[] fitted =
                 preferences.model().rides().costs(RideFeatures.of(route, signals, segment.first(), segment.end()));
         Signals.Window all = signals.between(route.secondsTo(segment.first()), route.secondsTo(segment.end()));

@@ -32,6 +32,9 @@ public final class Stretches {
 
     private static final double LONGEST_UNSEEN_RIDE_SECONDS = 2 * 3600;
 
+    /** Travel on land is cut after so many seconds without a stay, which bounds the memory for its features. */
+    private static final double LONGEST_ON_LAND = 14 * 24 * 3600;
+
     /** What a stretch is. */
     public enum Kind {
         LAND,
@@ -179,7 +182,7 @@ public final class Stretches {
         int end;
         for (int first = 0; first < kinds.length; first = end) {
             end = first + 1;
-            while (end < kinds.length && kinds[end] == kinds[first] && !hasGap(first) && !hasGap(end)) {
+            while (end < kinds.length && continues(first, end)) {
                 end++;
             }
             if (hasGap(first)) {
@@ -191,6 +194,13 @@ public final class Stretches {
             }
         }
         return stretches;
+    }
+
+    private boolean continues(int first, int step) {
+        return kinds[step] == kinds[first]
+                && !hasGap(first)
+                && !hasGap(step)
+                && (kinds[step] != Kind.LAND || route.secondsTo(step) - route.secondsTo(first) < LONGEST_ON_LAND);
     }
 
     /** Whether a flight or crossing takes only a part of its silence. It is put at the end: phones wake on arrival. */

@@ -8,9 +8,23 @@ import org.jspecify.annotations.Nullable;
 
 /** Learns the places of a person in two passes over all their cleaned tracks, each in order of time. */
 public final class PlacesLearner {
+    /** Heap that a derivation needs for each spot with its stays, moves and names, in bytes. */
+    private static final int BYTES_PER_SPOT = 4096;
+
+    private final long mostSpots;
     private final List<Run> runs = new ArrayList<>();
     private final List<Visit> visits = new ArrayList<>();
     private @Nullable SpotMap spots;
+
+    /** A learner for as many places as the heap of this process holds. */
+    public PlacesLearner() {
+        this(Runtime.getRuntime().maxMemory());
+    }
+
+    /** A learner that fails with an {@link IllegalStateException} if the places do not fit into a heap of some bytes. */
+    public PlacesLearner(long heapBytes) {
+        mostSpots = heapBytes / BYTES_PER_SPOT;
+    }
 
     /** The first pass: finds where a track rests. */
     public void addStops(Track track) {
@@ -33,6 +47,11 @@ public final class PlacesLearner {
         if (spots == null) {
             spots = SpotMap.learn(runs);
             runs.clear();
+        }
+        if (spots.spots().size() > mostSpots) {
+            throw new IllegalStateException(
+                    "The points rest at " + spots.spots().size() + " different places, but" + " the heap holds "
+                            + mostSpots + ". Raise LAKE_HEAP, or undo the import that added them.");
         }
         return spots;
     }

@@ -28,6 +28,9 @@ final class Strolls {
 
     private static final double SHORTEST_STOP = 170;
     private static final double LEAST_SECONDS = 1800;
+    /** Stops are compared within this many seconds, which bounds the work for a device that never rests for long. */
+    private static final double LONGEST_SECONDS = 24 * 3600;
+
     private static final double LEAST_RESTING_SHARE = 0.3;
     private static final double LONGEST_WALK_SECONDS = 1500;
     private static final double WALKING_SPEED = 1.8;
@@ -86,7 +89,7 @@ final class Strolls {
             if (longest < BRIEF_STOP) {
                 brief.add(run);
             }
-            if (isOwnPlace || isInterrupted || (!stops.isEmpty() && !isWalk(stops.getLast(), run))) {
+            if (isOwnPlace || isInterrupted || (!stops.isEmpty() && !continues(stops, run))) {
                 choose(stops);
                 stops.clear();
             }
@@ -100,6 +103,10 @@ final class Strolls {
 
     private static boolean isOwnPlace(Visit visit) {
         return visit.seconds() > LONGEST_STOP || (visit.spot().days() > UNFAMILIAR_DAYS && visit.seconds() >= 600);
+    }
+
+    private boolean continues(List<Run> stops, Run next) {
+        return seconds(stops) < LONGEST_SECONDS && isWalk(stops.getLast(), next);
     }
 
     private boolean isWalk(Run from, Run to) {
