@@ -62,18 +62,12 @@ final class LiveBench extends ServerBench {
             description = "Points per measurement of CPU time, at most 180 (${DEFAULT-VALUE}).")
     private int cpuPoints = 30;
 
-    @Option(
-            names = "--cpu-pause",
-            defaultValue = "3",
-            description = "Seconds between these points; their timestamps are always 10 s apart (${DEFAULT-VALUE}).")
-    private int cpuPause = 3;
-
     private final List<Phone> all = new ArrayList<>();
 
     @Override
     void measure(Path folder, PrivatePostgres postgres) throws IOException, InterruptedException {
-        if (cpuPoints < 1 || cpuPoints > Phone.MOVING || cpuPause < 1) {
-            throw new IOException("--cpu-points must be 1 to " + Phone.MOVING + ", and --cpu-pause at least 1");
+        if (cpuPoints < 1 || cpuPoints > Phone.MOVING) {
+            throw new IOException("--cpu-points must be 1 to " + Phone.MOVING);
         }
         if (!cpuOnly) {
             throughput(folder, postgres);
@@ -83,7 +77,7 @@ final class LiveBench extends ServerBench {
             EmptySample.in(own.resolve("data"));
             try (var server = PrivatePostgres.start(own.resolve("postgres"), ServerSettings.forLake());
                     LakeProcess lake = start(own, server)) {
-                new PointCost(this, lake, server.pid(), cpuPoints, Duration.ofSeconds(cpuPause)).measure(own);
+                new PointCost(this, lake, server.pid(), cpuPoints).measure(own);
             }
         }
     }

@@ -19,10 +19,13 @@ import java.util.List;
  *
  * @param postgres process id of the server
  * @param points how many are measured, for a resting and for a moving phone
- * @param pause between two points; long enough for the lake to finish each before the next
  */
-record PointCost(ServerBench bench, LakeProcess lake, long postgres, int points, Duration pause) {
-    private static final int WARM_UP = 10;
+record PointCost(ServerBench bench, LakeProcess lake, long postgres, int points) {
+    private static final Duration PACE = Duration.ofSeconds(Phone.INTERVAL);
+    /** Points sent before measuring. They take two minutes, in which autovacuum finishes its work on the import. */
+    private static final int WARM_UP = 12;
+
+    private static final int IDLE_MILLIS = 60_000;
 
     void measure(Path folder) throws IOException, InterruptedException {
         Year last = Year.of(LifeGenerator.LAST_YEAR);
@@ -43,17 +46,21 @@ record PointCost(ServerBench bench, LakeProcess lake, long postgres, int points,
     /** @param departure number of the point at which the phone starts to move, after hours at one place */
     private void measure(String size, List<Phone> phone, int departure) throws IOException, InterruptedException {
         send(phone, departure - points - WARM_UP, Duration.ZERO);
-        send(phone, departure - points, pause);
-        Cpu.Cost idle = Cpu.of(postgres, lake.pid(), () -> lake.pause((int) (pause.toMillis() * points / 2)));
-        double idlePerSecond = idle.cpu() / idle.wall();
-        bench.put("idle_cpu_per_10_s_" + size, 10 * idlePerSecond);
-        for (int end : new int[] {departure, departure + points}) {
-            Cpu.Cost cost = Cpu.of(postgres, lake.pid(), () -> send(phone, end, pause));
-            ServerBench.say(points + " points: " + cost);
-            bench.put(
-                    (end == departure ? "point_cpu_s_resting_" : "point_cpu_s_moving_") + size,
-                    (cost.cpu() - idlePerSecond * cost.wall()) / points);
-        }
+        send(phone, departure - points, PACE);
+        double idleBefore = idlePerSecond();
+        Cpu.Cost resting = Cpu.of(postgres, lake.pid(), () -> send(phone, departure, PACE));
+        Cpu.Cost moving = Cpu.of(postgres, lake.pid(), () -> send(phone, departure + points, PACE));
+        // Background work can only raise the baseline, which would make points look cheaper.
+        double idle = Math.min(idleBefore, idlePerSecond());
+        ServerBench.say(points + " points resting: " + resting + "; moving: " + moving);
+        bench.put("idle_cpu_per_10_s_" + size, Phone.INTERVAL * idle);
+        bench.put("point_cpu_s_resting_" + size, (resting.cpu() - idle * resting.wall()) / points);
+        bench.put("point_cpu_s_moving_" + size, (moving.cpu() - idle * moving.wall()) / points);
+    }
+
+    private double idlePerSecond() throws IOException, InterruptedException {
+        Cpu.Cost idle = Cpu.of(postgres, lake.pid(), () -> lake.pause(IDLE_MILLIS));
+        return idle.cpu() / idle.wall();
     }
 
     /** Sends all points before one, and waits until the lake has derived everything from them. */
@@ -62,7 +69,7 @@ record PointCost(ServerBench bench, LakeProcess lake, long postgres, int points,
             load.await();
         }
         do {
-            lake.pause((int) pause.toMillis());
+            lake.pause((int) PACE.toMillis());
         } while (!lake.isUpToDate());
     }
 }
