@@ -138,13 +138,13 @@ class TimelineIT {
     }
 
     @Test
-    void whileAPhoneRestsItsStayGrowsAtOnceAndTheSumsOfPlacesEveryFiveMinutes() throws SQLException {
+    void whileAPhoneRestsItsStayGrowsAtOnceAndTheSumsOfPlacesEveryQuarterHour() throws SQLException {
         try (var lake = new TestLake()) {
             lake.load(days(0, 5), 1000);
             String own = " where shard_key = " + lake.owner.shard();
             List<String> ends = new ArrayList<>();
             List<Observation> sent = new ArrayList<>();
-            for (int last : new int[] {31, 33, 36}) {
+            for (int last : new int[] {31, 44, 46}) {
                 while (sent.size() <= last) {
                     sent.add(fix(Feed.live("new"), MONDAY + (9 * 1440L + 600 + sent.size()) * 60_000, HOME));
                 }
@@ -153,7 +153,7 @@ class TimelineIT {
                 ends.add(lake.text("select to_char(max(t_end) at time zone 'UTC', 'MI') from stay" + own) + " "
                         + lake.text("select to_char(max(t_last) at time zone 'UTC', 'MI') from place" + own));
             }
-            assertEquals(List.of("31 31", "33 31", "36 36"), ends);
+            assertEquals(List.of("31 31", "44 31", "46 46"), ends);
         }
     }
 
