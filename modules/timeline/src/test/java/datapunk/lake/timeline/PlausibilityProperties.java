@@ -47,6 +47,11 @@ class PlausibilityProperties {
             TravelMode.PLANE,
             1300);
 
+    private static void assertPossible(Move move) {
+        double kmh = move.metres() * 3600.0 / (move.end() - move.start());
+        assertTrue(move.metres() <= 1000 || kmh <= LIMITS.get(move.mode()), () -> kmh + " km/h by " + move.mode());
+    }
+
     private static Position at(Track track, int fix) {
         return new Position(track.lon(fix) / 1e7, track.lat(fix) / 1e7);
     }
@@ -116,9 +121,7 @@ class PlausibilityProperties {
             Timeline timeline = derive(track, reported, List.of());
             List<long[]> entries = new ArrayList<>();
             for (Move move : timeline.moves()) {
-                double kmh = move.metres() * 3600.0 / (move.end() - move.start());
-                assertTrue(
-                        move.metres() <= 1000 || kmh <= LIMITS.get(move.mode()), () -> kmh + " km/h by " + move.mode());
+                assertPossible(move);
                 assertEquals(move.path().lonLats().length, 2 * move.path().seconds().length);
                 entries.add(new long[] {move.start(), move.end()});
             }
@@ -169,8 +172,9 @@ class PlausibilityProperties {
         });
     }
 
+    /** A few of so many points lie within reach of each other by chance, and make a move. */
     @Test
-    void aWeekOfRandomPositionsGivesNoStayAndNoMove() {
+    void aWeekOfRandomPositionsGivesNoStayAndNothingImpossible() {
         var random = new Random(1);
         var track = new Track(0);
         for (long time = 0; time < 7 * 24 * 60 * MINUTE; time += 15_000) {
@@ -178,7 +182,8 @@ class PlausibilityProperties {
         }
         Timeline timeline = derive(track);
         assertEquals(List.of(), timeline.stays());
-        assertEquals(List.of(), timeline.moves());
+        timeline.moves().forEach(PlausibilityProperties::assertPossible);
+        assertTrue(timeline.outliers().stream().mapToInt(Outlier::fixes).sum() > 0.95 * track.size());
     }
 
     @Test

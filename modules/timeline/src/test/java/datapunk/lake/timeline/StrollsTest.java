@@ -18,8 +18,8 @@ class StrollsTest {
         return Itinerary.derive(itinerary.record(60, 4)).stays();
     }
 
-    private static long minutes(Stay stay) {
-        return (stay.end() - stay.start()) / Itinerary.MINUTE;
+    private static double minutes(Stay stay) {
+        return (double) (stay.end() - stay.start()) / Itinerary.MINUTE;
     }
 
     @Test

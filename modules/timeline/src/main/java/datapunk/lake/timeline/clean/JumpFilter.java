@@ -40,7 +40,7 @@ final class JumpFilter {
     /** More than a day has minutes. It bounds the work where jumps make many groups. */
     private static final int MOST_DROPPED_GROUPS = 2000;
     /** A lone point after a jump is linked across at most so many groups, so that random points cost little time. */
-    private static final int LONE_REACH = 12;
+    private static final int LONE_REACH = 64;
 
     private final Track track;
     /** For each point the one that first had its position: a repeat says nothing new about time. */
