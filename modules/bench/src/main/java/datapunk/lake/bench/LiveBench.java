@@ -50,7 +50,7 @@ final class LiveBench extends ServerBench {
             description = "Length of each measurement, and of the warming up before it (${DEFAULT-VALUE}).")
     private int seconds = 15;
 
-    @Option(names = "--quick", description = "Leave out the day of 50 phones and the CPU per point.")
+    @Option(names = "--quick", description = "Leave out the day of 50 phones and the CPU per point (30 minutes).")
     private boolean quick;
 
     @Option(names = "--cpu-only", description = "Measure only the CPU time per point of one phone.")
