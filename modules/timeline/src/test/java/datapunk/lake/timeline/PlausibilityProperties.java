@@ -194,7 +194,7 @@ class PlausibilityProperties {
         var learner = new PlacesLearner(2 * 4096);
         learner.addStops(track);
         assertEquals(
-                "The points rest at 3 different places, but the heap holds 2. Raise LAKE_HEAP, or undo the import that"
+                "Found 3 different places, but the heap holds 2. Raise LAKE_HEAP, or undo the import that"
                         + " added them.",
                 assertThrows(IllegalStateException.class, () -> learner.addVisits(track))
                         .getMessage());

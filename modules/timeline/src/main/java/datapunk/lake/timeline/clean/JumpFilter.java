@@ -37,7 +37,7 @@ final class JumpFilter {
     private static final double SAME_VELOCITY = 0.7;
 
     private static final long LONGEST_DROP = 24 * 3_600_000;
-    /** More than a day has minutes. It bounds the work where jumps make many groups. */
+    /** Above the 1,440 groups of a normal day. It bounds the work where jumps create many more. */
     private static final int MOST_DROPPED_GROUPS = 2000;
     /** A lone point after a jump is linked across at most so many groups, so that random points cost little time. */
     private static final int LONE_REACH = 64;
