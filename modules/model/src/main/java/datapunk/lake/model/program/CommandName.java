@@ -1,0 +1,28 @@
+package datapunk.lake.model.program;
+
+/** The command that runs this program, for hints in messages: {@code ./lake} or {@code java -jar lake.jar}. */
+public final class CommandName {
+    /** The system property that holds the command. The launcher or the jar's entry point sets it. */
+    public static final String PROPERTY = "lake.command";
+
+    private CommandName() {}
+
+    /** The command as the user typed it, followed by the arguments: {@code ./lake backup --list}. */
+    public static String with(String arguments) {
+        return typed() + " " + arguments;
+    }
+
+    /** The command as the user typed it. */
+    public static String typed() {
+        return System.getProperty(PROPERTY, "./lake");
+    }
+
+    /** The command without directory names, which visitors who are not signed in must not see. */
+    public static String withoutDirectories() {
+        String command = typed();
+        if (command.startsWith("java -jar ")) {
+            return "java -jar lake.jar";
+        }
+        return command.contains("/") ? "./lake" : command;
+    }
+}
