@@ -8,6 +8,7 @@ import datapunk.lake.app.run.LakeBackups;
 import datapunk.lake.backup.Backup;
 import datapunk.lake.backup.BackupFolder;
 import datapunk.lake.backup.Manifest;
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -29,13 +30,13 @@ import picocli.CommandLine.Parameters;
 /** Backs the lake up. */
 @Command(
         name = "backup",
-        description = "Back the lake up, whether it runs or not; --list names all backups.",
+        description = "Back up the lake, running or not. Use --list to list backups.",
         footer = {
             "",
-            "A backup holds the lake's schema of the database and the uploaded files. It does not hold settings, the cache, and files"
-                    + " that were imported from where they lie.",
-            "The lake also makes one every night in which something has changed, and before an update. Of these it keeps"
-                    + " as many as lake.backup.keep says."
+            "A backup contains the lake's database schema and the uploaded files. It does not contain"
+                    + " settings, the cache, or files that were imported in place.",
+            "The lake also makes a backup before each update, and every night if data has changed."
+                    + " lake.backup.keep sets how many are kept."
         })
 final class BackupCommand implements Callable<Integer> {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
@@ -46,11 +47,11 @@ final class BackupCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "TO",
-            description = "Folder for the backup, best on another disk. Uploaded files that are there already are not"
-                    + " copied again. Without it: the folder of the nightly backups.")
+            description = "Destination folder, ideally on another disk. Uploaded files that it already contains are"
+                    + " not copied again. Default: the nightly backup folder.")
     private @Nullable Path to;
 
-    @Option(names = "--list", description = "Only list the backups in that folder.")
+    @Option(names = "--list", description = "List the backups in the folder instead of making one.")
     private boolean list;
 
     @Override
@@ -71,16 +72,15 @@ final class BackupCommand implements Callable<Integer> {
                         config, (step, bytes) -> out.progress("  " + step + ": " + TextFormat.bytes(bytes)))
                 .write(folder);
         Manifest manifest = backup.manifest();
-        out.say("Backed up the whole lake, with "
-                + TextFormat.number(manifest.contents().fixes()) + " fixes and "
-                + TextFormat.number(manifest.originals().size(), "uploaded file") + ", in "
+        out.say("Backed up the lake (" + TextFormat.number(manifest.contents().fixes()) + " points, "
+                + TextFormat.number(manifest.originals().size(), "uploaded file") + ") in "
                 + TextFormat.seconds((System.nanoTime() - begun) / 1e9) + ".");
         if (Files.getFileStore(folder).equals(Files.getFileStore(config.data()))) {
-            out.say(
-                    "It is on the same disk as the lake. For the case that the disk breaks, back up to another one too.");
+            out.say("The backup is on the same disk as the lake. Back up to another disk as well, in case this"
+                    + " one fails.");
         }
-        out.say("Its " + TextFormat.bytes(manifest.bytes()) + " can be restored with: ./lake restore "
-                + backup.folder());
+        out.say("Backup size: " + TextFormat.bytes(manifest.bytes()) + ". Restore it with: "
+                + CommandName.with("restore " + backup.folder()));
         if (options.json) {
             System.out.println(json(backup).encode());
         }
@@ -105,13 +105,13 @@ final class BackupCommand implements Callable<Integer> {
         List<Backup> backups = new BackupFolder(folder).list();
         out.say(
                 backups.isEmpty()
-                        ? "There is no backup in " + folder + ". Make one with: ./lake backup"
-                        : "Backups in " + folder + ". Restore one with: ./lake restore NAME");
+                        ? "No backups in " + folder + ". Create one with: " + CommandName.with("backup")
+                        : "Backups in " + folder + ". Restore one with: " + CommandName.with("restore NAME"));
         for (Backup backup : backups) {
             Manifest manifest = backup.manifest();
             out.say(String.format(
                     Locale.ROOT,
-                    "  %-24s %s  %9s  %,13d fixes  %s",
+                    "  %-24s %s  %9s  %,13d points  %s",
                     backup.name(),
                     TIME.withZone(ZoneId.systemDefault()).format(manifest.made()),
                     TextFormat.bytes(manifest.bytes()),
@@ -121,10 +121,10 @@ final class BackupCommand implements Callable<Integer> {
         Map<String, Long> originals = new TreeMap<>();
         backups.forEach(backup -> originals.putAll(backup.manifest().originals()));
         if (!originals.isEmpty()) {
-            out.say("  They share " + TextFormat.number(originals.size(), "uploaded file") + " with "
+            out.say("  They share " + TextFormat.number(originals.size(), "uploaded file") + " ("
                     + TextFormat.bytes(originals.values().stream()
                             .mapToLong(Long::longValue)
-                            .sum()) + ".");
+                            .sum()) + ").");
         }
         if (options.json) {
             System.out.println(new JsonObject()

@@ -1,6 +1,7 @@
 package datapunk.lake.app.cli;
 
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.client.RegionArguments;
 import datapunk.lake.app.output.CacheText;
@@ -19,7 +20,7 @@ import picocli.CommandLine.TypeConversionException;
 /** Shows the cache, changes it, and says why an answer is cached. */
 @Command(
         name = "cache",
-        description = "Say what the cache holds and saves; change it, or ask why an answer is cached.",
+        description = "Show cache statistics, change cache settings, or explain why a result is cached.",
         synopsisSubcommandLabel = "[COMMAND]")
 final class CacheCommand implements Callable<Integer> {
     @Mixin
@@ -33,8 +34,9 @@ final class CacheCommand implements Callable<Integer> {
     @Command(
             name = "set",
             description = {
-                "Change a region until the next start; what is cached stays as far as the bound allows.",
-                "For example: ./lake cache set tiles policy=lru bytes=64m ttl=6h"
+                "Change a cache region until the next restart. Cached results are kept if they fit the new"
+                        + " size limit.",
+                "Example: ${sys:lake.command:-./lake} cache set tiles policy=lru bytes=64m ttl=6h"
             })
     int set(
             @Mixin GlobalOptions options,
@@ -45,11 +47,16 @@ final class CacheCommand implements Callable<Integer> {
                             paramLabel = "FIELD=VALUE",
                             description = "policy, bytes (64m), ttl (90s, 10m, 6h, 1d or 0), level, redis, warming.")
                     List<String> changes) {
-        JsonObject change = RegionArguments.of(changes);
+        JsonObject change;
+        try {
+            change = RegionArguments.of(changes);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(String.valueOf(e.getMessage()));
+        }
         return print(options, lake -> lake.configureRegion(region, change), CacheText::region);
     }
 
-    @Command(name = "warming", description = "Turn loading ahead on or off until the next start.")
+    @Command(name = "warming", description = "Turn cache warming on or off until the next restart.")
     int warming(
             @Mixin GlobalOptions options,
             @Parameters(
@@ -61,12 +68,12 @@ final class CacheCommand implements Callable<Integer> {
         return print(options, lake -> lake.switchWarmer(onOff == OnOff.ON), CacheText::warmer);
     }
 
-    @Command(name = "why", description = "Say why the answer to a question is cached, or is not.")
+    @Command(name = "why", description = "Explain why a query result is or is not cached.")
     int why(
             @Mixin GlobalOptions options,
             @Parameters(
                             paramLabel = "PATH",
-                            description = "Its address in the API, such as /api/tiles/5/16/10.mvt or /api/summary.")
+                            description = "API path of the query, such as /api/tiles/5/16/10.mvt or /api/summary.")
                     String path) {
         return print(options, lake -> lake.whyCached(path), CacheText::why);
     }
@@ -82,7 +89,7 @@ final class CacheCommand implements Callable<Integer> {
                 return switch (text) {
                     case "on" -> ON;
                     case "off" -> OFF;
-                    default -> throw new TypeConversionException("say on or off, not \"" + text + "\"");
+                    default -> throw new TypeConversionException("expected on or off, but got \"" + text + "\"");
                 };
             }
         }

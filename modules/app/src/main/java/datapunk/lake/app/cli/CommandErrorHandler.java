@@ -1,6 +1,7 @@
 package datapunk.lake.app.cli;
 
 import datapunk.lake.app.cli.options.CommandException;
+import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.client.LakeClientException;
 import datapunk.lake.app.config.ConfigException;
 import datapunk.lake.app.output.TextFormat;
@@ -39,7 +40,7 @@ public final class CommandErrorHandler implements IExecutionExceptionHandler {
             }
         };
         ("lake: " + sentence).lines().map(TextFormat::printable).forEach(command.getErr()::println);
-        return 1;
+        return error instanceof UsageException ? 2 : 1;
     }
 
     private static String disk(IOException error) {

@@ -18,9 +18,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "delete",
         description = {
-            "Permanently delete where you were during part of a day. Later imports leave it out.",
-            "Without --yes it shows what would go. An uploaded file that contains these positions is removed if it has"
-                    + " only location data, and kept if it has anything else."
+            "Permanently delete your location data for part of a day. Later imports skip it.",
+            "Without --yes, shows a preview first. An uploaded file that contains these points is"
+                    + " removed if it holds only location data, and kept otherwise."
         })
 final class DeleteCommand implements Callable<Integer> {
     @Mixin
@@ -32,16 +32,16 @@ final class DeleteCommand implements Callable<Integer> {
     @Mixin
     private LocalPeriod arguments = new LocalPeriod();
 
-    @Option(names = "--keep-originals", description = "Keep all uploaded files, though they contain the positions.")
+    @Option(names = "--keep-originals", description = "Keep all uploaded files, even if they contain the points.")
     private boolean keepOriginals;
 
     @Option(
             names = "--drop-originals",
-            description =
-                    "Remove every uploaded file that contains the positions, with its photos, emails and all else.")
+            description = "Remove every uploaded file that contains the points, including its photos, emails and other"
+                    + " data.")
     private boolean dropOriginals;
 
-    @Option(names = "--yes", description = "Delete without asking. This cannot be undone.")
+    @Option(names = "--yes", description = "Delete without confirmation. This cannot be undone.")
     private boolean yes;
 
     @Override
@@ -77,7 +77,8 @@ final class DeleteCommand implements Callable<Integer> {
             System.out.println(preview.put("preview", true).encode());
         }
         if (!options.canAsk()) {
-            throw new CommandException("Nothing was deleted. Add --yes to delete " + period + "; it cannot be undone.");
+            throw new CommandException(
+                    "Nothing was deleted. Add --yes to delete " + period + ". This cannot be undone.");
         }
         if (!options.confirms("Delete permanently?")) {
             throw new CommandException("Nothing was deleted.");

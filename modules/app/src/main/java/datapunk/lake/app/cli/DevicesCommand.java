@@ -1,14 +1,16 @@
 package datapunk.lake.app.cli;
 
 import datapunk.lake.app.cli.options.CommandException;
+import datapunk.lake.app.cli.options.DateArgument;
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.output.DevicePrinter;
 import datapunk.lake.model.live.App;
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Iterator;
 import java.util.Optional;
@@ -25,11 +27,11 @@ import picocli.CommandLine.Parameters;
 /** Lists, adds and removes the devices that send live. */
 @Command(
         name = "devices",
-        description = "List the phones and trackers that send live; connect one with a QR code.",
+        description = "List phones and trackers that send live data, or connect one with a QR code.",
         synopsisSubcommandLabel = "[COMMAND]")
 final class DevicesCommand implements Callable<Integer> {
-    private static final String DEVICE = "The device, as `lake devices` lists it.";
-    private static final String YES = "Delete it now. This cannot be undone.";
+    private static final String DEVICE = "Device ID, as shown in the device list.";
+    private static final String YES = "Confirm the deletion. This cannot be undone.";
 
     @Mixin
     private GlobalOptions shared = new GlobalOptions();
@@ -41,18 +43,19 @@ final class DevicesCommand implements Callable<Integer> {
                 paramLabel = "KEY",
                 arity = "0..1",
                 interactive = true,
-                description = "A key that the app has already, such as that of Dawarich. Without KEY it is asked for.")
+                description = "Use a key that the app already has, such as a Dawarich API key. Prompts for KEY if it is"
+                        + " omitted.")
         private @Nullable String key;
 
-        @Option(names = "--days", paramLabel = "N", description = "Let the key expire after so many days.")
+        @Option(names = "--days", paramLabel = "N", description = "Make the key expire after N days.")
         private @Nullable Integer days;
 
-        @Option(names = "--mqtt", description = "Set OwnTracks up for the lake's MQTT broker instead of HTTP.")
+        @Option(names = "--mqtt", description = "Configure OwnTracks for the lake's MQTT broker instead of HTTP.")
         private boolean mqtt;
 
         JsonObject json() {
             if (days != null && days < 1) {
-                throw new CommandException("--days must be 1 or more.");
+                throw new UsageException("Invalid --days \"" + days + "\". Use 1 or more.");
             }
             return new JsonObject()
                     .put("key", key)
@@ -77,7 +80,7 @@ final class DevicesCommand implements Callable<Integer> {
         return list(shared);
     }
 
-    @Command(name = "list", description = "List all devices with their last message, place and battery.")
+    @Command(name = "list", description = "List all devices with their last message, location and battery level.")
     int list(@Mixin GlobalOptions options) {
         return print(options, lake -> lake.devices("GET", "", null), DevicePrinter::list);
     }
@@ -85,26 +88,27 @@ final class DevicesCommand implements Callable<Integer> {
     @Command(
             name = "add",
             description = {
-                "Add a device, and print the QR code that sets its app up.",
-                "For example: ./lake devices add \"My phone\" --app overland"
+                "Add a device and print a QR code that configures its app.",
+                "Example: ${sys:lake.command:-./lake} devices add \"My phone\" --app overland"
             })
     int add(
             @Mixin GlobalOptions options,
-            @Parameters(paramLabel = "NAME", description = "What you call it.") String name,
+            @Parameters(paramLabel = "NAME", description = "Display name of the device.") String name,
             @Option(
                             names = "--app",
                             paramLabel = "APP",
                             defaultValue = "owntracks",
                             completionCandidates = Apps.class,
-                            description = "One of ${COMPLETION-CANDIDATES}. Without it: ${DEFAULT-VALUE}.")
+                            description = "One of ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
                     String app,
-            @Option(names = "--someone-else", description = "It is no part of your days.") boolean someoneElse,
+            @Option(names = "--someone-else", description = "Exclude this device from your timeline.")
+                    boolean someoneElse,
             @Mixin KeyOptions key) {
         JsonObject device = key.json().put("name", name).put("app", app).put("own", !someoneElse);
         return print(options, lake -> lake.devices("POST", "", device), (out, made) -> out.setup(made, key.mqtt));
     }
 
-    @Command(name = "key", description = "Give a device a new key and QR code. The old key stops working.")
+    @Command(name = "key", description = "Create a new device key and QR code. The old key stops working.")
     int key(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "ID", description = DEVICE) String id,
@@ -115,43 +119,51 @@ final class DevicesCommand implements Callable<Integer> {
                 (out, made) -> out.setup(made, key.mqtt));
     }
 
-    @Command(name = "revoke", description = "Revoke the key of a device. What it has sent stays.")
+    @Command(name = "revoke", description = "Revoke a device key. The device's data is kept.")
     int revoke(@Mixin GlobalOptions options, @Parameters(paramLabel = "ID", description = DEVICE) String id) {
         return print(options, lake -> lake.devices("DELETE", path(id, "key"), null), DevicePrinter::revoked);
     }
 
-    @Command(name = "journals", description = "Say what a device sent on each day, and what became of it.")
+    @Command(name = "journals", description = "Show a device's daily log with its record counts.")
     int journals(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "ID", description = DEVICE) String id,
-            @Option(names = "--before", paramLabel = "DATE", description = "Only earlier days.")
-                    Optional<LocalDate> before) {
-        String query = "?limit=31" + before.map(day -> "&before=" + day).orElse("");
+            @Option(
+                            names = "--before",
+                            paramLabel = "DATE",
+                            description = "Show only days before DATE (YYYY-MM-DD, today or yesterday).")
+                    Optional<String> before) {
+        String query = "?limit=31"
+                + before.map(day -> "&before=" + DateArgument.parse(day)).orElse("");
         return print(options, lake -> lake.devices("GET", path(id, "journals") + query, null), DevicePrinter::journals);
     }
 
-    @Command(name = "reread", description = "Read the rejected messages of a device again.")
+    @Command(name = "reread", description = "Re-read a device's rejected messages.")
     int reread(@Mixin GlobalOptions options, @Parameters(paramLabel = "ID", description = DEVICE) String id) {
         return print(options, lake -> lake.devices("POST", path(id, "reread"), null), DevicePrinter::recovered);
     }
 
-    @Command(name = "forget", description = "Delete what a device sent on one day.")
+    @Command(name = "forget", description = "Delete the data that a device sent on one day.")
     int forget(
             @Mixin GlobalOptions options,
             @Parameters(index = "0", paramLabel = "ID", description = DEVICE) String id,
-            @Parameters(index = "1", paramLabel = "DATE", description = "The day it arrived, such as 2026-03-31.")
-                    String day,
+            @Parameters(
+                            index = "1",
+                            paramLabel = "DATE",
+                            description = "The day the data arrived (YYYY-MM-DD, today or yesterday).")
+                    String date,
             @Option(names = "--yes", description = YES) boolean yes) {
-        confirm(yes, id + " sent on " + day + ", also late points of earlier days");
+        String day = DateArgument.parse(date).toString();
+        confirm(yes, id + " sent on " + day + ", including delayed points from earlier days");
         return print(
                 options, lake -> lake.devices("DELETE", path(id, "journals", day), null), DevicePrinter::forgotten);
     }
 
-    @Command(name = "remove", description = "Remove a device, its key and the devices that send through it.")
+    @Command(name = "remove", description = "Remove a device, its key and any devices that send through it.")
     int remove(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "ID", description = DEVICE) String id,
-            @Option(names = "--forget", description = "Also delete all that it has sent.") boolean forget,
+            @Option(names = "--forget", description = "Also delete all data that it has sent.") boolean forget,
             @Option(names = "--yes", description = YES) boolean yes) {
         confirm(yes || !forget, id + " has ever sent");
         return print(
@@ -160,7 +172,8 @@ final class DevicesCommand implements Callable<Integer> {
 
     private static void confirm(boolean yes, String what) {
         if (!yes) {
-            throw new CommandException("This deletes all that " + what + ". It cannot be undone. Add --yes to do it.");
+            throw new CommandException(
+                    "This deletes all data that " + what + ". It cannot be undone. Add --yes to confirm.");
         }
     }
 
@@ -169,7 +182,7 @@ final class DevicesCommand implements Callable<Integer> {
         for (String part : parts) {
             if (!part.matches("[a-z0-9-]+")) {
                 throw new CommandException(
-                        "\"" + part + "\" is neither an id that ./lake devices lists nor a day like 2026-03-31.");
+                        "Invalid device ID \"" + part + "\". List devices with: " + CommandName.with("devices"));
             }
         }
         return "/" + String.join("/", parts);

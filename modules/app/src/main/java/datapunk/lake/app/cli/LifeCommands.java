@@ -1,9 +1,9 @@
 package datapunk.lake.app.cli;
 
 import datapunk.lake.app.cli.edit.DayEdits;
-import datapunk.lake.app.cli.options.CommandException;
+import datapunk.lake.app.cli.options.DateArgument;
 import datapunk.lake.app.cli.options.GlobalOptions;
-import datapunk.lake.app.cli.options.LocalPeriod;
+import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.output.LifeText;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -19,17 +19,17 @@ final class LifeCommands {
     private LifeCommands() {}
 
     /** Tells one day. */
-    @Command(name = "day", description = "Tell one day: where you were, from when to when, and how you moved.")
+    @Command(name = "day", description = "Show the timeline of one day: stays, moves and their times.")
     static final class Day implements Callable<Integer> {
         @Mixin
         private GlobalOptions options = new GlobalOptions();
 
-        @Parameters(paramLabel = "DATE", description = "The day, such as 2019-10-12.")
+        @Parameters(paramLabel = "DATE", description = "YYYY-MM-DD, today or yesterday.")
         private String date = "";
 
         @Override
         public Integer call() {
-            LocalDate day = LocalPeriod.date(date);
+            LocalDate day = DateArgument.parse(date);
             try (var lake = options.requireRunning()) {
                 JsonObject diary = lake.life("diary", day, day.plusDays(1));
                 diary.put(
@@ -48,18 +48,18 @@ final class LifeCommands {
     }
 
     /** Tells one year, or names all of them. */
-    @Command(name = "year", description = "Tell one year: trips, countries and distances; without YEAR, all years.")
+    @Command(name = "year", description = "Show trips, countries and distances for one year, or for all years.")
     static final class Year implements Callable<Integer> {
         @Mixin
         private GlobalOptions options = new GlobalOptions();
 
-        @Parameters(arity = "0..1", paramLabel = "YEAR", description = "The year, such as 2019.")
+        @Parameters(arity = "0..1", paramLabel = "YEAR", description = "The year, such as 2019. Default: all years.")
         private @Nullable Integer year;
 
         @Override
         public Integer call() {
             if (year != null && (year < 1 || year > 9998)) {
-                throw new CommandException(year + " is no year. Write it like 2019.");
+                throw new UsageException("Invalid year \"" + year + "\". Use YYYY, such as 2019.");
             }
             LocalDate from = LocalDate.of(year == null ? 1 : year, 1, 1);
             LocalDate to = year == null ? LocalDate.of(9999, 1, 1) : from.plusYears(1);

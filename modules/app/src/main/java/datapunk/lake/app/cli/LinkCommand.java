@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Prints a link to the map. */
-@Command(name = "link", description = "Print a link that opens the map and signs one browser or phone in.")
+@Command(name = "link", description = "Print a one-time sign-in link for a browser or phone.")
 final class LinkCommand implements Callable<Integer> {
     @Mixin
     private GlobalOptions options = new GlobalOptions();

@@ -9,6 +9,7 @@ import datapunk.lake.app.run.LakeBackups;
 import datapunk.lake.backup.Backup;
 import datapunk.lake.backup.BackupFolder;
 import datapunk.lake.backup.LakeRestore.Restored;
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,12 +22,12 @@ import picocli.CommandLine.Parameters;
 /** Restores a backup. */
 @Command(
         name = "restore",
-        description = "Restore a backup. What the lake holds now is put aside, not deleted.",
+        description = "Restore a backup. The current data is set aside, not deleted.",
         footer = {
             "",
-            "The backup is restored beside the lake and checked, and only then takes its place. If this is interrupted,"
-                    + " the lake is as it was.",
-            "Afterwards every browser has to sign in again, with: ./lake link"
+            "The backup is restored next to the current data and verified before it replaces it. An"
+                    + " interrupted restore leaves the lake unchanged.",
+            "Afterwards, every browser must sign in again with a link from: ${sys:lake.command:-./lake}" + " link"
         })
 final class RestoreCommand implements Callable<Integer> {
     @Mixin
@@ -35,15 +36,16 @@ final class RestoreCommand implements Callable<Integer> {
     @Parameters(
             arity = "1",
             paramLabel = "FROM",
-            description = "The folder of a backup, or its name in `lake backup --list`; or what an earlier restoration"
-                    + " has put aside.")
+            description = "A backup folder, a name shown by backup --list, or the folder that an earlier restore set"
+                    + " aside.")
     private String from = "";
 
     @Override
     public Integer call() throws IOException {
         LakeConfig config = options.config();
         if (options.process().isPresent()) {
-            throw new CommandException("The lake is running. Stop it with ./lake stop, then restore the backup.");
+            throw new CommandException(
+                    "The lake is running. Stop it before restoring a backup: " + CommandName.with("stop"));
         }
         Terminal out = options.terminal();
         var backups = new LakeBackups(
@@ -54,23 +56,24 @@ final class RestoreCommand implements Callable<Integer> {
         Optional<Path> aside;
         if (backups.restore().isAside(folder)) {
             aside = backups.restore().takeBack(folder);
-            out.say("The lake is again what it was before the restoration.");
+            out.say("The lake is back in the state it had before the restore.");
         } else {
             Backup backup = new BackupFolder(config.backup().folder()).find(from);
             Restored restored = backups.restore(backup);
             aside = restored.aside();
-            out.say("Restored " + TextFormat.number(backup.manifest().contents().fixes()) + " fixes in "
+            out.say("Restored " + TextFormat.number(backup.manifest().contents().fixes()) + " points in "
                     + TextFormat.seconds((System.nanoTime() - begun) / 1e9) + ".");
             if (!restored.missing().isEmpty()) {
                 out.say(TextFormat.number(restored.missing().size(), "uploaded file")
-                        + " could not be restored, because the backup does not have them whole. What was read from them is"
-                        + " there; they only cannot be read again.");
+                        + " could not be restored (missing or damaged in the backup). The imported records are intact,"
+                        + " but cannot be re-read.");
             }
         }
-        aside.ifPresent(path -> out.say("What the lake held before is in " + path
-                + ". Delete that folder when you do not need it any more; to go back: ./lake restore " + path));
-        out.say("The keys of devices are those of that time. If you have revoked one since, revoke it again.");
-        out.say("Start the lake with: ./lake up");
+        aside.ifPresent(path -> out.say(
+                "The previous data is in " + path + ". Delete that folder when you no longer need it. To switch back: "
+                        + CommandName.with("restore " + path)));
+        out.say("Device keys were restored too. If you revoked a key after this backup, revoke it again.");
+        out.say("Start the lake with: " + CommandName.with("up"));
         if (options.json) {
             System.out.println(new JsonObject()
                     .put("aside", aside.map(Path::toString).orElse(null))

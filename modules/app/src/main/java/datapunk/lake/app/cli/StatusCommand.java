@@ -7,6 +7,7 @@ import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.app.run.RunningProcess;
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Shows the status of the lake. */
-@Command(name = "status", description = "Say whether the lake runs, how its parts are and how much is in it.")
+@Command(name = "status", description = "Show whether the lake is running, its health and how much data it holds.")
 final class StatusCommand implements Callable<Integer> {
     @Mixin
     private GlobalOptions options = new GlobalOptions();
@@ -27,7 +28,8 @@ final class StatusCommand implements Callable<Integer> {
         LakeConfig config = options.config();
         List<RunningProcess> processes = RunningProcess.all(config.data());
         if (processes.isEmpty()) {
-            options.terminal().say("No lake is running on " + config.data() + ". Start it with: ./lake up");
+            options.terminal()
+                    .say("No lake is running in " + config.data() + ". Start it with: " + CommandName.with("up"));
             if (options.json) {
                 System.out.println(new JsonObject().put("running", false).encode());
             }
@@ -117,7 +119,7 @@ final class StatusCommand implements Callable<Integer> {
                 Locale.ROOT,
                 "  %,d %s on %s%s",
                 summary.getLong("fixes"),
-                summary.getLong("fixes") == 1 ? "fix" : "fixes",
+                summary.getLong("fixes") == 1 ? "point" : "points",
                 TextFormat.number(summary.getLong("days"), "day"),
                 summary.getString("first") == null
                         ? ""

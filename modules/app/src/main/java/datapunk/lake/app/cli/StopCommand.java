@@ -6,6 +6,7 @@ import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.app.run.RunningProcess;
+import datapunk.lake.model.program.CommandName;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.PrivateRedis;
 import datapunk.lake.servers.ProcessLiveness;
@@ -20,9 +21,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Stops the lake. */
-@Command(
-        name = "stop",
-        description = "Stop the lake, all of its processes; an import that runs goes on at the next start.")
+@Command(name = "stop", description = "Stop all processes of the lake. Running imports resume at the next start.")
 final class StopCommand implements Callable<Integer> {
     private static final int TIMEOUT_SECONDS = 60;
 
@@ -42,8 +41,8 @@ final class StopCommand implements Callable<Integer> {
                 .toList()
                 .reversed();
         if (meant.isEmpty() && !running.isEmpty()) {
-            throw new CommandException("No process of the lake on " + config.data() + " listens on port " + port
-                    + "; see them all with: ./lake status");
+            throw new CommandException("No process of the lake in " + config.data() + " is listening on port " + port
+                    + ". List processes with: " + CommandName.with("status"));
         }
         long begun = System.nanoTime();
         for (RunningProcess one : meant) {
@@ -56,7 +55,7 @@ final class StopCommand implements Callable<Integer> {
         String which = meant.size() > 1 ? meant.size() + " processes " : "";
         out.say(
                 meant.isEmpty()
-                        ? "No lake is running on " + config.data() + "."
+                        ? "No lake is running in " + config.data() + "."
                         : "Stopped " + which + "in " + TextFormat.seconds((System.nanoTime() - begun) / 1e9) + ".");
         if (options.json) {
             System.out.println(new JsonObject()
@@ -74,8 +73,8 @@ final class StopCommand implements Callable<Integer> {
     private static void stop(long pid) throws InterruptedException {
         ProcessHandle.of(pid).ifPresent(ProcessHandle::destroy);
         if (!ProcessLiveness.endsWithin(pid, TimeUnit.SECONDS.toMillis(TIMEOUT_SECONDS))) {
-            throw new CommandException("The lake has not stopped within " + TIMEOUT_SECONDS
-                    + " seconds. Look into the logs, or end it with: kill -9 " + pid);
+            throw new CommandException("The lake did not stop within " + TIMEOUT_SECONDS
+                    + " seconds. Check the logs, or force it to stop with: kill -9 " + pid);
         }
     }
 }

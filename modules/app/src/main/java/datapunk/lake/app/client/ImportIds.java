@@ -1,5 +1,6 @@
 package datapunk.lake.app.client;
 
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
@@ -29,11 +30,12 @@ public final class ImportIds {
         return switch (found.size()) {
             case 0 ->
                 throw new LakeClientException(
-                        "There is no import with an id like \"" + text + "\"; see them all with: ./lake imports",
+                        "No import ID starts with \"" + text + "\". List imports with: " + CommandName.with("imports"),
                         false);
             case 1 -> found.getFirst();
             default ->
-                throw new LakeClientException("Several imports begin with " + text + "; write more of the id.", false);
+                throw new LakeClientException(
+                        "Several import IDs start with \"" + text + "\". Use a longer prefix.", false);
         };
     }
 }

@@ -270,15 +270,14 @@ public final class LakeClient implements AutoCloseable {
             JsonObject answer = response.body().isEmpty() ? new JsonObject() : new JsonObject(response.body());
             if (response.statusCode() >= 400) {
                 throw new LakeClientException(
-                        answer.getString("detail", "The lake answered " + response.statusCode()),
+                        answer.getString("detail", "The server responded with status " + response.statusCode()),
                         response.headers().firstValue("Retry-After").isPresent());
             }
             return answer;
         } catch (IOException e) {
-            throw new LakeClientException(
-                    "The lake does not answer on port " + base.getPort() + "; is it running?", false);
+            throw new LakeClientException("No response on port " + base.getPort() + ". Is the lake running?", false);
         } catch (DecodeException e) {
-            throw new LakeClientException("What answers on port " + base.getPort() + " is not a lake.", false);
+            throw new LakeClientException("The server on port " + base.getPort() + " is not Datapunk Lake.", false);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new LakeClientException("Interrupted.", false);

@@ -2,6 +2,7 @@ package datapunk.lake.app.client;
 
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.run.RunningProcess;
+import datapunk.lake.model.program.CommandName;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -38,8 +39,8 @@ public record MapLink(String url, Optional<Duration> validity, boolean forPhones
     public void print(Terminal out) {
         out.say("");
         out.say("  Your map: " + url);
-        validity.ifPresent(time -> out.say(
-                "  The link signs one browser in, within " + text(time) + ". Get a fresh one with: ./lake link"));
+        validity.ifPresent(time -> out.say("  The link signs in one browser and expires in " + text(time)
+                + ". Get a new one with: " + CommandName.with("link")));
         if (forPhones) {
             out.say("");
             out.qrCode(url);

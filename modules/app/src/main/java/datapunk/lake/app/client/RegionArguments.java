@@ -23,7 +23,8 @@ public final class RegionArguments {
         for (String word : words) {
             int at = word.indexOf('=');
             if (at < 1) {
-                throw new IllegalArgumentException("Write FIELD=VALUE, such as policy=lru, not \"" + word + "\".");
+                throw new IllegalArgumentException(
+                        "Invalid argument \"" + word + "\". Use FIELD=VALUE, such as policy=lru.");
             }
             add(change, word.substring(0, at), word.substring(at + 1));
         }
@@ -38,14 +39,14 @@ public final class RegionArguments {
             case "redis", "warming" -> change.put(field, flag(field, value));
             default ->
                 throw new IllegalArgumentException(
-                        "There is no " + field + " to set; there are policy, bytes, ttl, level, redis and warming.");
+                        "Unknown field \"" + field + "\". Use policy, bytes, ttl, level, redis or warming.");
         }
     }
 
     private static long size(String value) {
         Matcher size = SIZE.matcher(value.toLowerCase(Locale.ROOT));
         if (!size.matches()) {
-            throw new IllegalArgumentException("bytes must be a size such as 64m, not \"" + value + "\".");
+            throw new IllegalArgumentException("Invalid bytes \"" + value + "\". Use a size such as 64m.");
         }
         return Long.parseLong(size.group(1))
                 * switch (size.group(2)) {
@@ -60,7 +61,7 @@ public final class RegionArguments {
         Matcher time = TIME.matcher(value);
         if (!time.matches()) {
             throw new IllegalArgumentException(
-                    "ttl must be a time such as 90s, 10m, 6h or 1d, or 0 for no limit, not \"" + value + "\".");
+                    "Invalid ttl \"" + value + "\". Use a duration such as 90s, 10m, 6h or 1d, or 0 for no limit.");
         }
         return Long.parseLong(time.group(1))
                 * switch (time.group(2)) {
@@ -75,7 +76,8 @@ public final class RegionArguments {
         return switch (value) {
             case "true", "on", "yes" -> true;
             case "false", "off", "no" -> false;
-            default -> throw new IllegalArgumentException(field + " must be true or false, not \"" + value + "\".");
+            default ->
+                throw new IllegalArgumentException("Invalid " + field + " \"" + value + "\". Use true or false.");
         };
     }
 }

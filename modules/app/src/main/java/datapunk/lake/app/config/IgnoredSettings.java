@@ -68,7 +68,7 @@ final class IgnoredSettings {
         if (s.text(Setting.PUBSUB_SUBSCRIPTION).isEmpty()) {
             unused(s, notices, "without lake.pubsub.subscription", Setting.PUBSUB_CREDENTIALS, Setting.PUBSUB_ENDPOINT);
         } else if (s.text(Setting.PUBSUB_ENDPOINT).orElse("").startsWith("http://")) {
-            unused(s, notices, "with a lake.pubsub.endpoint without TLS", Setting.PUBSUB_CREDENTIALS);
+            unused(s, notices, "when lake.pubsub.endpoint does not use TLS", Setting.PUBSUB_CREDENTIALS);
         }
         if (s.text(Setting.REDIS_URL).isEmpty()) {
             unused(

@@ -53,7 +53,7 @@ public record LakeConfig(
             Level.parse(logLevel);
         } catch (IllegalArgumentException e) {
             throw new ConfigException(
-                    "lake.log.level must be SEVERE, WARNING, INFO or FINE, not \"" + logLevel + "\".");
+                    "Invalid lake.log.level \"" + logLevel + "\". Use SEVERE, WARNING, INFO or FINE.");
         }
     }
 
@@ -75,7 +75,7 @@ public record LakeConfig(
         String named = SettingValues.unquoted("LAKE_CONFIG", environment.getOrDefault("LAKE_CONFIG", ""));
         Path file = named.isEmpty() ? usual : variables.path("LAKE_CONFIG", named, Path.of(""));
         if (!file.equals(usual) && !Files.exists(file)) {
-            throw new ConfigException("LAKE_CONFIG names " + file + ", which does not exist.");
+            throw new ConfigException("LAKE_CONFIG points to " + file + ", which does not exist.");
         }
         Settings main = variables.with(file);
         Path data = main.data(program);
@@ -112,7 +112,7 @@ public record LakeConfig(
         Optional<Path> key = s.path(Setting.TLS_KEY, data);
         if (certificate.isPresent() != key.isPresent()) {
             throw new ConfigException(
-                    "Set both lake.tls.certificate and lake.tls.key, or neither; they may name one file.");
+                    "Set both lake.tls.certificate and lake.tls.key, or neither. They can point to the same file.");
         }
         try {
             return new EdgeConfig(

@@ -28,8 +28,8 @@ public record LiveConfig(MqttConfig mqtt, Optional<PubSubConfig> pubSub) {
         needs(s, Setting.MQTT_DISCOVERY, Setting.MQTT_OUT);
         String id = s.text(Setting.MQTT_CLIENT_ID)
                 .filter(text -> text.matches("[\\w-]{1,64}"))
-                .orElseThrow(
-                        () -> new ConfigException("lake.mqtt.client.id must be up to 64 letters, digits and hyphens."));
+                .orElseThrow(() -> new ConfigException(
+                        "lake.mqtt.client.id must consist of at most 64 letters, digits and hyphens."));
         return new MqttConfig(
                 new BrokerConfig(
                         s.text(Setting.HOST).orElse("127.0.0.1"),
@@ -58,7 +58,7 @@ public record LiveConfig(MqttConfig mqtt, Optional<PubSubConfig> pubSub) {
 
     private static void needs(Settings s, Setting given, Setting needed) {
         if (s.text(given).isPresent() && s.text(needed).isEmpty()) {
-            throw new ConfigException(given.key() + " works only together with " + needed.key() + "; set that too.");
+            throw new ConfigException(given.key() + " requires " + needed.key() + ". Set both.");
         }
     }
 }

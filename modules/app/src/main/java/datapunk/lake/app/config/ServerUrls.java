@@ -43,7 +43,7 @@ public final class ServerUrls {
                 url.notices().forEach(notices);
                 for (String file : url.files()) {
                     if (!Files.isReadable(Path.of(file))) {
-                        throw new ConfigException("Cannot read " + file + ", a certificate file for Redis.");
+                        throw new ConfigException("Cannot read the Redis certificate file " + file + ".");
                     }
                 }
             });

@@ -22,10 +22,10 @@ final class SettingValues {
         }
         if (text.matches(".*\\s#(\\s.*)?")) {
             throw new ConfigException(
-                    name + " has a comment after its value. Put it on a line of its own, or the value in quotes.");
+                    name + " has a comment after its value. Move the comment to its own line, or quote the value.");
         }
         if (text.matches("[\"'“„‘].*")) {
-            throw new ConfigException(name + " begins with a quote and does not end with one.");
+            throw new ConfigException(name + " has an opening quote but no closing quote.");
         }
         return text;
     }
@@ -38,12 +38,13 @@ final class SettingValues {
      */
     static Path path(String name, String value, Path base, Path home) {
         if (File.separatorChar == '/' && WINDOWS.matcher(value).matches()) {
-            throw new ConfigException(name + " is a Windows path, " + value + ". Use a path of this system, with /.");
+            throw new ConfigException(
+                    name + " is a Windows path (" + value + "). Use a Unix path with forward slashes.");
         }
         Matcher inHome = HOME.matcher(value);
         if (!inHome.matches() && (value.matches("(~|file:/).*") || value.matches("(.*/)?\\$[{A-Za-z].*"))) {
-            throw new ConfigException(name + " is " + value + ", but only ~ and $HOME at the beginning of a path are"
-                    + " replaced. Write the full path.");
+            throw new ConfigException(
+                    name + " is " + value + ", but only a leading ~ or $HOME is expanded. Use the full path.");
         }
         try {
             Path path = inHome.matches()

@@ -52,7 +52,7 @@ public final class CacheText {
     }
 
     private static void table(List<String> lines, List<JsonObject> regions) {
-        lines.add(row("region", "policy", "level", "in memory", "at most", "answers", "hits", "saved"));
+        lines.add(row("region", "policy", "level", "in memory", "limit", "entries", "hits", "saved"));
         for (JsonObject region : regions) {
             Double hits = region.getDouble("hitRatio");
             lines.add(row(
@@ -62,7 +62,7 @@ public final class CacheText {
                     bytes(region.getLong("bytes")),
                     bytes(region.getLong("boundBytes")),
                     TextFormat.number(region.getLong("answers")),
-                    hits == null ? "–" : String.format(Locale.ROOT, "%.0f %%", hits * 100),
+                    hits == null ? "–" : String.format(Locale.ROOT, "%.0f%%", hits * 100),
                     String.format(Locale.ROOT, "%.1f s", region.getDouble("databaseSecondsSaved"))));
         }
     }
@@ -84,8 +84,8 @@ public final class CacheText {
                 "warming " + warmer.getString("status") + ": " + warmer.getString("sentence"), "  ", width));
         if (warmer.getLong("loads") > 0) {
             lines.addAll(TextFormat.wrap(
-                    TextFormat.number(warmer.getLong("loads"), "load") + " ahead, "
-                            + TextFormat.number(warmer.getLong("useful")) + " of use. " + control.getString("sentence"),
+                    TextFormat.number(warmer.getLong("loads"), "result") + " prefetched, "
+                            + TextFormat.number(warmer.getLong("useful")) + " used. " + control.getString("sentence"),
                     "  ",
                     width));
         }

@@ -18,7 +18,7 @@ public final class DeletionText {
     public static List<String> result(String period, JsonObject report) {
         List<String> lines = lines("Permanently deleted " + period + ":", report, true);
         lines.add("");
-        lines.add("Later imports leave these positions out. Backups may still contain them.");
+        lines.add("Later imports skip these points. Backups may still contain them.");
         return lines;
     }
 
@@ -30,10 +30,10 @@ public final class DeletionText {
             lines.add("  " + records(removed));
         }
         if (!redacted.isEmpty()) {
-            lines.add("  only the position of " + records(redacted));
+            lines.add("  only the location of " + records(redacted));
         }
         if (removed.isEmpty() && redacted.isEmpty()) {
-            lines.add("  no records; the lake has no positions in this period");
+            lines.add("  no records (there is no location data in this period)");
         }
         for (Object each : report.getJsonArray("files")) {
             var file = (JsonObject) each;
@@ -52,10 +52,10 @@ public final class DeletionText {
                 (done ? "Removed" : "Will be removed")
                         + (locationOnly
                                 ? "; its other points stay in the lake." + (done ? "" : " To keep it: --keep-originals")
-                                : " with everything in it. Only what was already read from it stays.");
-            case "keep" -> "Kept; it still contains these positions. To remove it: --drop-originals";
-            case "keep-folder" -> "Kept; some of these files still contain the positions, but it is not known which.";
-            default -> "Your own file, which the lake never changes; it still contains these positions.";
+                                : " with all its contents. Only records already imported from it are kept.");
+            case "keep" -> "Kept; it still contains these points. To remove it: --drop-originals";
+            case "keep-folder" -> "Kept; some of these files still contain the points, but it is not known which.";
+            default -> "Your own file, which the lake never modifies; it still contains these points.";
         };
     }
 
@@ -82,7 +82,7 @@ public final class DeletionText {
                         switch (group) {
                             case "places" -> "location record";
                             case "photos" -> "photo record";
-                            case "mail" -> "message";
+                            case "mail" -> "email";
                             case "documents" -> "document";
                             case "appointments" -> "appointment";
                             case "contacts" -> "contact";

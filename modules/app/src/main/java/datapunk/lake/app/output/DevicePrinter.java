@@ -1,5 +1,6 @@
 package datapunk.lake.app.output;
 
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -28,12 +29,12 @@ public final class DevicePrinter {
     public void list(JsonObject answer) {
         List<JsonObject> devices = objects(answer, "devices");
         if (devices.isEmpty()) {
-            say("No device yet. Connect one with: ./lake devices add \"My phone\" --app owntracks");
+            say("No devices yet. Connect one with: " + CommandName.with("devices add \"My phone\" --app owntracks"));
         }
         for (JsonObject device : devices) {
             String gateway = device.getString("gateway");
             say(device.getString("id") + ": " + device.getString("name") + " ("
-                    + (gateway == null ? device.getString("app") : "through " + gateway)
+                    + (gateway == null ? device.getString("app") : "via " + gateway)
                     + (device.getBoolean("own") ? ")" : ", someone else)"));
             TextFormat.wrap(String.join(", ", facts(device)), "  ", out.width()).forEach(out::say);
         }
@@ -41,14 +42,14 @@ public final class DevicePrinter {
 
     private List<String> facts(JsonObject device) {
         var facts = new ArrayList<String>();
-        String heard = device.getBoolean("silent") ? "unusually silent since " : "last message ";
-        facts.add(time(device, "lastMessage").map(heard::concat).orElse("no message yet"));
+        String heard = device.getBoolean("silent") ? "unusually quiet since " : "last message ";
+        facts.add(time(device, "lastMessage").map(heard::concat).orElse("no messages yet"));
         if (device.getValue("position") instanceof JsonObject position
                 && !position.getString("town").isEmpty()) {
             facts.add(position.getString("town"));
         }
         if (device.getValue("battery") instanceof JsonObject battery) {
-            facts.add("battery " + battery.getLong("percent") + " %");
+            facts.add("battery " + battery.getLong("percent") + "%");
         }
         for (String fate : List.of("stored", "rejected")) {
             long count = device.getJsonObject("counts").getLong(fate);
@@ -58,7 +59,7 @@ public final class DevicePrinter {
         }
         String state = device.getString("keyState");
         time(device, "expires")
-                .ifPresent(end -> facts.add((state.equals("valid") ? "key until " : "key expired ") + end));
+                .ifPresent(end -> facts.add((state.equals("valid") ? "key expires " : "key expired ") + end));
         if (state.equals("none") && device.getString("gateway") == null) {
             facts.add("no key");
         }
@@ -73,38 +74,39 @@ public final class DevicePrinter {
         JsonObject way = mqtt ? ways.getLast() : ways.getFirst();
         boolean reachable = !setup.getString("reach").equals("machine");
         if (mqtt && ways.size() == 1) {
-            say("MQTT needs OwnTracks, and lake.mqtt.port on an address of the network. This is for HTTP.");
+            say("MQTT requires OwnTracks and lake.mqtt.port on a network address. Showing the HTTP setup"
+                    + " instead.");
         }
         if (reachable && way.getValue("code") instanceof JsonObject code) {
             say(
                     switch (code.getString("scan")) {
                         case "camera" ->
-                            "Scan this with the camera of the phone."
+                            "Scan this code with your phone's camera."
                                     + (code.getString("text").startsWith("owntracks:")
-                                            ? " If OwnTracks refuses, allow external configuration in its settings."
+                                            ? " If OwnTracks rejects it, allow external configuration in its settings."
                                             : "");
-                        case "app" -> "Scan this with the scanner in the settings of the app.";
-                        default -> "Scan this with the phone, and paste the address into the app.";
+                        case "app" -> "Scan this code from the app's settings.";
+                        default -> "Scan this code with your phone and paste the URL into the app.";
                     });
             out.qrCode(code.getString("text"));
         }
-        say("To set " + id + " up by hand, enter this. The key is shown only now.");
+        say("To set up " + id + " manually, enter these values. The key is shown only once.");
         way.getJsonObject("values")
                 .forEach(value -> out.say(String.format(Locale.ROOT, "  %-9s %s", value.getKey(), value.getValue())));
         say(setup.getString("whileUnreachable", ""));
         if (setup.getString("reach").equals("network")) {
-            say("This address works only in your network, so away from it the lake is unreachable. For a VPN or a"
-                    + " proxy, see docs/phones.md.");
+            say("This address only works on your local network. To reach the lake from elsewhere, use a VPN"
+                    + " or a reverse proxy.");
         }
         say(time(answer.getJsonObject("device"), "expires")
                         .map(end -> "The key expires " + end + ". ")
                         .orElse("")
-                + "For an app with a replaced or expired key the lake is unreachable too, until it gets the new one.");
+                + "If a key is replaced or expires, the app cannot reach the lake until you enter the new key.");
         if (!reachable) {
-            say(
-                    "No phone can reach this lake yet: it listens only to this machine. Behind a proxy, set lake.url. Otherwise:");
-            out.say("  ./lake stop; LAKE_HOST=0.0.0.0 ./lake up");
-            out.say("Then get a QR code with: ./lake devices key " + id);
+            say("Phones cannot reach this lake yet because it only listens on localhost. If it is behind a"
+                    + " proxy, set lake.url. Otherwise run:");
+            out.say("  " + CommandName.with("stop") + "; LAKE_HOST=0.0.0.0 " + CommandName.with("up"));
+            out.say("Then get a QR code with: " + CommandName.with("devices key " + id));
         }
     }
 
@@ -112,7 +114,7 @@ public final class DevicePrinter {
     public void journals(JsonObject answer) {
         List<JsonObject> journals = objects(answer, "journals");
         List<String> fates = List.of("read", "stored", "duplicate", "superseded", "rejected");
-        out.say(journals.isEmpty() ? "It has sent nothing." : row("day", "messages", fates.stream()));
+        out.say(journals.isEmpty() ? "This device has not sent any data." : row("day", "messages", fates.stream()));
         for (JsonObject journal : journals) {
             out.say(row(
                     journal.getString("day"),
@@ -123,30 +125,29 @@ public final class DevicePrinter {
             }
         }
         if (answer.getBoolean("more")) {
-            say("For earlier days add: --before " + journals.getLast().getString("day"));
+            say("For earlier days, add: --before " + journals.getLast().getString("day"));
         }
     }
 
     /** A key was revoked. */
     public void revoked(JsonObject device) {
-        say("The key is revoked. Get a new one with: ./lake devices key " + device.getString("id"));
+        say("Key revoked. Create a new one with: " + CommandName.with("devices key " + device.getString("id")));
     }
 
     /** Rejected messages were read again. */
     public void recovered(JsonObject answer) {
-        say(TextFormat.number(answer.getLong("recovered"), "message") + " understood better.");
+        say(TextFormat.number(answer.getLong("recovered"), "message") + " recovered.");
     }
 
     /** A journal was forgotten. */
     public void forgotten(JsonObject answer) {
-        say(TextFormat.number(answer.getLong("removed"), "observation") + " removed.");
+        say(TextFormat.number(answer.getLong("removed"), "record") + " removed.");
     }
 
     /** A device was removed. */
     public void removed(JsonObject answer) {
         long removed = answer.getLong("removed");
-        say("The device is removed, and "
-                + (removed == 0 ? "no observation" : TextFormat.number(removed, "observation")) + " with it.");
+        say("Device removed. " + (removed == 0 ? "No records" : TextFormat.number(removed, "record")) + " deleted.");
     }
 
     private static String row(String day, String messages, Stream<String> counts) {

@@ -1,5 +1,6 @@
 package datapunk.lake.app.output;
 
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -43,7 +44,7 @@ public final class EditText {
     /** One line for each correction. */
     public static List<String> corrections(List<JsonObject> corrections) {
         if (corrections.isEmpty()) {
-            return List.of("No corrections. See ./lake edit --help.");
+            return List.of("No corrections. See: " + CommandName.with("edit --help"));
         }
         return corrections.stream()
                 .map(made -> {

@@ -131,7 +131,7 @@ public final class LedgerTable {
             row(remainder, TextFormat.number(remainingFiles, "more file"), "");
         }
         if (rows.size() + remainingFiles != 1) {
-            row(ledger.copy().putNull("message"), "all", "");
+            row(ledger.copy().putNull("message"), "total", "");
         }
     }
 
@@ -144,9 +144,7 @@ public final class LedgerTable {
                 .map(file -> name(file.getString("path", "")))
                 .toList();
         String text = TextFormat.number(unread.size(), "other file")
-                + (unread.size() == 1
-                        ? " was not read, being of another kind: "
-                        : " were not read, being of other kinds: ")
+                + (unread.size() == 1 ? " was skipped (unsupported format): " : " were skipped (unsupported formats): ")
                 + String.join(", ", names)
                 + (unread.size() > NAMES ? " …" : "");
         lines.addAll(TextFormat.wrap(text, "  ", width));

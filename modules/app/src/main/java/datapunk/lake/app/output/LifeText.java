@@ -126,7 +126,7 @@ public final class LifeText {
     public static List<String> years(JsonObject years, JsonObject trips, boolean withTrips) {
         List<String> lines = new ArrayList<>();
         objects(years, "years").forEach(year -> {
-            lines.add(year.getInteger("year") + "  " + TextFormat.number(year.getLong("days"), "day") + " known, "
+            lines.add(year.getInteger("year") + "  " + TextFormat.number(year.getLong("days"), "day") + " with data, "
                     + TextFormat.number(year.getLong("nights_away"), "night") + " away on "
                     + TextFormat.number(year.getLong("trips"), "trip"));
             if (!year.getJsonArray("countries").isEmpty()) {
@@ -140,7 +140,7 @@ public final class LifeText {
             }
         });
         if (lines.isEmpty()) {
-            return List.of("Nothing is known of that time.");
+            return List.of("No data for that period.");
         }
         if (withTrips && !trips.getJsonArray("trips").isEmpty()) {
             lines.add("");

@@ -1,5 +1,6 @@
 package datapunk.lake.app.output;
 
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintStream;
 import java.util.Locale;
@@ -83,7 +84,7 @@ public final class Terminal {
         int full = (int) Math.round(share * BAR);
         return String.format(
                 Locale.ROOT,
-                "  %s%s %3d %%  %s  %s",
+                "  %s%s %3d%%  %s  %s",
                 "█".repeat(full),
                 "░".repeat(BAR - full),
                 (long) Math.floor(share * 100),
@@ -95,9 +96,9 @@ public final class Terminal {
         double eta = p.getDouble("etaSeconds", -1.0);
         return switch (p.getString("status", "")) {
             case "waiting" -> "waiting: " + p.getString("waitingFor", "the database");
-            case "queued" -> "waits its turn";
-            case "paused" -> "paused, go on with: ./lake resume";
-            default -> isRead ? "working out your days" : speed(p) + left(eta);
+            case "queued" -> "queued";
+            case "paused" -> "paused, resume with: " + CommandName.with("resume");
+            default -> isRead ? "building timeline" : speed(p) + left(eta);
         };
     }
 
@@ -109,7 +110,7 @@ public final class Terminal {
         if (eta < 0) {
             return "";
         }
-        return eta < 1 ? "nearly read" : TextFormat.seconds(Math.ceil(eta)).replace(".0 s", " s") + " to go";
+        return eta < 1 ? "almost done" : TextFormat.seconds(Math.ceil(eta)).replace(".0 s", " s") + " left";
     }
 
     /** Ends the line that was rewritten. */

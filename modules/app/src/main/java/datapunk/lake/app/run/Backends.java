@@ -34,26 +34,26 @@ final class Backends implements AutoCloseable {
      */
     static Backends start(LakeConfig config, StepPrinter steps) {
         Deque<AutoCloseable> own = new ArrayDeque<>();
-        config.databaseUrl().ifPresent(url -> steps.print("  PostgreSQL: the one that lake.database.url names"));
+        config.databaseUrl().ifPresent(url -> steps.print("  PostgreSQL: external (lake.database.url)"));
         String database = config.databaseUrl().orElseGet(() -> {
             var postgres = steps.run(
-                    "private PostgreSQL",
+                    "managed PostgreSQL",
                     () -> PrivatePostgres.share(config.data().resolve("postgres"), ServerSettings.forLake()));
             own.push(postgres);
             return postgres.url();
         });
-        config.redisUrl().ifPresent(url -> steps.print("  Redis: the one that lake.redis.url names"));
+        config.redisUrl().ifPresent(url -> steps.print("  Redis: external (lake.redis.url)"));
         Optional<String> redis = config.redisUrl().isPresent()
                 ? config.redisUrl()
                 : steps.run(
-                                "private Redis",
+                                "managed Redis",
                                 () -> PrivateRedis.share(config.data().resolve("redis"), ServerSettings.forLake()))
                         .map(server -> {
                             own.push(server);
                             return server.url();
                         });
         if (redis.isEmpty()) {
-            steps.print("  no redis-server is installed: answers are kept in memory only");
+            steps.print("  redis-server is not installed: caching in memory only");
         }
         Optional<Path> folder = config.databaseUrl().isPresent()
                 ? Optional.empty()

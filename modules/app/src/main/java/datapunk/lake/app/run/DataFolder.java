@@ -37,9 +37,9 @@ final class DataFolder {
         closer.note(folder, isOurs(folder));
         closer.close(folder, FOLDER);
         Files.walkFileTree(folder, closer);
-        return closer.open.map(path -> "Other users of this machine may be able to read " + path
-                + ": it belongs to somebody else, or its disk has no access rights. Make it yours with chown, or take"
-                + " another folder with LAKE_DATA.");
+        return closer.open.map(path -> "Other users on this machine may be able to read " + path
+                + ": it is owned by another user, or its file system does not support permissions. Take"
+                + " ownership with chown, or set LAKE_DATA to another folder.");
     }
 
     /** Whether this process runs as the folder's owner, as far as the system tells. */

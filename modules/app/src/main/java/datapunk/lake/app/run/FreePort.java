@@ -21,8 +21,8 @@ final class FreePort {
     /** A warning if the configured port is one that browsers block. */
     static Optional<String> warning(LakeConfig config) {
         return BrowserPorts.isBlocked(config.port())
-                ? Optional.of("Browsers block port " + config.port() + ", so the page will not open there."
-                        + " Choose another port with LAKE_PORT.")
+                ? Optional.of("Browsers block port " + config.port()
+                        + ", so the web interface will not open. Choose another port with LAKE_PORT.")
                 : Optional.empty();
     }
 
@@ -34,12 +34,12 @@ final class FreePort {
         try {
             bind(config);
         } catch (UnknownHostException e) {
-            throw new ConfigException("lake.host names no address of this machine: " + config.host() + ".");
+            throw new ConfigException("Invalid lake.host \"" + config.host() + "\". Use an address of this machine.");
         } catch (BindException e) {
             throw new ConfigException(sentence(config, String.valueOf(e.getMessage())));
         } catch (IOException e) {
             throw new ConfigException(
-                    "The lake cannot listen on " + config.host() + ":" + config.port() + ": " + e.getMessage() + ".");
+                    "Cannot listen on " + config.host() + ":" + config.port() + ": " + e.getMessage() + ".");
         }
     }
 
@@ -78,11 +78,11 @@ final class FreePort {
 
     private static String sentence(LakeConfig config, String why) {
         if (why.contains("in use")) {
-            return "Another program listens on " + config.host() + ":" + config.port()
-                    + " already; stop it or choose another port with LAKE_PORT.";
+            return config.host() + ":" + config.port()
+                    + " is already in use. Stop the other program, or choose another port with LAKE_PORT.";
         }
         return why.contains("ermission")
-                ? "Only root may listen on port " + config.port() + "; choose one above 1023 with LAKE_PORT."
-                : "lake.host must be an address of this machine, not " + config.host() + ".";
+                ? "Only root can listen on port " + config.port() + ". Choose a port above 1023 with LAKE_PORT."
+                : "Invalid lake.host \"" + config.host() + "\". Use an address of this machine.";
     }
 }

@@ -15,7 +15,7 @@ final class Futures {
         try {
             return future.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
-            throw new IllegalStateException("No answer within " + TIMEOUT_SECONDS + " seconds.", e);
+            throw new IllegalStateException("No response within " + TIMEOUT_SECONDS + " seconds.", e);
         }
     }
 }

@@ -33,8 +33,8 @@ public final class LakeBackups {
         Path home = config.data().resolve("postgres");
         if (!Files.exists(config.data())
                 || config.databaseUrl().isEmpty() && !Files.exists(PrivatePostgres.folderOf(home))) {
-            throw new BackupException("There is no lake in " + config.data()
-                    + ". If it is elsewhere, name its folder in" + " LAKE_DATA.");
+            throw new BackupException(
+                    "No lake found in " + config.data() + ". If it is elsewhere, set LAKE_DATA to its folder.");
         }
         openLog();
         LakeRestore.settle(config.data());

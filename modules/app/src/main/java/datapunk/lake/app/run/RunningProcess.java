@@ -117,7 +117,7 @@ public record RunningProcess(
                     ".new",
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             try (var out = Files.newBufferedWriter(fresh)) {
-                properties.store(out, "A process of the lake that runs on this data folder.");
+                properties.store(out, "A lake process running in this data folder.");
             }
             Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {

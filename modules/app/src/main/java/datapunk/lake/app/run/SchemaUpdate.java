@@ -7,6 +7,7 @@ import datapunk.lake.backup.BackupFolder;
 import datapunk.lake.backup.BackupWriter;
 import datapunk.lake.backup.Manifest;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.model.program.CommandName;
 import datapunk.lake.pg.Database;
 import datapunk.lake.servers.ServerException;
 import datapunk.lake.store.schema.LakeContents;
@@ -48,9 +49,10 @@ final class SchemaUpdate {
             return Manifest.Reason.UPDATE;
         } catch (BackupException | ServerException | FaultException | IOException e) {
             throw new BackupException(
-                    "This version stores the lake in another way, and a backup must be made before. " + e.getMessage()
-                            + " Nothing has been changed. LAKE_BACKUP_FOLDER can name another folder. To go on without a"
-                            + " backup: ./lake up --without-backup",
+                    "This version changes the database schema, and the backup before the update failed. "
+                            + e.getMessage()
+                            + " Nothing was changed. Set LAKE_BACKUP_FOLDER to use another folder, or update without a"
+                            + " backup: " + CommandName.with("up --without-backup"),
                     e);
         }
     }

@@ -17,6 +17,6 @@ class DevicesCommandTest {
                     return 1;
                 })
                 .execute(words.split(" "));
-        assertTrue(said.toString().endsWith("Add --yes to do it."), said.toString());
+        assertTrue(said.toString().endsWith("Add --yes to confirm."), said.toString());
     }
 }

@@ -173,7 +173,7 @@ class SettingsTest {
     void aConfigurationFileThatDoesNotExistIsRefused() {
         variables.put("LAKE_CONFIG", "~/absent.properties");
         String said = assertThrows(ConfigException.class, () -> read("")).getMessage();
-        assertEquals("LAKE_CONFIG names " + home.resolve("absent.properties") + ", which does not exist.", said);
+        assertEquals("LAKE_CONFIG points to " + home.resolve("absent.properties") + ", which does not exist.", said);
     }
 
     @Test

@@ -111,7 +111,7 @@ class CliIT {
         var undone = program.run("undo", "--json", second);
         assertEquals(0, undone.code());
         assertEquals(2, undone.json().getLong("removed"));
-        sentence(program.run("undo", "nonsense"), "id");
+        sentence(program.run("undo", "nonsense"), "No import ID");
     }
 
     @Test
@@ -122,7 +122,7 @@ class CliIT {
             Await.until("the lake begins to start", () -> Files.exists(data.resolve("lock")));
             var imported = program.run("import", good().toString());
             assertEquals(0, imported.code(), imported::toString);
-            assertFalse(imported.out().contains("starting one"), imported::out);
+            assertFalse(imported.out().contains("Starting one"), imported::out);
             assertTrue(up.isAlive());
         }
     }
@@ -134,7 +134,7 @@ class CliIT {
         try (var program = new LakeProgram(data, database.url())) {
             var before = program.run("status");
             assertEquals(1, before.code());
-            assertTrue((before.out() + before.err()).contains("No lake is running on " + data), before::toString);
+            assertTrue((before.out() + before.err()).contains("No lake is running in " + data), before::toString);
             sentence(program.run("imports"), "./lake up");
             int port = FreePorts.one();
             program.withVariable("LAKE_PORT", Integer.toString(port));
@@ -203,7 +203,7 @@ class CliIT {
             assertEquals(1, set.getInteger("answers"), "what was cached is still there");
             sentence(program.run("cache", "set", "timeline", "policy=lru"), "tiles, queries");
             sentence(program.run("cache", "set", "tiles", "bytes=-5"), "lake.cache.tiles.bytes");
-            sentence(program.run("cache", "set", "tiles", "colour=red"), "colour");
+            sentence(2, program.run("cache", "set", "tiles", "colour=red"), "colour");
             var why = program.run("cache", "why", "/api/summary");
             assertTrue(why.out().contains("It is in memory"), why::toString);
             sentence(program.run("cache", "why", "/nowhere"), "/api/tiles/5/16/10.mvt");
@@ -283,7 +283,11 @@ class CliIT {
 
     /** Asserts that the command failed with one sentence that says why. */
     private static void sentence(LakeProgram.CommandResult commandResult, String hint) {
-        assertEquals(1, commandResult.code(), commandResult::toString);
+        sentence(1, commandResult, hint);
+    }
+
+    private static void sentence(int code, LakeProgram.CommandResult commandResult, String hint) {
+        assertEquals(code, commandResult.code(), commandResult::toString);
         List<String> said =
                 commandResult.err().lines().filter(l -> !l.startsWith("SLF4J")).toList();
         assertEquals(1, said.size(), commandResult::toString);

@@ -59,7 +59,7 @@ class CacheTextTest {
         assertTrue(lines.getFirst().startsWith("The cache answered 83 %"), lines::toString);
         assertTrue(lines.stream().allMatch(line -> line.length() <= 80), () -> String.join("\n", lines));
         String all = String.join("\n", lines);
-        assertTrue(all.contains("tiles     w-tiny-lfu   bounded   30.0 MiB   32.0 MiB   123,456   83 %   41.3 s"), all);
+        assertTrue(all.contains("tiles     w-tiny-lfu   bounded   30.0 MiB   32.0 MiB   123,456    83%   41.3 s"), all);
         assertTrue(all.contains("tiles: cost would answer"), all);
         assertTrue(all.contains("  –  "), all);
         assertTrue(all.contains("warming on: It loads ahead"), all);

@@ -62,7 +62,7 @@ class LedgerTableTest {
         assertEquals(5, lines.size(), lines::toString);
         assertTrue(lines.get(2).contains("1,000,007 = 1,000,000 +         7 +          0 +        0"), lines::toString);
         assertTrue(lines.get(2).endsWith("2025_JANUARY.json"), lines::toString);
-        assertTrue(lines.getLast().endsWith("  all"), lines::toString);
+        assertTrue(lines.getLast().endsWith("  total"), lines::toString);
         assertTrue(lines.stream().allMatch(line -> line.length() <= 80), lines::toString);
     }
 
@@ -72,7 +72,7 @@ class LedgerTableTest {
                 file("a.zip!/Records.json", "google-records", 3, 0),
                 file("a.zip!/one.html", "unknown", 0, 0).put("message", "This is a web page (HTML)."),
                 file("a.zip!/two.txt", "unknown", 0, 0).put("message", "This is text.")));
-        assertEquals("  2 other files were not read, being of other kinds: one.html, two.txt", lines.getLast());
+        assertEquals("  2 other files were skipped (unsupported formats): one.html, two.txt", lines.getLast());
         assertFalse(lines.toString().contains("web page"), lines::toString);
     }
 
@@ -144,7 +144,7 @@ class LedgerTableTest {
                 .put("recordsPerSecond", 200_000.0)
                 .put("etaSeconds", 95.2)
                 .put("status", "running"));
-        assertEquals("  ██████████░░░░░░░░░░  50 %  12,345,678 records  200,000/s  1 min 36 s to go", bar);
+        assertEquals("  ██████████░░░░░░░░░░  50%  12,345,678 records  200,000/s  1 min 36 s left", bar);
         assertTrue(bar.length() <= 80);
     }
 }

@@ -93,7 +93,7 @@ class LifeTextTest {
         var years = new JsonObject("""
                 {"years": [{"year": 2026, "days": 1, "nights_away": 0, "trips": 0, "countries": [], "distance_m": {}}]}""");
         assertEquals(
-                List.of("2026  1 day known, 0 nights away on 0 trips"),
+                List.of("2026  1 day with data, 0 nights away on 0 trips"),
                 LifeText.years(years, new JsonObject("{\"trips\": []}"), true));
     }
 }

@@ -54,7 +54,7 @@ class DataFolderTest {
         assumeTrue(System.getProperty("user.name").equals("root"), "only root can give a folder away");
         Files.setAttribute(folder, "unix:uid", 65_534);
         String sentence = DataFolder.makePrivate(folder).orElseThrow();
-        assertTrue(sentence.contains(folder.toRealPath() + ": it belongs to somebody else"), sentence);
+        assertTrue(sentence.contains(folder.toRealPath() + ": it is owned by another user"), sentence);
         Files.setAttribute(folder, "unix:uid", 0);
     }
 
@@ -65,7 +65,7 @@ class DataFolderTest {
             Path data = Files.createDirectory(zip.getPath("/data"));
             Files.writeString(data.resolve("file"), "text");
             String sentence = DataFolder.makePrivate(data).orElseThrow();
-            assertTrue(sentence.contains("no access rights") && sentence.contains("LAKE_DATA"), sentence);
+            assertTrue(sentence.contains("does not support permissions") && sentence.contains("LAKE_DATA"), sentence);
         }
     }
 }

@@ -6,6 +6,7 @@ import datapunk.lake.app.cli.options.LocalPeriod;
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.app.output.EditText;
 import datapunk.lake.app.output.TextFormat;
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Parameters;
         synopsisSubcommandLabel = "[COMMAND]",
         subcommands = {NoteCommand.class, ModesCommand.class})
 public final class EditCommand implements Runnable {
-    private static final String END_DATE = "The day of TO, if it is later than DATE.";
+    private static final String END_DATE = "The date of TO, if it is later than DATE.";
     private static final int MOST_POINTS = 10_000;
 
     @Mixin
@@ -50,7 +51,7 @@ public final class EditCommand implements Runnable {
     @Command(name = "undo", description = "Undo a correction.")
     void undo(
             @Mixin GlobalOptions options,
-            @Parameters(paramLabel = "ID", description = "From ./lake edit list.") String id) {
+            @Parameters(paramLabel = "ID", description = "Correction ID, as shown by edit list.") String id) {
         try (var lake = options.requireRunning()) {
             new EditClient(lake).undo(id);
             options.terminal().say("Correction undone.");
@@ -60,9 +61,7 @@ public final class EditCommand implements Runnable {
         }
     }
 
-    @Command(
-            name = "exclude",
-            description = "Exclude your points of a period from the timeline. They stay in the lake.")
+    @Command(name = "exclude", description = "Exclude the points in a period from your timeline. They are not deleted.")
     void exclude(@Mixin GlobalOptions options, @Mixin LocalPeriod arguments) {
         LocalPeriod.Parsed parsed = arguments.parse(null);
         try (var lake = options.requireRunning()) {
@@ -84,7 +83,7 @@ public final class EditCommand implements Runnable {
         }
     }
 
-    @Command(name = "add-stay", description = "Add a stay. It replaces whatever is shown for that time.")
+    @Command(name = "add-stay", description = "Add a stay, replacing whatever is shown for that period.")
     void addStay(
             @Mixin GlobalOptions options,
             @Mixin LocalPeriod arguments,
@@ -111,20 +110,23 @@ public final class EditCommand implements Runnable {
         @Option(
                 names = "--from",
                 paramLabel = "PLACE",
-                description = PlaceArgument.HELP + " Default: where you were before.")
+                description = PlaceArgument.HELP + " Default: your previous location.")
         private @Nullable String from;
 
-        @Option(names = "--to", paramLabel = "PLACE", description = "Default: where you were afterwards.")
+        @Option(names = "--to", paramLabel = "PLACE", description = "Default: your next location.")
         private @Nullable String to;
 
-        @Option(names = "--km", paramLabel = "KM", description = "The distance. Default: the straight line.")
+        @Option(
+                names = "--km",
+                paramLabel = "KM",
+                description = "Distance in kilometres. Default: the straight-line distance.")
         private @Nullable Double km;
 
         @Option(names = "--end-date", paramLabel = "DATE", description = END_DATE)
         private @Nullable String endDate;
     }
 
-    @Command(name = "add-move", description = "Add a move. It replaces whatever is shown for that time.")
+    @Command(name = "add-move", description = "Add a move, replacing whatever is shown for that period.")
     void addMove(@Mixin GlobalOptions options, @Mixin LocalPeriod arguments, @Mixin MoveOptions move) {
         LocalPeriod.Parsed parsed = arguments.parse(move.endDate);
         try (var lake = options.requireRunning()) {
@@ -157,7 +159,7 @@ public final class EditCommand implements Runnable {
     /** Prints what was done and how to undo it. */
     static void report(GlobalOptions options, String id, String done) {
         options.terminal().say(done);
-        options.terminal().say("Undo with: ./lake edit undo " + id);
+        options.terminal().say("Undo with: " + CommandName.with("edit undo " + id));
         if (options.json) {
             System.out.println(JsonObject.of("id", id).encode());
         }

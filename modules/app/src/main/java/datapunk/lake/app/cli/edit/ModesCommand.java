@@ -2,6 +2,7 @@ package datapunk.lake.app.cli.edit;
 
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.client.EditClient;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -51,10 +52,10 @@ final class ModesCommand implements Runnable {
     private void validate() {
         for (String mode : Stream.concat(off.stream(), on.stream()).toList()) {
             if (!MODES.contains(mode)) {
-                throw new CommandException("Unknown mode \"" + mode + "\". Use " + String.join(", ", MODES) + ".");
+                throw new UsageException("Unknown mode \"" + mode + "\". Use " + String.join(", ", MODES) + ".");
             }
             if (off.contains(mode) && on.contains(mode)) {
-                throw new CommandException("Cannot turn " + mode + " both off and on.");
+                throw new UsageException("Cannot turn " + mode + " both off and on.");
             }
         }
         if (off.contains("walk")) {

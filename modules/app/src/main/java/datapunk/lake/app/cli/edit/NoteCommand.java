@@ -1,14 +1,16 @@
 package datapunk.lake.app.cli.edit;
 
 import datapunk.lake.app.cli.options.CommandException;
+import datapunk.lake.app.cli.options.DateArgument;
 import datapunk.lake.app.cli.options.GlobalOptions;
-import datapunk.lake.app.cli.options.LocalPeriod;
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.app.output.EditText;
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -23,7 +25,7 @@ import picocli.CommandLine.Spec;
 /** Shows, writes and deletes notes. */
 @Command(
         name = "note",
-        description = "Write, show or delete the note on a day, place or trip; without options, list all notes.")
+        description = "Write, show or delete a note on a day, place or trip. Without options, list all notes.")
 final class NoteCommand implements Runnable {
     private static final List<String> ANCHOR = List.of("subject", "date", "lon", "lat", "first_day", "last_day");
 
@@ -36,17 +38,20 @@ final class NoteCommand implements Runnable {
     @ArgGroup
     private @Nullable Choice choice;
 
-    @Parameters(arity = "0..1", paramLabel = "TEXT", description = "Replaces the note. Without it the note is shown.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "TEXT",
+            description = "New text of the note. If omitted, the note is shown.")
     private @Nullable String text;
 
     @Option(names = "--delete", description = "Delete the note.")
     private boolean delete;
 
     private static final class Choice {
-        @Option(names = "--day", paramLabel = "DATE", description = "A day, such as 2019-10-12.")
-        private String day = "";
+        @Option(names = "--day", paramLabel = "DATE", description = "YYYY-MM-DD, today or yesterday.")
+        private @Nullable String day;
 
-        @Option(names = "--place", paramLabel = "PLACE", description = "A place's name or id.")
+        @Option(names = "--place", paramLabel = "PLACE", description = "Place name or ID.")
         private @Nullable String place;
 
         @Option(names = "--trip", paramLabel = "DATE", description = "Any day of a trip.")
@@ -59,18 +64,21 @@ final class NoteCommand implements Runnable {
     @Override
     public void run() {
         if (delete && text != null) {
-            throw new ParameterException(spec.commandLine(), "Give either TEXT or --delete.");
+            throw new ParameterException(spec.commandLine(), "Use either TEXT or --delete.");
         }
         if (choice == null && (delete || text != null)) {
-            throw new ParameterException(spec.commandLine(), "Give --day, --place or --trip.");
+            throw new ParameterException(spec.commandLine(), "Specify --day, --place or --trip.");
         }
+        Optional<LocalDate> date = Optional.ofNullable(choice)
+                .map(given -> given.trip == null ? given.day : given.trip)
+                .map(DateArgument::parse);
         try (var lake = options.requireRunning()) {
             var client = new EditClient(lake);
             if (choice == null) {
                 show(client.all("notes"));
                 return;
             }
-            Subject subject = subject(client, choice);
+            Subject subject = subject(client, choice, date);
             List<JsonObject> notes =
                     client.all("notes").stream().filter(subject.has()).toList();
             if (delete || text != null) {
@@ -100,7 +108,7 @@ final class NoteCommand implements Runnable {
         EditCommand.report(options, client.add(correction), newText.isBlank() ? "Note deleted." : "Note saved.");
     }
 
-    private static Subject subject(EditClient client, Choice choice) {
+    private static Subject subject(EditClient client, Choice choice, Optional<LocalDate> date) {
         if (choice.place != null) {
             JsonObject place = PlaceArgument.place(client, choice.place);
             return new Subject(
@@ -109,18 +117,18 @@ final class NoteCommand implements Runnable {
                             .equals(note.getJsonObject("place", JsonObject.of()).getString("id")));
         }
         if (choice.trip != null) {
-            String day = LocalPeriod.date(choice.trip).toString();
+            String day = date.orElseThrow().toString();
             JsonObject trip = client.all("trips").stream()
                     .filter(t -> overlaps(t, day, day))
                     .findFirst()
-                    .orElseThrow(
-                            () -> new CommandException("No trip includes " + day + ". ./lake year YEAR lists trips."));
+                    .orElseThrow(() -> new CommandException(
+                            "No trip includes " + day + ". List trips with: " + CommandName.with("year YEAR")));
             return new Subject(
                     trip.copy().put("subject", "trip"),
                     note -> note.containsKey("first_day")
                             && overlaps(note, trip.getString("first_day"), trip.getString("last_day")));
         }
-        LocalDate day = LocalPeriod.date(choice.day);
+        LocalDate day = date.orElseThrow();
         return new Subject(
                 JsonObject.of("subject", "day", "date", day.toString()),
                 note -> day.toString().equals(note.getString("date")));

@@ -2,6 +2,7 @@ package datapunk.lake.app.cli.edit;
 
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.client.EditClient;
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -10,7 +11,7 @@ import java.util.stream.Collectors;
 
 /** Resolves a place given by its name, its id or coordinates. */
 final class PlaceArgument {
-    static final String HELP = "A place's name or id, or LAT,LON such as 55.6867,12.4921.";
+    static final String HELP = "Place name or ID, or LAT,LON such as 55.6867,12.4921.";
 
     private static final Pattern COORDINATES = Pattern.compile("(-?\\d+(?:\\.\\d+)?), ?(-?\\d+(?:\\.\\d+)?)");
     private static final int MOST_LISTED = 10;
@@ -35,10 +36,11 @@ final class PlaceArgument {
                         || p.getString("name").equalsIgnoreCase(argument))
                 .toList();
         if (places.isEmpty()) {
-            throw new CommandException("No place is named \"" + argument + "\". Use the name that ./lake day shows.");
+            throw new CommandException(
+                    "No place is named \"" + argument + "\". Use a name shown by: " + CommandName.with("day DATE"));
         }
         if (places.size() > 1) {
-            throw new CommandException(places.size() + " places are named \"" + argument + "\". Use an id:"
+            throw new CommandException(places.size() + " places are named \"" + argument + "\". Use an ID:"
                     + places.stream()
                             .limit(MOST_LISTED)
                             .map(p -> "\n  " + p.getString("id") + "  " + p.getDouble("lat") + "," + p.getDouble("lon"))

@@ -15,6 +15,7 @@ import datapunk.lake.app.run.ShutdownHook;
 import datapunk.lake.app.run.StartMode;
 import datapunk.lake.app.run.StepPrinter;
 import datapunk.lake.app.run.Version;
+import datapunk.lake.model.program.CommandName;
 import datapunk.lake.servers.FolderLock;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
@@ -33,8 +34,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description = {
-            "Import files and folders: Google Takeout (zip, tgz or unpacked), Records.json, Timeline, GPX …",
-            "The format is found by looking inside, never by name. Importing the same again changes nothing."
+            "Import files and folders: Google Takeout (zip, tgz or extracted), Records.json, Timeline,"
+                    + " GPX and more.",
+            "Formats are detected by content, not by file name. Importing the same data again changes" + " nothing."
         })
 public final class ImportCommand implements Callable<Integer> {
     private static final int NANOS_BETWEEN_LOOKS = 100_000_000;
@@ -43,7 +45,7 @@ public final class ImportCommand implements Callable<Integer> {
     @Mixin
     private GlobalOptions options = new GlobalOptions();
 
-    @Parameters(arity = "1..*", paramLabel = "FILE|FOLDER", description = "What to import.")
+    @Parameters(arity = "1..*", paramLabel = "FILE|FOLDER", description = "Files or folders to import.")
     private List<Path> paths = List.of();
 
     @Option(
@@ -51,9 +53,9 @@ public final class ImportCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "KIND",
             description = {
-                "Leave out these kinds of data, separated by commas: places, health, photos, mail, appointments,"
-                        + " contacts, calendar (both of them), web,"
-                        + " documents, devices. Importing again without this reads them."
+                "Skip these kinds of data (comma-separated): places, health, photos, mail, appointments,"
+                        + " contacts, calendar (appointments and contacts), web, documents, devices. To add them"
+                        + " later, import again without this option."
             })
     private List<String> without = List.of();
 
@@ -67,8 +69,7 @@ public final class ImportCommand implements Callable<Integer> {
         readOptions = readFlags.values();
         for (Path path : paths) {
             if (!Files.isReadable(path)) {
-                throw new CommandException(
-                        (Files.exists(path) ? "Cannot read " : "There is no file or folder ") + path + ".");
+                throw new CommandException((Files.exists(path) ? "Cannot read " : "No such file or folder: ") + path);
             }
         }
         Optional<RunningProcess> running = awaitStart();
@@ -80,7 +81,7 @@ public final class ImportCommand implements Callable<Integer> {
         Path data = options.config().data();
         Optional<RunningProcess> running = options.process();
         if (running.isEmpty() && FolderLock.isHeld(data)) {
-            options.terminal().say("A lake is starting on " + data + "; waiting for it.");
+            options.terminal().say("Waiting for the lake in " + data + " to start.");
             for (int i = 0; i < MOST_LOOKS && running.isEmpty() && FolderLock.isHeld(data); i++) {
                 LockSupport.parkNanos(NANOS_BETWEEN_LOOKS);
                 running = options.process();
@@ -104,7 +105,7 @@ public final class ImportCommand implements Callable<Integer> {
         try {
             MapLink.ask(process, lake).print(options.terminal());
         } catch (LakeClientException e) {
-            options.terminal().say("  Get a link to your map with: ./lake link");
+            options.terminal().say("  Get a link to your map with: " + CommandName.with("link"));
         }
     }
 
@@ -113,15 +114,15 @@ public final class ImportCommand implements Callable<Integer> {
         LakeConfig config = options.config().onPort(0);
         Terminal out = options.terminal();
         Logs.toFiles(config.data(), config.logLevel(), StartMode.FIRST);
-        out.say("No lake is running; starting one for this import.");
+        out.say("No lake is running. Starting one for this import.");
         try (var lake = RunningLake.start(config, Version.text(), new StepPrinter(out::say));
                 var shutdownHook = new ShutdownHook(lake::close)) {
-            lake.token().ifPresent(token -> out.say("  Your access token, shown only this once: " + token));
+            lake.token().ifPresent(token -> out.say("  Your access token, shown only once: " + token));
             RunningProcess runningProcess = lake.process();
             try (var client = new LakeClient(runningProcess.url(), runningProcess.key())) {
                 int code = load(client, ImportRun.CONTINUES_AT_START);
                 out.say("");
-                out.say("  See it on your map with: ./lake up");
+                out.say("  View it on your map with: " + CommandName.with("up"));
                 return code;
             }
         }

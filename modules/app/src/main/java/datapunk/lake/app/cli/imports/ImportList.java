@@ -51,13 +51,13 @@ final class ImportList {
         List<Integer> parts = numbers(archive, "parts");
         String head = archive.getString("name") + ", " + parts(parts);
         if (missing.isEmpty()) {
-            return List.of(head + "; whether more follow, only the page of Google says");
+            return List.of(head + " (check the Google Takeout page for further parts)");
         }
         boolean isOne = missing.size() == 1;
         return List.of(
                 head,
-                "  " + capital(parts(missing)) + (isOne ? " is" : " are") + " missing: download "
-                        + (isOne ? "it" : "them") + " from the same page of Google.");
+                "  " + capital(parts(missing)) + (isOne ? " is" : " are") + " missing. Download "
+                        + (isOne ? "it" : "them") + " from the same Google Takeout page.");
     }
 
     private static String capital(String text) {
@@ -112,6 +112,6 @@ final class ImportList {
                         ? ""
                         : "  (without " + String.join(", ", texts(one.getJsonArray("without"))) + ")")
                 + (Boolean.TRUE.equals(one.getBoolean("sample")) ? "  (sample)" : "")
-                + (kept > 0 ? "  (copy of " + TextFormat.bytes(kept) + " kept)" : "");
+                + (kept > 0 ? "  (original kept, " + TextFormat.bytes(kept) + ")" : "");
     }
 }

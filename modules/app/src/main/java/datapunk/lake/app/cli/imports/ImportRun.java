@@ -5,6 +5,7 @@ import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.client.LakeClientException;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.run.ShutdownHook;
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 import java.util.Set;
@@ -16,11 +17,12 @@ import java.util.function.Function;
 public final class ImportRun {
     /** Message when the lake continues to run without this process. */
     public static final String CONTINUES_IN_LAKE =
-            "The import goes on in the lake; see how it stands with: ./lake imports";
+            "The import continues in the background. Check its progress with: " + CommandName.with("imports");
 
     /** Message when the lake ends with this process. */
     public static final String CONTINUES_AT_START =
-            "Stopping. What was committed is kept; the import goes on at the next start, with: ./lake up";
+            "Stopping. Records imported so far are kept. The import resumes at the next start: "
+                    + CommandName.with("up");
 
     /** What the status of an import is while it has not ended. */
     static final Set<String> RUNNING = Set.of("queued", "running", "waiting", "paused");
@@ -93,9 +95,9 @@ public final class ImportRun {
                 return Optional.empty();
             }
             out.finish();
-            throw new CommandException("The lake went away during the import (" + e.getMessage()
-                    + "). Nothing is lost: another process of the lake goes on with the import, or the next start does,"
-                    + " with: ./lake up. See how it stands with: ./lake imports");
+            throw new CommandException("Lost the connection to the lake during the import (" + e.getMessage()
+                    + "). No data is lost: the import resumes in another process of the lake, or at the next start"
+                    + " (" + CommandName.with("up") + "). Check its progress with: " + CommandName.with("imports"));
         }
     }
 }

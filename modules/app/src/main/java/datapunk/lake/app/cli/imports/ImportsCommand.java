@@ -5,6 +5,7 @@ import datapunk.lake.app.client.ImportIds;
 import datapunk.lake.app.output.LedgerPrinter;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.concurrent.Callable;
@@ -15,18 +16,18 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Lists imports, or shows the ledger of one. */
-@Command(name = "imports", description = "List all imports, or show the ledger and the rejected records of one.")
+@Command(name = "imports", description = "List all imports, or show the report and rejected records of one.")
 public final class ImportsCommand implements Callable<Integer> {
     @Mixin
     private GlobalOptions options = new GlobalOptions();
 
-    @Parameters(
-            arity = "0..1",
-            paramLabel = "ID",
-            description = "The import to show; the beginning of its id is enough.")
+    @Parameters(arity = "0..1", paramLabel = "ID", description = "Import ID or a unique prefix of it.")
     private @Nullable String id;
 
-    @Option(names = "--rejects", paramLabel = "N", description = "Show at most N rejected records (${DEFAULT-VALUE}).")
+    @Option(
+            names = "--rejects",
+            paramLabel = "N",
+            description = "Show at most N rejected records. Default: ${DEFAULT-VALUE}.")
     private int rejects = 20;
 
     @Override
@@ -56,18 +57,19 @@ public final class ImportsCommand implements Callable<Integer> {
             return;
         }
         if (imports.isEmpty()) {
-            out.say("Nothing has been imported yet. Try: ./lake import FILE");
+            out.say("No imports yet. Start with: " + CommandName.with("import FILE"));
         }
         ImportList.lines(found).forEach(out::say);
         if (originals.getLong("files") > 0) {
             out.say("");
-            out.say("The lake keeps copies of " + TextFormat.number(originals.getLong("files"), "uploaded file") + ": "
+            out.say("Originals kept: " + TextFormat.number(originals.getLong("files"), "uploaded file") + ", "
                     + TextFormat.bytes(originals.getLong("bytes")));
         }
         int files = rereadable.getInteger("files");
         if (files > 0) {
             out.say("");
-            out.say(TextFormat.number(files, "file") + " can now be read better, with: ./lake reread --all");
+            out.say(TextFormat.number(files, "file") + " may yield more data if re-read: "
+                    + CommandName.with("reread --all"));
         }
     }
 
@@ -80,7 +82,7 @@ public final class ImportsCommand implements Callable<Integer> {
         LedgerPrinter.print(out, ledger);
         if (quarantine.getLong("total") > 0) {
             out.say("");
-            out.say("In quarantine: " + TextFormat.number(quarantine.getLong("total"), "record"));
+            out.say("Rejected records: " + TextFormat.number(quarantine.getLong("total"), "record"));
         }
         for (Object o : quarantine.getJsonArray("rejects")) {
             if (o instanceof JsonObject r) {

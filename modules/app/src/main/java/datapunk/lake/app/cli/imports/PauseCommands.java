@@ -4,6 +4,7 @@ import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.client.ImportIds;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.output.TextFormat;
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -26,7 +27,7 @@ public final class PauseCommands {
         @Parameters(
                 arity = "0..1",
                 paramLabel = "ID",
-                description = "The import, as `lake imports` lists it; the beginning is enough. Without it: all.")
+                description = "Import ID or a unique prefix of it. Default: all imports.")
         private @Nullable String id;
 
         private final Predicate<String> isMeant;
@@ -67,21 +68,21 @@ public final class PauseCommands {
     /** Pauses imports. */
     @Command(
             name = "pause",
-            description = "Let running imports rest until you resume them, also after a restart. What is read stays.")
+            description = "Pause running imports, even across restarts. Records imported so far are kept.")
     public static final class Pause extends Change {
         Pause() {
             super(
                     status -> ImportRun.RUNNING.contains(status) && !status.equals("paused"),
                     LakeClient::pause,
-                    "paused. Go on with: ./lake resume");
+                    "paused. Resume with: " + CommandName.with("resume"));
         }
     }
 
     /** Resumes imports. */
-    @Command(name = "resume", description = "Let paused imports go on where they stopped.")
+    @Command(name = "resume", description = "Resume paused imports.")
     public static final class Resume extends Change {
         Resume() {
-            super("paused"::equals, LakeClient::resume, "resumed. See how it stands with: ./lake imports");
+            super("paused"::equals, LakeClient::resume, "resumed. Check progress with: " + CommandName.with("imports"));
         }
     }
 }

@@ -1,6 +1,6 @@
 package datapunk.lake.app.cli.imports;
 
-import datapunk.lake.app.cli.options.CommandException;
+import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.formats.ReadOptions;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,19 +12,19 @@ final class ReadFlags {
     @Option(
             names = "--zone",
             paramLabel = "ZONE",
-            description = "Time zone of times that have none, such as Europe/Berlin or +02:00; auto resets it.")
+            description = "Time zone for timestamps without one, such as Europe/Berlin or +02:00. Use auto to reset.")
     private @Nullable String zone;
 
     @Option(
             names = "--date-order",
             paramLabel = "ORDER",
-            description = "Order of day, month and year in dates such as 03/04/21: dmy, mdy or ymd; auto resets it.")
+            description = "Order of day, month and year in dates such as 03/04/21: dmy, mdy or ymd. Use auto to reset.")
     private @Nullable String dateOrder;
 
     @Option(
             names = "--encoding",
             paramLabel = "NAME",
-            description = "Encoding of tables, such as utf-8, windows-1251 or shift_jis; auto resets it.")
+            description = "Character encoding of tables, such as utf-8, windows-1251 or shift_jis. Use auto to reset.")
     private @Nullable String encoding;
 
     /** The flags that were given, by their names in the API. @throws CommandException if a value is invalid */
@@ -36,7 +36,7 @@ final class ReadFlags {
         try {
             return ReadOptions.normalized(values);
         } catch (IllegalArgumentException e) {
-            throw new CommandException(String.valueOf(e.getMessage()));
+            throw new UsageException(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -5,6 +5,7 @@ import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.client.ImportIds;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -18,25 +19,26 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "remove",
         description = {
-            "Remove one kind of data, such as mail, without the rest.",
-            "Kinds: places, health, photos, mail, appointments, contacts, calendar (both of them), web, documents, devices.",
-            "To bring it back, read the import again, with: ./lake reread ID --with KIND"
+            "Remove one kind of data, such as mail, and keep the rest.",
+            "Kinds: places, health, photos, mail, appointments, contacts, calendar (appointments and"
+                    + " contacts), web, documents, devices.",
+            "To restore it, re-read the import: ${sys:lake.command:-./lake} reread ID --with KIND"
         })
 public final class RemoveCommand implements Callable<Integer> {
     @Mixin
     private GlobalOptions options = new GlobalOptions();
 
-    @Parameters(index = "0", paramLabel = "KIND", description = "What to remove.")
+    @Parameters(index = "0", paramLabel = "KIND", description = "The kind of data to remove.")
     private String kind = "";
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "ID",
-            description = "Only what this import brought, as `lake imports` lists it. Without it: of all imports.")
+            description = "Remove only from this import. Default: all imports.")
     private @Nullable String id;
 
-    @Option(names = "--yes", description = "Remove without asking. Scripts are never asked.")
+    @Option(names = "--yes", description = "Remove without confirmation. Scripts are never prompted.")
     private boolean yes;
 
     @Override
@@ -46,17 +48,17 @@ public final class RemoveCommand implements Callable<Integer> {
             Optional<String> importId = Optional.ofNullable(id).map(text -> ImportIds.find(lake, text));
             String from =
                     importId.map(one -> "import " + ImportIds.abbreviated(one)).orElse("all imports and devices");
-            if (!yes && options.canAsk() && !options.confirms("Remove all " + kind + " data of " + from + "?")) {
+            if (!yes && options.canAsk() && !options.confirms("Remove all " + kind + " data from " + from + "?")) {
                 throw new CommandException("Nothing was removed.");
             }
             JsonObject done = lake.remove(kind, importId);
             if (options.json) {
                 System.out.println(done.encode());
             }
-            out.say(TextFormat.number(done.getLong("removed"), "observation") + " removed.");
+            out.say(TextFormat.number(done.getLong("removed"), "record") + " removed.");
             for (Object one : done.getJsonArray("imports")) {
-                out.say("To bring back what " + ImportIds.abbreviated(one.toString()) + " had: ./lake reread "
-                        + ImportIds.abbreviated(one.toString()) + " --with " + kind);
+                out.say("To restore the data of import " + ImportIds.abbreviated(one.toString()) + ": "
+                        + CommandName.with("reread " + ImportIds.abbreviated(one.toString()) + " --with " + kind));
             }
         }
         return 0;

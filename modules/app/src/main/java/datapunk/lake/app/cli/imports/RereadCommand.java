@@ -1,12 +1,13 @@
 package datapunk.lake.app.cli.imports;
 
-import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.client.ImportIds;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.output.LedgerPrinter;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -24,32 +25,29 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "reread",
         description = {
-            "Read the files of an import again, with the readers of this version.",
-            "The new import takes the place of the earlier one. The lake goes on with it when you leave."
+            "Re-read the files of an import with the current readers.",
+            "The new import replaces the earlier one. It continues in the background if you exit."
         })
 public final class RereadCommand implements Callable<Integer> {
     @Mixin
     private GlobalOptions options = new GlobalOptions();
 
-    @Parameters(
-            arity = "0..1",
-            paramLabel = "ID",
-            description = "The import, as `lake imports` lists it; the beginning is enough.")
+    @Parameters(arity = "0..1", paramLabel = "ID", description = "Import ID or a unique prefix of it.")
     private @Nullable String id;
 
-    @Option(names = "--all", description = "Every import with files that can be read better now.")
+    @Option(names = "--all", description = "Re-read every import whose files may now yield more data.")
     private boolean all;
 
     @Option(
             names = "--accept-fewer",
-            description = "Take the new reading also where it finds less than the earlier one.")
+            description = "Accept the new result even if it has fewer records than the earlier one.")
     private boolean acceptFewer;
 
     @Option(
             names = "--with",
             split = ",",
             paramLabel = "KIND",
-            description = "Also read these kinds of data, which were left out or removed, such as mail.")
+            description = "Also import these previously skipped or removed kinds of data, such as mail.")
     private List<String> with = List.of();
 
     @Mixin
@@ -58,22 +56,23 @@ public final class RereadCommand implements Callable<Integer> {
     @Option(
             names = "--file",
             paramLabel = "PATH",
-            description = "Apply --zone, --date-order and --encoding only to this file, named as in the ledger.")
+            description = "Apply --zone, --date-order and --encoding only to this file, named as in the import report.")
     private @Nullable String file;
 
     @Override
     public Integer call() {
         if (all == (id != null)) {
-            throw new CommandException(
-                    "Name one import, or say --all; see what can be read better with: ./lake imports");
+            throw new UsageException(
+                    "Specify either an import ID or --all. List imports with: " + CommandName.with("imports"));
         }
         var readOptions = new HashMap<>(readFlags.values());
         if (all && !readOptions.isEmpty()) {
-            throw new CommandException(
-                    "--zone, --date-order and --encoding apply to one import. Give its ID instead of --all.");
+            throw new UsageException(
+                    "--zone, --date-order and --encoding apply to a single import. Specify its ID instead of"
+                            + " --all.");
         }
         if (file != null && readOptions.isEmpty()) {
-            throw new CommandException("--file needs --zone, --date-order or --encoding.");
+            throw new UsageException("--file requires --zone, --date-order or --encoding.");
         }
         readOptions.compute("path", (_, _) -> file);
         Terminal out = options.terminal();
@@ -108,13 +107,13 @@ public final class RereadCommand implements Callable<Integer> {
                 started.add(lake.reread(found.getString("id"), acceptFewer, with));
             } else {
                 out.say("The files of import " + ImportIds.abbreviated(found.getString("id"))
-                        + " are not where they were; import them again.");
+                        + " were moved or deleted. Import them again.");
             }
         }
         out.say(
                 started.isEmpty()
-                        ? "There is nothing that could be read better."
-                        : "Reading " + TextFormat.number(started.size(), "import") + " again.");
+                        ? "No imports need re-reading."
+                        : "Re-reading " + TextFormat.number(started.size(), "import") + ".");
         return started;
     }
 }

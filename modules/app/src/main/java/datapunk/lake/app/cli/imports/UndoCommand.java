@@ -13,15 +13,13 @@ import picocli.CommandLine.Parameters;
 /** Undoes an import. */
 @Command(
         name = "undo",
-        description = "Remove what an import brought and no other file supports. Importing it again brings it back.")
+        description =
+                "Undo an import. Records that other files also contain are kept. Import it again to restore" + " it.")
 public final class UndoCommand implements Callable<Integer> {
     @Mixin
     private GlobalOptions options = new GlobalOptions();
 
-    @Parameters(
-            arity = "1",
-            paramLabel = "ID",
-            description = "The import, as `lake imports` lists it; the beginning is enough.")
+    @Parameters(arity = "1", paramLabel = "ID", description = "Import ID or a unique prefix of it.")
     private String id = "";
 
     @Override
@@ -31,7 +29,7 @@ public final class UndoCommand implements Callable<Integer> {
         try (var lake = options.requireRunning()) {
             String found = ImportIds.find(lake, id);
             if (ImportRun.isRunning(lake.ledger(found))) {
-                out.say("It is still running and is cancelled first.");
+                out.say("The import is still running. Cancelling it first.");
                 new ImportRun(lake, out, ImportRun.CONTINUES_IN_LAKE).follow(client -> {
                     client.cancel(found);
                     return found;
@@ -39,7 +37,7 @@ public final class UndoCommand implements Callable<Integer> {
             }
             JsonObject undone = lake.undo(found);
             out.say("Undone in " + TextFormat.seconds((System.nanoTime() - begun) / 1e9) + ": "
-                    + TextFormat.number(undone.getLong("removed"), "observation") + " removed.");
+                    + TextFormat.number(undone.getLong("removed"), "record") + " removed.");
             if (options.json) {
                 System.out.println(undone.encode());
             }

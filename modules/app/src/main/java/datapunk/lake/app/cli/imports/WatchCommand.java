@@ -1,8 +1,9 @@
 package datapunk.lake.app.cli.imports;
 
-import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.output.Terminal;
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,8 +20,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "watch",
         description = {
-            "Import what appears in a folder from now on, such as your downloads or a cloud folder.",
-            "The lake goes on with it after a restart. Without a folder: show what is watched, and what was done."
+            "Automatically import new files from a folder, such as your downloads or a cloud folder.",
+            "Watching continues after a restart. Without FOLDER, lists watched folders and their" + " activity."
         })
 public final class WatchCommand implements Callable<Integer> {
     @Mixin
@@ -29,21 +30,21 @@ public final class WatchCommand implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "FOLDER", description = "The folder to watch.")
     private @Nullable Path folder;
 
-    @Option(names = "--stop", description = "Watch this folder no more. What came from it stays.")
+    @Option(names = "--stop", description = "Stop watching this folder. Imported data is kept.")
     private boolean stop;
 
     @Option(
             names = "--without",
             split = ",",
             paramLabel = "KIND",
-            description = "Leave out these kinds of data, as with: ./lake import")
+            description = "Skip these kinds of data, as in the import command.")
     private List<String> without = List.of();
 
     @Override
     public Integer call() {
         Terminal out = options.terminal();
         if (stop && folder == null) {
-            throw new CommandException("Name the folder, as it is listed with: ./lake watch");
+            throw new UsageException("Specify the folder. List watched folders with: " + CommandName.with("watch"));
         }
         try (var lake = options.requireRunning()) {
             JsonObject watched =
@@ -51,8 +52,8 @@ public final class WatchCommand implements Callable<Integer> {
             if (options.json) {
                 System.out.println(watched.encode());
             } else if (folder != null && !stop) {
-                out.say("What appears in " + folder + " from now on is imported as soon as it is complete.");
-                out.say("For what is there already: ./lake import " + folder);
+                out.say("Watching " + folder + ". New files are imported as soon as they are complete.");
+                out.say("To import the existing files: " + CommandName.with("import " + folder));
             } else {
                 print(out, watched);
             }
@@ -71,7 +72,7 @@ public final class WatchCommand implements Callable<Integer> {
 
     private static void print(Terminal out, JsonObject watched) {
         if (watched.getJsonArray("folders").isEmpty()) {
-            out.say("No folder is watched. Try: ./lake watch FOLDER");
+            out.say("No watched folders. Add one with: " + CommandName.with("watch FOLDER"));
         }
         for (Object o : watched.getJsonArray("folders")) {
             if (o instanceof JsonObject one) {
@@ -88,11 +89,11 @@ public final class WatchCommand implements Callable<Integer> {
 
     private static String told(String state) {
         return switch (state) {
-            case "growing" -> "is still being written; it is imported when it is complete.";
-            case "incomplete" -> "is cut off; download it again.";
-            case "in_cloud" -> "is only in the cloud; make it available on this machine.";
-            case "not_read" -> "is of a kind that the lake does not read.";
-            default -> "is imported; see it with: ./lake imports";
+            case "growing" -> "is still being written and will be imported when it is complete.";
+            case "incomplete" -> "is truncated. Download it again.";
+            case "in_cloud" -> "is stored online only. Make it available offline.";
+            case "not_read" -> "has an unsupported format.";
+            default -> "was imported. For details: " + CommandName.with("imports");
         };
     }
 }

@@ -23,19 +23,19 @@ public final class LocalPeriod {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(index = "0", paramLabel = "DATE", description = "The day, such as 2019-10-12.")
+    @Parameters(index = "0", paramLabel = "DATE", description = "YYYY-MM-DD, today or yesterday.")
     private String date = "";
 
-    @Parameters(index = "1", paramLabel = "FROM", description = "The local time where you were, such as 18:30.")
+    @Parameters(index = "1", paramLabel = "FROM", description = "Start in local time at your location, such as 18:30.")
     private String from = "";
 
-    @Parameters(index = "2", paramLabel = "TO", description = "A later time; 24:00 is the end of the day.")
+    @Parameters(index = "2", paramLabel = "TO", description = "End time. 24:00 is the end of the day.")
     private String to = "";
 
     @Option(
             names = "--zone",
             paramLabel = "ZONE",
-            description = "Time zone of FROM and TO. Default: from that day's positions.")
+            description = "Time zone of FROM and TO. Default: from that day's location.")
     private @Nullable String zone;
 
     /**
@@ -54,8 +54,8 @@ public final class LocalPeriod {
             Optional<ZoneId> known = zone.or(() -> lake.zoneAt(middle)).or(() -> diaryZone(lake, start.toLocalDate()));
             ZoneId in = known.orElseGet(ZoneId::systemDefault);
             if (known.isEmpty()) {
-                out.say("No position is known around that day, so this computer's time zone applies. Choose another"
-                        + " with --zone.");
+                out.say("No location data around that day, so this computer's time zone is used. Override it with"
+                        + " --zone.");
             }
             return new Resolved(
                     start.atZone(in).toInstant(), end.atZone(in).toInstant(), in, words + " (" + in.getId() + ")");
@@ -68,22 +68,15 @@ public final class LocalPeriod {
      * @param endDate the day of TO, if it is not DATE
      */
     public Parsed parse(@Nullable String endDate) {
-        LocalDateTime start = time(date(date), from);
-        LocalDateTime end = time(date(endDate == null ? date : endDate), to);
-        String until = endDate == null ? to : endDate + " " + to;
+        LocalDate first = DateArgument.parse(date);
+        LocalDate last = endDate == null ? first : DateArgument.parse(endDate);
+        LocalDateTime start = time(first, from);
+        LocalDateTime end = time(last, to);
+        String until = endDate == null ? to : last + " " + to;
         if (!start.isBefore(end)) {
-            throw new CommandException(until + " is not later than " + from + ".");
+            throw new UsageException("The end (" + until + ") must be later than the start (" + from + ").");
         }
-        return new Parsed(start, end, givenZone(), date + " from " + from + " to " + until);
-    }
-
-    /** Parses a date argument. */
-    public static LocalDate date(String text) {
-        try {
-            return LocalDate.parse(text);
-        } catch (DateTimeException e) {
-            throw new CommandException("Invalid date \"" + text + "\". Use YYYY-MM-DD.");
-        }
+        return new Parsed(start, end, givenZone(), first + " from " + from + " to " + until);
     }
 
     /** A long stay may cover a day that has no position of its own. */
@@ -106,7 +99,7 @@ public final class LocalPeriod {
         try {
             return time.equals("24:00") ? day.plusDays(1).atStartOfDay() : day.atTime(LocalTime.parse(time));
         } catch (DateTimeException e) {
-            throw new CommandException("Invalid time \"" + time + "\". Use HH:MM, such as 18:30.");
+            throw new UsageException("Invalid time \"" + time + "\". Use HH:MM, such as 18:30.");
         }
     }
 }

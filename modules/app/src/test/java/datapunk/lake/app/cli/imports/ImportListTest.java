@@ -42,7 +42,7 @@ class ImportListTest {
         assertEquals(
                 List.of(
                         "takeout-20260619T050700Z, parts 1, 3 to 4",
-                        "  Part 2 is missing: download it from the same page of Google.",
+                        "  Part 2 is missing. Download it from the same Google Takeout page.",
                         "  cccccccc",
                         "  aaaaaaaa",
                         "bbbbbbbb"),
@@ -64,7 +64,7 @@ class ImportListTest {
     @Test
     void withoutAGapNobodyKnowsWhetherMoreFollow() {
         assertEquals(
-                "takeout-20260619T050700Z, parts 1 to 2; whether more follow, only the page of Google says",
+                "takeout-20260619T050700Z, parts 1 to 2 (check the Google Takeout page for further parts)",
                 beginnings(new JsonArray().add(archive(List.of(1, 2), List.of(), "cccccccc-1")))
                         .getFirst());
     }

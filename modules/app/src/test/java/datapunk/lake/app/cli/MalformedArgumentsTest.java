@@ -1,0 +1,53 @@
+package datapunk.lake.app.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import datapunk.lake.app.cli.options.DateArgument;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+/** Malformed arguments are usage errors, and are reported before a running lake is needed. */
+class MalformedArgumentsTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            day 2019-02-30                                           | Invalid date "2019-02-30". Use YYYY-MM-DD
+            day +999999999-12-31                                     | Invalid date "+999999999-12-31"
+            year 0                                                   | Invalid year "0"
+            delete tomorrow 10:00 11:00                              | Invalid date "tomorrow"
+            delete yesterday 10:00 25:00                             | Invalid time "25:00"
+            edit exclude today 11:00 10:00                           | The end (10:00) must be later than the start (11:00).
+            edit add-stay today 10:00 11:00 --at Home --end-date 1.2 | Invalid date "1.2"
+            edit note --day 2019-13-01                               | Invalid date "2019-13-01"
+            edit note --trip soon                                    | Invalid date "soon"
+            devices journals phone --before 31.3.2026                | Invalid date "31.3.2026"
+            devices forget phone 2026-02-30 --yes                    | Invalid date "2026-02-30"
+            devices add phone --days 0                               | Invalid --days "0"
+            cache set tiles bytes=much                               | Invalid bytes "much"
+            import file --zone Mars/Olympus                          | Mars/Olympus
+            reread                                                   | Specify either an import ID or --all.
+            """)
+    void aMalformedArgumentExitsWithTwo(String words, String message) {
+        var errors = new StringWriter();
+        int code = new CommandLine(new LakeCommand())
+                .setExecutionExceptionHandler(new CommandErrorHandler())
+                .setErr(new PrintWriter(errors, true))
+                .execute(words.split(" "));
+        assertEquals(2, code, errors.toString());
+        assertTrue(errors.toString().contains(message), errors.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"today, 2024-03-01", "Yesterday, 2024-02-29", "2019-10-12, 2019-10-12"})
+    void relativeDatesUseTheLocalDay(String text, LocalDate expected) {
+        Clock clock = Clock.fixed(Instant.parse("2024-02-29T23:30:00Z"), ZoneId.of("Europe/Berlin"));
+        assertEquals(expected, DateArgument.parse(text, clock));
+    }
+}
