@@ -55,7 +55,7 @@ final class PostgresFolder {
                 .orElseThrow(() -> new ServerException(
                         "The data in " + data() + " belongs to PostgreSQL " + major
                                 + ", which is not installed here with PostGIS.",
-                        "apt-get install postgresql-" + major + " postgresql-" + major + "-postgis-3"));
+                        search.installer().postgres(major)));
     }
 
     /** Creates the data folder under another name and renames it, because initdb alone is not atomic. */

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Searches for the servers installed on this machine; asks programs for nothing but their version. */
 public final class ServerSearch {
@@ -19,8 +20,14 @@ public final class ServerSearch {
     public static final String PG_BIN = "LAKE_PG_BIN";
 
     private static final Pattern VERSION = Pattern.compile("(?:PostgreSQL\\)|v=) ?([0-9]+(?:\\.[0-9]+)*)");
-    private static final List<String> VERSIONED_FOLDERS =
-            List.of("usr/lib/postgresql", "usr/local/opt", "opt/homebrew/opt", "Library/PostgreSQL");
+    /** Folders with one subfolder for each installation: Debian, Homebrew, the EDB installer and Postgres.app. */
+    private static final List<String> VERSIONED_FOLDERS = List.of(
+            "usr/lib/postgresql",
+            "usr/local/opt",
+            "opt/homebrew/opt",
+            "Library/PostgreSQL",
+            "Applications/Postgres.app/Contents/Versions");
+
     private static final List<String> PLAIN_FOLDERS = List.of("usr/bin", "usr/local/bin", "usr/local/pgsql/bin");
 
     private final Path root;
@@ -114,7 +121,11 @@ public final class ServerSearch {
 
     /** The Redis server program. */
     public Optional<Redis> redis() {
-        for (String folder : List.of("usr/bin", "usr/local/bin", "opt/homebrew/bin", "usr/sbin")) {
+        var folders = new ArrayList<>(List.of("usr/bin", "usr/local/bin", "opt/homebrew/bin", "usr/sbin"));
+        Stream.of(environment.getOrDefault("PATH", "").split(":"))
+                .filter(folder -> folder.startsWith("/"))
+                .forEach(folders::add);
+        for (String folder : folders) {
             for (String name : List.of("redis-server", "valkey-server")) {
                 Path program = root.resolve(folder).resolve(name);
                 if (Files.isExecutable(program)) {
@@ -144,15 +155,16 @@ public final class ServerSearch {
         if (!all.isEmpty()) {
             Postgres found = all.getFirst();
             String sentence = "PostgreSQL " + found.version() + " in " + found.bin() + " has no PostGIS.";
-            return new Finding(
-                    "postgresql", false, sentence, "apt-get install postgresql-" + found.major() + "-postgis-3");
+            return new Finding("postgresql", false, sentence, installer().postgis(found.major()));
         }
         if (!environment.getOrDefault(PG_BIN, "").isEmpty()) {
-            String sentence = PG_BIN + " is " + environment.get(PG_BIN) + ", where postgres and initdb are not.";
+            String sentence =
+                    PG_BIN + " is " + environment.get(PG_BIN) + ", which does not contain postgres and initdb.";
             return new Finding("postgresql", false, sentence, "unset " + PG_BIN);
         }
-        String sentence = "No PostgreSQL server was found on this machine.";
-        return new Finding("postgresql", false, sentence, installPostgres());
+        String sentence = "PostgreSQL was not found. If it is installed, set " + PG_BIN
+                + " to its bin folder. To use an external server, set LAKE_DATABASE_URL.";
+        return new Finding("postgresql", false, sentence, installer().postgres());
     }
 
     private Finding redisFinding() {
@@ -161,28 +173,29 @@ public final class ServerSearch {
                 .orElseGet(() -> new Finding(
                         "redis",
                         false,
-                        "No redis-server was found; the lake runs without it, with its cache in memory only.",
-                        "apt-get install redis-server"));
+                        "Redis was not found. It is optional: without it, the cache is kept in memory only.",
+                        installer().redis()));
     }
 
-    /** The command that installs PostgreSQL and PostGIS. */
-    static String installPostgres() {
-        return "apt-get install postgresql postgresql-postgis";
+    PackageInstaller installer() {
+        return PackageInstaller.under(root);
     }
 
     private List<Path> bins() {
         var found = new ArrayList<Path>();
-        for (String nest : VERSIONED_FOLDERS) {
-            Path folder = root.resolve(nest);
-            if (Files.isDirectory(folder)) {
-                try (var inside = Files.list(folder)) {
-                    inside.map(version -> version.resolve("bin")).forEach(found::add);
-                } catch (IOException e) {
-                    continue; // we cannot run programs from a folder that we may not read
-                }
-            }
-        }
+        VERSIONED_FOLDERS.forEach(folder -> found.addAll(binsIn(folder, "*")));
+        found.addAll(binsIn("usr", "pgsql-*")); // the PostgreSQL project's RPM packages
         PLAIN_FOLDERS.forEach(plain -> found.add(root.resolve(plain)));
+        return found;
+    }
+
+    private List<Path> binsIn(String folder, String glob) {
+        var found = new ArrayList<Path>();
+        try (var installations = Files.newDirectoryStream(root.resolve(folder), glob)) {
+            installations.forEach(installation -> found.add(installation.resolve("bin")));
+        } catch (IOException e) {
+            return List.of(); // the folder does not exist or is not readable
+        }
         return found;
     }
 
@@ -193,13 +206,15 @@ public final class ServerSearch {
 
     private boolean hasPostgis(Path bin, String found) {
         String major = found.split("\\.", 2)[0];
-        return java.util.stream.Stream.of(
+        return Stream.of(
                         root.resolve("usr/share/postgresql/" + major),
                         root.resolve("usr/share/postgresql"),
                         root.resolve("usr/share/pgsql"),
                         bin.resolve("../share/postgresql"),
                         bin.resolve("../share/postgresql@" + major),
                         bin.resolve("../share/postgresql/" + major),
+                        // Homebrew links extensions into its prefix, not into the folder of the server.
+                        bin.resolve("../../../share/postgresql@" + major).normalize(),
                         bin.resolve("../share"))
                 .anyMatch(share -> Files.exists(share.resolve("extension/postgis.control")));
     }

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ServerSearchTest {
     @TempDir
@@ -76,6 +78,31 @@ class ServerSearchTest {
     void valkeyIsAcceptedAsRedis() throws IOException {
         program(root.resolve("usr/bin/valkey-server"));
         assertEquals("8.1.0", search().redis().orElseThrow().version());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "usr/bin, usr/share/pgsql",
+        "usr/pgsql-17/bin, usr/pgsql-17/share",
+        "opt/homebrew/opt/postgresql@17/bin, opt/homebrew/share/postgresql@17",
+        "usr/local/opt/postgresql@17/bin, usr/local/share/postgresql@17",
+        "Applications/Postgres.app/Contents/Versions/17/bin, Applications/Postgres.app/Contents/Versions/17/share/postgresql"
+    })
+    void findsPostgisOnFedoraAndMacos(String bin, String share) throws IOException {
+        program(root.resolve(bin).resolve("postgres"));
+        program(root.resolve(bin).resolve("initdb"));
+        var search = new ServerSearch(root, Map.of(), _ -> "postgres (PostgreSQL) 17.6");
+        assertTrue(search.newest().isEmpty());
+        program(root.resolve(share).resolve("extension/postgis.control"));
+        assertEquals(root.resolve(bin), search.newest().orElseThrow().bin());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"usr/bin/dnf, dnf install", "usr/bin/pacman, pacman -S", "opt/homebrew/bin/brew, brew install"})
+    void namesThePackageManagerOfTheSystem(String installer, String command) throws IOException {
+        program(root.resolve(installer));
+        search().findings().forEach(finding -> assertTrue(finding.mend().startsWith(command), finding::mend));
+        assertTrue(search().findings().getFirst().sentence().contains(ServerSearch.PG_BIN));
     }
 
     private ServerSearch search() {
