@@ -10,7 +10,6 @@ import datapunk.lake.bench.process.LakeProcess;
 import datapunk.lake.sample.RecordsFile;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.ServerSettings;
-import datapunk.lake.testkit.EmptySample;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,7 +73,6 @@ final class LiveBench extends ServerBench {
         }
         if (cpuOnly || !quick) {
             Path own = Files.createDirectory(folder.resolve("cpu"));
-            EmptySample.in(own.resolve("data"));
             try (var server = PrivatePostgres.start(own.resolve("postgres"), ServerSettings.forLake());
                     LakeProcess lake = start(own, server)) {
                 new PointCost(this, lake, server.pid(), cpuPoints).measure(own);

@@ -3,7 +3,6 @@ package datapunk.lake.bench;
 import datapunk.lake.bench.process.LakeProcess;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.ServerSettings;
-import datapunk.lake.testkit.EmptySample;
 import datapunk.lake.testkit.FileTree;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -89,7 +88,6 @@ abstract class ServerBench implements Callable<Integer> {
 
     /** Starts the lake on this database. Its heap is taken from the machine at once, not as far as it was needed. */
     final LakeProcess startWithWholeHeap(Path folder, String database) throws IOException, InterruptedException {
-        EmptySample.in(folder.resolve("data"));
         return start(folder, database, "-Xmx" + heap, "-Xms" + heap, "-XX:+AlwaysPreTouch");
     }
 

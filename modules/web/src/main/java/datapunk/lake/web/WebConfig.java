@@ -6,6 +6,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Configuration of the web module.
@@ -19,7 +20,7 @@ import java.util.Set;
  * @param maps folder of street maps, created when absent
  * @param uploadLimit largest upload, bytes
  * @param keepOriginals whether uploaded files stay after their import, unless the import says otherwise
- * @param sample the sample life as a zip, if there is one
+ * @param sample creates the sample archive if necessary, which blocks, and returns its path
  * @param version version of the lake, as shown to people
  */
 public record WebConfig(
@@ -32,7 +33,7 @@ public record WebConfig(
         Path maps,
         long uploadLimit,
         boolean keepOriginals,
-        Optional<Path> sample,
+        Optional<Supplier<Path>> sample,
         String version) {
 
     /** The account of everyone who shows the local key, and of everyone when the lake is open. */
@@ -69,7 +70,7 @@ public record WebConfig(
     /** Everything but the local key. */
     @Override
     public String toString() {
-        return "WebConfig[host=%s, port=%d, open=%s, uploads=%s, maps=%s, uploadLimit=%d, keepOriginals=%s, sample=%s, version=%s]"
-                .formatted(host, port, open, uploads, maps, uploadLimit, keepOriginals, sample, version);
+        return "WebConfig[host=%s, port=%d, open=%s, uploads=%s, maps=%s, uploadLimit=%d, keepOriginals=%s, version=%s]"
+                .formatted(host, port, open, uploads, maps, uploadLimit, keepOriginals, version);
     }
 }

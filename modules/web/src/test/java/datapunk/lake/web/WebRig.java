@@ -110,7 +110,7 @@ public final class WebRig implements AutoCloseable {
                 folder.resolve("maps"),
                 uploadLimit,
                 true,
-                Optional.of(folder.resolve("sample.zip")),
+                Optional.of(() -> folder.resolve("sample.zip")),
                 "0.1.0");
         answerCalls();
         web = new WebModule(vertx, bus, config);

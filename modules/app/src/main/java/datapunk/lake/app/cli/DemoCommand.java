@@ -8,7 +8,9 @@ import datapunk.lake.app.output.LedgerPrinter;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.run.RunningLake;
 import datapunk.lake.app.run.RunningProcess;
+import datapunk.lake.app.run.SampleFile;
 import datapunk.lake.app.run.StartMode;
+import datapunk.lake.app.run.StepPrinter;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -19,13 +21,13 @@ import picocli.CommandLine.Option;
 /** Starts the lake, imports the sample and shows the map. */
 @Command(
         name = "demo",
-        description = "Start the lake, import eleven years of a made-up person and serve the map.",
-        footer = "The sample is marked everywhere and goes away with one click, or with: lake undo ID")
+        description = "Start the server and import eleven years of sample data.",
+        footer = "Remove the sample data in the web interface, or with the undo command.")
 final class DemoCommand implements Callable<Integer> {
     @Mixin
     private GlobalOptions options = new GlobalOptions();
 
-    @Option(names = "--exit", description = "Stop again once the sample is imported.")
+    @Option(names = "--exit", description = "Stop after importing the sample data.")
     private boolean exit;
 
     private int code;
@@ -43,7 +45,9 @@ final class DemoCommand implements Callable<Integer> {
         try (var client = new LakeClient(runningProcess.url(), runningProcess.key())) {
             out.say("");
             JsonObject ledger = known(client).orElseGet(() -> {
-                out.say("Importing the sample: eleven years of a made-up person");
+                var sample = new SampleFile(options.config().data());
+                out.say("Importing eleven years of sample data");
+                new StepPrinter(out::say).run("sample archive generated", sample::get);
                 return new ImportRun(client, out, ImportRun.CONTINUES_AT_START).follow(LakeClient::startSample);
             });
             LedgerPrinter.print(out, ledger);

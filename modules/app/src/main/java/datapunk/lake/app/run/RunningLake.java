@@ -87,7 +87,6 @@ public final class RunningLake implements AutoCloseable {
             closeToOthers(config.data(), steps);
             FreePort.check(config);
             FreePort.warning(config).ifPresent(warning -> steps.print("  Notice: " + warning));
-            sample.createIfAbsent(steps);
             Backends backends = Backends.start(config, steps);
             closeables.push(backends);
             var backedUp = new BackedUpLake(
@@ -98,7 +97,7 @@ public final class RunningLake implements AutoCloseable {
             SchemaUpdate.run(config.backup(), backedUp, steps);
             config.databaseUrl()
                     .flatMap(_ -> DumpCheck.programs(backedUp.database(), false))
-                    .ifPresent(problem -> notice("No backup is possible. " + problem, steps));
+                    .ifPresent(problem -> notice("Backups are unavailable. " + problem, steps));
             Vertx vertx = Vertx.vertx(new VertxOptions().setPreferNativeTransport(true));
             closeables.push(() -> Futures.await(vertx.close()));
             Bus bus = Bus.of(vertx);
@@ -218,7 +217,7 @@ public final class RunningLake implements AutoCloseable {
                 config.data().resolve("maps"),
                 config.uploadBytes(),
                 config.keepOriginals(),
-                Optional.of(sample.path()),
+                Optional.of(sample::get),
                 version);
     }
 

@@ -1,5 +1,6 @@
 package datapunk.lake.app.run;
 
+import datapunk.lake.bus.Fault;
 import datapunk.lake.sample.SampleTakeout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -7,38 +8,36 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/** The Takeout of the sample life, written under the data folder when it is absent. */
-final class SampleFile {
-    private static final String NAME = "sample/eleven-years.zip";
-
+/** The sample Takeout archive in the data folder, generated on first use. */
+public final class SampleFile {
     private final Path path;
 
-    SampleFile(Path data) {
-        this.path = data.resolve(NAME);
+    /** The sample of this data folder. */
+    public SampleFile(Path data) {
+        this.path = data.resolve("sample/eleven-years.zip");
     }
 
-    /** Writes the file when it is absent. */
-    void createIfAbsent(StepPrinter steps) {
-        if (!Files.exists(path)) {
-            steps.run("eleven years of a made-up person written", () -> {
-                write();
-                return path;
-            });
-        }
-    }
-
-    private void write() {
+    /** Returns the path of the archive. Generating it takes several seconds. */
+    public synchronized Path get() {
         try {
-            Files.createDirectories(path.getParent());
-            Path fresh = Files.createTempFile(path.getParent(), "sample", ".new");
-            SampleTakeout.write(fresh);
-            Files.move(fresh, path, StandardCopyOption.ATOMIC_MOVE);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            if (!Files.exists(path)) {
+                write();
+            }
+            return path;
+        } catch (IOException | UncheckedIOException e) {
+            String code = String.valueOf(e.getMessage()).contains("No space left") ? "disk-full" : "sample-failed";
+            throw Fault.outside(code, "Cannot write the sample data to " + path + ": " + e.getMessage())
+                    .exception();
         }
     }
 
-    Path path() {
-        return path;
+    private void write() throws IOException {
+        Path partial = Files.createTempFile(Files.createDirectories(path.getParent()), "sample", ".new");
+        try {
+            SampleTakeout.write(partial);
+            Files.move(partial, path, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(partial);
+        }
     }
 }

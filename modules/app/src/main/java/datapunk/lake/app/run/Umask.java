@@ -43,7 +43,7 @@ final class Umask {
                 Logger.getLogger(Umask.class.getName())
                         .log(Level.FINE, () -> "event=umask before=" + Integer.toOctalString(before));
             } catch (Throwable e) {
-                throw new IllegalStateException("The C function umask failed.", e);
+                throw new IllegalStateException("Cannot set the umask.", e);
             }
         });
     }

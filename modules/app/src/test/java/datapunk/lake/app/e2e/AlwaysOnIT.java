@@ -9,7 +9,6 @@ import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.run.RunningLake;
 import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.app.run.StepPrinter;
-import datapunk.lake.testkit.EmptySample;
 import datapunk.lake.testkit.SelfSigned;
 import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;
@@ -52,7 +51,6 @@ class AlwaysOnIT {
                 lake.limit.key=2/100h
                 lake.limit.wrong=1/100h
                 """);
-        EmptySample.in(folder);
         var variables = Map.of(
                 "LAKE_DATA",
                 folder.toString(),

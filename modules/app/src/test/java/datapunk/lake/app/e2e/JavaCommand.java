@@ -3,7 +3,6 @@ package datapunk.lake.app.e2e;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import datapunk.lake.testkit.EmptySample;
 import datapunk.lake.testkit.TestHome;
 import datapunk.lake.testkit.TestServers;
 import java.io.File;
@@ -63,7 +62,7 @@ final class JavaCommand {
         run.environment()
                 .putAll(Map.of(
                         "LAKE_DATA",
-                        EmptySample.in(folder.resolve("data")).toString(),
+                        folder.resolve("data").toString(),
                         "LAKE_PORT",
                         "0",
                         "LAKE_DATABASE_URL",

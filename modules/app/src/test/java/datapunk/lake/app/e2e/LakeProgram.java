@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.run.RunningProcess;
-import datapunk.lake.testkit.EmptySample;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,7 +23,6 @@ final class LakeProgram implements AutoCloseable {
     private final Map<String, String> environment = new TreeMap<>();
     private final List<Process> started = new ArrayList<>();
     private List<String> launcher = List.of();
-    private boolean writesSample;
 
     /** On a data folder, with this database and without Redis. */
     LakeProgram(Path data, String databaseUrl) {
@@ -48,12 +46,6 @@ final class LakeProgram implements AutoCloseable {
         String script = Path.of("serve.sh").toAbsolutePath().toString();
         String run = "say() { echo \"lake: $*\"; }; . \"$0\"; most_crashes=" + mostCrashes + "; serve \"$@\"";
         launcher = List.of("sh", "-euc", run, script);
-        return this;
-    }
-
-    /** The same, but its first start writes the sample life, which takes seconds. */
-    LakeProgram writingItsSample() {
-        writesSample = true;
         return this;
     }
 
@@ -171,9 +163,6 @@ final class LakeProgram implements AutoCloseable {
     }
 
     private ProcessBuilder builder(String... words) {
-        if (!writesSample && words.length > 0 && List.of("up", "import").contains(words[0])) {
-            EmptySample.in(data);
-        }
         List<String> command = new ArrayList<>(launcher);
         command.addAll(JavaCommand.WORDS);
         command.addAll(List.of(words));

@@ -8,7 +8,6 @@ import datapunk.lake.app.run.RunningLake;
 import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.app.run.StepPrinter;
 import datapunk.lake.edge.EdgeConfig;
-import datapunk.lake.testkit.EmptySample;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;
@@ -52,7 +51,6 @@ final class LakeUnderTest implements AutoCloseable {
                 true,
                 new LakeConfig.Backup(data.resolve("backups"), 0, true),
                 "WARNING");
-        EmptySample.in(data);
         this.lake = RunningLake.start(config, "test", new StepPrinter(line -> {}));
         RunningProcess runningProcess = RunningProcess.of(data).orElseThrow();
         this.key = runningProcess.key();

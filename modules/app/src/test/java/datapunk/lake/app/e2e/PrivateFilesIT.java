@@ -34,9 +34,7 @@ class PrivateFilesIT {
         Path data = Files.createDirectory(folder.resolve("data"));
         Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwxr-xr-x"));
         try (var program = LakeProgram.withOwnServers(data);
-                var lake = program.writingItsSample()
-                        .withVariable("LAKE_CACHE_LOG", "hidden")
-                        .up()) {
+                var lake = program.withVariable("LAKE_CACHE_LOG", "hidden").up()) {
             Path records = Takeout.file(folder.resolve("records.json"), Takeout.records(0, 50));
             assertEquals(204, upload(lake, records));
             LakeUnderTest.awaitEnd(lake.client(), lake.client().startImport(List.of(records)));

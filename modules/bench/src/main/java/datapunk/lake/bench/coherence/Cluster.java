@@ -4,7 +4,6 @@ import datapunk.lake.bench.process.LakeProcess;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.PrivateRedis;
 import datapunk.lake.servers.ServerSettings;
-import datapunk.lake.testkit.EmptySample;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -77,7 +76,7 @@ final class Cluster implements AutoCloseable {
             LakeProcess process = LakeProcess.start(
                     settings.jar(),
                     settings.flags(),
-                    EmptySample.in(folder.resolve("lake-" + lake)),
+                    folder.resolve("lake-" + lake),
                     Map.of(
                             "LAKE_DATABASE_URL",
                             postgres.url(),

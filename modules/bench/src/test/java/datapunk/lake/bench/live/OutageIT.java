@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.bench.process.LakeProcess;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.ServerSettings;
-import datapunk.lake.testkit.EmptySample;
 import datapunk.lake.testkit.TestDatabase;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,7 +47,7 @@ class OutageIT {
         lake = LakeProcess.start(
                 Path.of(System.getProperty("lake.jar", "../app/target/lake.jar")),
                 FLAGS,
-                EmptySample.in(folder.resolve("data")),
+                folder.resolve("data"),
                 Map.of(
                         "LAKE_DATABASE_URL",
                         postgres.url(),

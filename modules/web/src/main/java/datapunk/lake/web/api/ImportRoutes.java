@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 /** Starts, lists, cancels and undoes imports. */
 public final class ImportRoutes {
@@ -40,7 +41,7 @@ public final class ImportRoutes {
     private final Bus bus;
     private final Uploads uploads;
     private final boolean keepOriginals;
-    private final Optional<Path> sample;
+    private final Optional<Supplier<Path>> sample;
     private final InstantSource clock;
 
     /**
@@ -49,7 +50,8 @@ public final class ImportRoutes {
      * @param keepOriginals whether uploaded files stay after an import that does not say otherwise
      * @param sample the sample life, if there is one
      */
-    public ImportRoutes(Bus bus, Uploads uploads, boolean keepOriginals, Optional<Path> sample, InstantSource clock) {
+    public ImportRoutes(
+            Bus bus, Uploads uploads, boolean keepOriginals, Optional<Supplier<Path>> sample, InstantSource clock) {
         this.bus = bus;
         this.uploads = uploads;
         this.keepOriginals = keepOriginals;
@@ -129,11 +131,13 @@ public final class ImportRoutes {
     }
 
     private void startSample(RoutingContext ctx) {
-        Path zip = sample.orElseThrow(() -> Fault.missing(
+        Supplier<Path> archive = sample.orElseThrow(() -> Fault.missing(
                         "sample-missing", "This lake was built without the sample life; import files of yours.")
                 .exception());
-        var files = List.of(new InputPath(zip, zip.getFileName().toString(), false));
-        sendStarted(ctx, start(new StartImport(Caller.of(ctx).owner(), files, true, true)));
+        sendStarted(ctx, ctx.vertx().executeBlocking(archive::get, false).compose(zip -> {
+            var files = List.of(new InputPath(zip, zip.getFileName().toString(), false));
+            return start(new StartImport(Caller.of(ctx).owner(), files, true, true));
+        }));
     }
 
     private void sendStarted(RoutingContext ctx, Future<ImportStarted> starting) {
