@@ -3,10 +3,10 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>datapunk.lake</groupId>
   <artifactId>lake-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.1.0</version>
   <packaging>pom</packaging>
   <name>Datapunk Lake</name>
-  <description>A private, instantly searchable history of your life from the exports and streams that hold it.</description>
+  <description>A self-hosted personal data lake: timeline, map, search and API for your exports and devices.</description>
 
   <modules>
     <module>modules/model</module>
@@ -29,6 +29,7 @@
     <module>modules/mqtt</module>
     <module>modules/pubsub</module>
     <module>modules/backup</module>
+    <module>modules/boot</module>
     <module>modules/app</module>
     <module>modules/bench</module>
   </modules>
@@ -333,6 +334,11 @@
       <dependency>
         <groupId>datapunk.lake</groupId>
         <artifactId>lake-pubsub</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>datapunk.lake</groupId>
+        <artifactId>lake-boot</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

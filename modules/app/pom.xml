@@ -4,13 +4,18 @@
   <parent>
     <groupId>datapunk.lake</groupId>
     <artifactId>lake-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lake-app</artifactId>
-  <description>The command line, the settings, start and stop of all modules, and the jar.</description>
+  <description>Command line, settings, start-up and shutdown, and the jar.</description>
 
   <dependencies>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
+      <artifactId>lake-boot</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>datapunk.lake</groupId>
       <artifactId>lake-web</artifactId>
@@ -215,7 +220,7 @@
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <manifestEntries>
-                    <Main-Class>datapunk.lake.app.Main</Main-Class>
+                    <Main-Class>datapunk.lake.boot.Boot</Main-Class>
                     <Multi-Release>true</Multi-Release>
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                     <Implementation-Title>Datapunk Lake</Implementation-Title>
@@ -229,4 +234,34 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- For ./lake release: writes target/bom.json. -->
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.3</version>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <configuration>
+                  <projectType>application</projectType>
+                  <outputFormat>json</outputFormat>
+                  <includeProvidedScope>false</includeProvidedScope>
+                  <skipAttach>true</skipAttach>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

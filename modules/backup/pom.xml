@@ -4,11 +4,11 @@
   <parent>
     <groupId>datapunk.lake</groupId>
     <artifactId>lake-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lake-backup</artifactId>
-  <description>Backups of a lake: made every night and before updates, listed, and restored.</description>
+  <description>Backup and restore, including nightly and pre-upgrade backups.</description>
 
   <dependencies>
     <dependency>

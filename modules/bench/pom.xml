@@ -4,11 +4,11 @@
   <parent>
     <groupId>datapunk.lake</groupId>
     <artifactId>lake-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lake-bench</artifactId>
-  <description>Benchmarks of the whole lake against plain PostgreSQL.</description>
+  <description>Benchmarks against plain PostgreSQL and other baselines; not shipped.</description>
 
   <dependencies>
     <dependency>

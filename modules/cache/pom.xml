@@ -4,11 +4,11 @@
   <parent>
     <groupId>datapunk.lake</groupId>
     <artifactId>lake-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lake-cache</artifactId>
-  <description>Answers in memory and in Redis, never older than promised.</description>
+  <description>Query result cache in memory and in Redis.</description>
 
   <dependencies>
     <dependency>

@@ -4,11 +4,11 @@
   <parent>
     <groupId>datapunk.lake</groupId>
     <artifactId>lake-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lake-edge</artifactId>
-  <description>Certificate, trusted proxies and rate limits of all listeners.</description>
+  <description>TLS certificate, trusted proxies and rate limits for all listeners.</description>
 
   <dependencies>
     <dependency>

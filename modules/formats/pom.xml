@@ -4,11 +4,11 @@
   <parent>
     <groupId>datapunk.lake</groupId>
     <artifactId>lake-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lake-formats</artifactId>
-  <description>Readers of other people's files: bytes in, records out.</description>
+  <description>Readers that parse files and device messages into records.</description>
 
   <dependencies>
     <dependency>

@@ -4,11 +4,11 @@
   <parent>
     <groupId>datapunk.lake</groupId>
     <artifactId>lake-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lake-geo</artifactId>
-  <description>Cells of the map, distances, and the country, region, town and time zone of a cell.</description>
+  <description>Map cells, distances, reverse geocoding and time zone lookup.</description>
 
   <dependencies>
     <dependency>

@@ -4,11 +4,11 @@
   <parent>
     <groupId>datapunk.lake</groupId>
     <artifactId>lake-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lake-ingest</artifactId>
-  <description>Imports: from a file to committed observations.</description>
+  <description>Import pipeline, from a file or message to committed records.</description>
 
   <dependencies>
     <dependency>

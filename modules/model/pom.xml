@@ -4,11 +4,11 @@
   <parent>
     <groupId>datapunk.lake</groupId>
     <artifactId>lake-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lake-model</artifactId>
-  <description>The nouns of the lake: fix, item, feed, shape.</description>
+  <description>Shared data types: point, measurement, item, feed and shape.</description>
 
   <dependencies>
     <dependency>

@@ -4,11 +4,11 @@
   <parent>
     <groupId>datapunk.lake</groupId>
     <artifactId>lake-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lake-monitor</artifactId>
-  <description>Health of all parts, and metrics for Prometheus.</description>
+  <description>Health checks and Prometheus metrics.</description>
 
   <dependencies>
     <dependency>

@@ -4,11 +4,11 @@
   <parent>
     <groupId>datapunk.lake</groupId>
     <artifactId>lake-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lake-mqtt</artifactId>
-  <description>MQTT: a broker for phones, and a client of another broker.</description>
+  <description>MQTT broker, and client for an external broker.</description>
 
   <dependencies>
     <dependency>

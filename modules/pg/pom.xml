@@ -4,11 +4,11 @@
   <parent>
     <groupId>datapunk.lake</groupId>
     <artifactId>lake-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lake-pg</artifactId>
-  <description>PostgreSQL for the store: binary COPY, SQL files, migrations, errors as faults.</description>
+  <description>PostgreSQL access: connection pools, binary COPY, migrations and error mapping.</description>
 
   <dependencies>
     <dependency>

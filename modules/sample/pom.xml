@@ -4,11 +4,11 @@
   <parent>
     <groupId>datapunk.lake</groupId>
     <artifactId>lake-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lake-sample</artifactId>
-  <description>The made-up person of the demo, always the same, and the files about them.</description>
+  <description>Deterministic generator of the sample data.</description>
 
   <dependencies>
     <dependency>

@@ -4,11 +4,11 @@
   <parent>
     <groupId>datapunk.lake</groupId>
     <artifactId>lake-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lake-servers</artifactId>
-  <description>A private PostgreSQL and Redis as child processes.</description>
+  <description>Managed PostgreSQL and Redis servers, run as child processes.</description>
 
   <dependencies>
     <dependency>

@@ -4,11 +4,11 @@
   <parent>
     <groupId>datapunk.lake</groupId>
     <artifactId>lake-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lake-simulator</artifactId>
-  <description>Replays requests through the cache and the warmer under a virtual clock; never shipped.</description>
+  <description>Replays requests through the cache under a virtual clock; not shipped.</description>
 
   <dependencies>
     <dependency>

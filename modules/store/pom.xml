@@ -4,11 +4,11 @@
   <parent>
     <groupId>datapunk.lake</groupId>
     <artifactId>lake-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lake-store</artifactId>
-  <description>Everything the lake keeps in PostgreSQL, and all of its SQL.</description>
+  <description>Database schema, writes and queries.</description>
 
   <dependencies>
     <dependency>

@@ -4,11 +4,11 @@
   <parent>
     <groupId>datapunk.lake</groupId>
     <artifactId>lake-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lake-testkit</artifactId>
-  <description>Real servers and real files for tests, and what ./lake test does.</description>
+  <description>Servers and fixtures for tests, and the test runner; not shipped.</description>
 
   <dependencies>
     <dependency>

@@ -4,11 +4,11 @@
   <parent>
     <groupId>datapunk.lake</groupId>
     <artifactId>lake-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lake-timeline</artifactId>
-  <description>Works out the stays and moves of a person from the fixes of their devices.</description>
+  <description>Derives stays, moves and places from location points.</description>
 
   <dependencies>
     <dependency>

@@ -4,9 +4,9 @@
   <parent>
     <groupId>datapunk.lake</groupId>
     <artifactId>lake-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lake-warming</artifactId>
-  <description>Learns which answers will be asked for next, and decides what to prefetch.</description>
+  <description>Predicts requests and decides what to prefetch.</description>
 </project>

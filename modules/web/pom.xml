@@ -4,11 +4,11 @@
   <parent>
     <groupId>datapunk.lake</groupId>
     <artifactId>lake-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lake-web</artifactId>
-  <description>HTTP, WebSocket, sign-in and the page.</description>
+  <description>HTTP API, WebSocket, authentication and the web interface.</description>
 
   <dependencies>
     <dependency>

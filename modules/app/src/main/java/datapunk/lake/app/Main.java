@@ -1,8 +1,8 @@
 package datapunk.lake.app;
 
-import datapunk.lake.app.cli.CommandErrorHandler;
-import datapunk.lake.app.cli.LakeCommand;
-import picocli.CommandLine;
+import datapunk.lake.app.cli.CommandRunner;
+import datapunk.lake.app.cli.options.Installation;
+import datapunk.lake.model.program.CommandName;
 
 /** The program. */
 public final class Main {
@@ -11,10 +11,11 @@ public final class Main {
     /** Runs a command and ends the process with its exit code. */
     public static void main(String[] args) {
         System.setProperty("vertx.logger-delegate-factory-class-name", "io.vertx.core.logging.JULLogDelegateFactory");
-        int code = new CommandLine(new LakeCommand())
-                .setExecutionExceptionHandler(new CommandErrorHandler())
-                .setUsageHelpAutoWidth(true)
-                .execute(args);
-        System.exit(code);
+        if (System.getProperty(CommandName.PROPERTY) == null) {
+            Installation.current()
+                    .standaloneCommand()
+                    .ifPresent(name -> System.setProperty(CommandName.PROPERTY, name));
+        }
+        System.exit(new CommandRunner().run(args));
     }
 }

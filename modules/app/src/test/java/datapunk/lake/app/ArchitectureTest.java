@@ -60,7 +60,7 @@ class ArchitectureTest {
                     "app",
                     Set.of(
                             "model", "bus", "formats", "geo", "store", "ingest", "cache", "monitor", "edge", "web",
-                            "servers", "sample", "pg", "backup", "mqtt", "pubsub")),
+                            "servers", "sample", "pg", "backup", "mqtt", "pubsub", "boot")),
             Map.entry("testkit", Set.of("servers")),
             Map.entry(
                     "bench",

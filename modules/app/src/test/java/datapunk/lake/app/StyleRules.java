@@ -47,7 +47,8 @@ final class StyleRules {
                     "testkit/TestHome.java", "stops every server at the end of the tests, whatever one of them does"));
 
     /** Packages and classes that may write to the terminal. */
-    private static final Set<String> MAY_PRINT = Set.of("/app/cli/", "/app/output/Terminal.java", "/lake/bench/");
+    private static final Set<String> MAY_PRINT =
+            Set.of("/lake/boot/", "/app/cli/", "/app/output/Terminal.java", "/lake/bench/");
 
     private StyleRules() {}
 

@@ -6,6 +6,7 @@ import datapunk.lake.app.config.ServerUrls;
 import datapunk.lake.backup.BackupFolder;
 import datapunk.lake.backup.dump.DumpCheck;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.model.program.CommandName;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.DatabaseAddress;
 import datapunk.lake.servers.ServerSearch;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Checks the programs that the lake needs, an external database, and whether a backup is possible. */
-@Command(name = "doctor", description = "Say what is missing on this machine and the command that mends it.")
+@Command(name = "doctor", description = "Check the required software and show how to install what is missing.")
 final class DoctorCommand implements Callable<Integer> {
     private static final String DATABASE = "postgresql";
     /** The lake works without Redis, so its absence is not an error. */
@@ -33,10 +34,7 @@ final class DoctorCommand implements Callable<Integer> {
     @Mixin
     private GlobalOptions options = new GlobalOptions();
 
-    @Option(
-            names = "--rebuild",
-            description =
-                    "Let the running lake compute again what it derives from your data, such as the counts of the map.")
+    @Option(names = "--rebuild", description = "Recompute all derived data of the running lake, such as the map index.")
     private boolean rebuild;
 
     @Override
@@ -45,13 +43,15 @@ final class DoctorCommand implements Callable<Integer> {
             try (var lake = options.requireRunning()) {
                 lake.rebuild();
             }
-            options.terminal().say("It has begun; `lake status` says when it is done. Nothing is missing meanwhile.");
+            options.terminal()
+                    .say("Rebuild started. Your data stays available. Check progress with: "
+                            + CommandName.with("status"));
             return 0;
         }
         LakeConfig config = options.config();
         ServerUrls.check(config, notice -> options.terminal().say("  Notice: " + notice));
         List<Finding> findings = new ArrayList<>();
-        findings.add(new Finding("Java", true, "Java " + Runtime.version() + " runs this.", ""));
+        findings.add(new Finding("Java", true, "Java " + Runtime.version() + ".", ""));
         for (Finding found : ServerSearch.ofThisMachine().findings()) {
             boolean database = found.what().equals(DATABASE);
             boolean given = (database ? config.databaseUrl() : config.redisUrl()).isPresent();
@@ -96,7 +96,7 @@ final class DoctorCommand implements Callable<Integer> {
 
     private static Finding redis() {
         return new Finding(
-                REDIS, true, "The server that lake.redis.url names is used; `lake status` says how it is.", "");
+                REDIS, true, "External server (lake.redis.url). Check it with: " + CommandName.with("status"), "");
     }
 
     private static Finding backups(LakeConfig config) {
@@ -105,7 +105,7 @@ final class DoctorCommand implements Callable<Integer> {
                 .map(url -> DumpCheck.programs(DatabaseAddress.parse(url), true))
                 .orElseGet(() -> DumpCheck.privatePrograms(config.data()))
                 .or(() -> new BackupFolder(folder).problem(config.data()))
-                .map(problem -> new Finding("backups", false, "No backup is possible. " + problem, ""))
+                .map(problem -> new Finding("backups", false, "Backups are unavailable. " + problem, ""))
                 .orElseGet(() -> new Finding("backups", true, "Backups can be written to " + folder + ".", ""));
     }
 
@@ -113,7 +113,7 @@ final class DoctorCommand implements Callable<Integer> {
         String mark = f.fit() ? "ok" : f.what().equals(REDIS) ? "absent" : "missing";
         options.terminal().say(String.format(Locale.ROOT, "  %-8s %s: %s", mark, f.what(), f.sentence()));
         if (!f.fit() && !f.mend().isEmpty()) {
-            options.terminal().say("             mend it with: " + f.mend());
+            options.terminal().say("             fix it with: " + f.mend());
         }
     }
 }

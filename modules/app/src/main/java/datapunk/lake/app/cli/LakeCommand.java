@@ -16,8 +16,7 @@ import picocli.CommandLine.ScopeType;
 /** The root command; all others are its subcommands. */
 @Command(
         name = "lake",
-        description =
-                "A private, instantly searchable history of your life, from the exports and streams that hold it.",
+        description = "Datapunk Lake turns your data exports and devices into one private timeline and map.",
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT,
         versionProvider = Version.class,
@@ -45,11 +44,13 @@ import picocli.CommandLine.ScopeType;
             BackupCommand.class,
             RestoreCommand.class,
             CacheCommand.class,
+            SettingsCommand.class,
+            DbCommand.class,
             DoctorCommand.class
         },
         footer = {
             "",
-            "LAKE_DATA moves the data folder, LAKE_PORT the port; config/lake.properties has all settings.",
-            "Exit codes: 0 done, 1 it could not be done or a file could not be read, 2 wrong use."
+            "LAKE_DATA sets the data folder and LAKE_PORT the port. The settings command lists all settings.",
+            "Exit codes: 0 success, 1 failure or unreadable file, 2 invalid usage."
         })
 public final class LakeCommand {}

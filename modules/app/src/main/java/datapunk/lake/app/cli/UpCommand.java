@@ -2,6 +2,7 @@ package datapunk.lake.app.cli;
 
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.client.MapLink;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.output.Terminal;
@@ -12,6 +13,7 @@ import datapunk.lake.app.run.ShutdownHook;
 import datapunk.lake.app.run.StartMode;
 import datapunk.lake.app.run.StepPrinter;
 import datapunk.lake.app.run.Version;
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.Locale;
@@ -24,7 +26,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Starts the lake and serves until it is stopped. */
-@Command(name = "up", description = "Start the lake and serve until Ctrl-C or `lake stop`.")
+@Command(name = "up", description = "Start the server. Stop it with Ctrl-C or the stop command.")
 final class UpCommand implements Callable<Integer> {
     private static final String STEP = "  %-42s %6.1f s";
     private static final int MAX_PORT = 65_535;
@@ -35,30 +37,26 @@ final class UpCommand implements Callable<Integer> {
     @Mixin
     private GlobalOptions options = new GlobalOptions();
 
-    @Option(names = "--open", description = "Ask for no token. Only on a loopback address.")
+    @Option(names = "--open", description = "Do not require authentication. Only allowed on a loopback address.")
     private boolean open;
 
     @Option(
             names = "--new-token",
-            description =
-                    "Make a new access token, for when the first is lost; the one before is no longer good, and every"
-                            + " browser has to sign in again.")
+            description = "Create a new access token. This revokes the old one and signs out all browsers.")
     private boolean newToken;
 
     @Option(
             names = "--join",
             description = {
-                "Serve beside the processes that run on the data folder, with their PostgreSQL and Redis, on the next free"
-                        + " port; start the lake when none runs."
+                "Add a server process to the running lake, on the next free port. It shares the lake's PostgreSQL and"
+                        + " Redis. Starts the lake if it is not running."
             })
     private boolean join;
 
-    @Option(
-            names = "--without-backup",
-            description = "If this version changes how the lake is stored, do so without a backup before.")
+    @Option(names = "--without-backup", description = "Skip the automatic backup before a database migration.")
     private boolean withoutBackup;
 
-    @Option(names = "--port", paramLabel = "N", description = "Listen on this port, whatever LAKE_PORT says.")
+    @Option(names = "--port", paramLabel = "N", description = "Listen on this port. Overrides LAKE_PORT.")
     private @Nullable Integer port;
 
     @Override
@@ -69,7 +67,7 @@ final class UpCommand implements Callable<Integer> {
         Integer only = port;
         if (only != null) {
             if (only < 0 || only > MAX_PORT) {
-                throw new CommandException("--port must lie between 0 and " + MAX_PORT + ", not " + only + ".");
+                throw new UsageException("Invalid port " + only + ". Use a number from 0 to " + MAX_PORT + ".");
             }
             config = config.onPort(only);
             startMode = join ? StartMode.JOINING_AT_PORT : StartMode.FIRST;
@@ -99,9 +97,10 @@ final class UpCommand implements Callable<Integer> {
         Optional<RunningProcess> running = RunningProcess.of(config.data());
         if (startMode == StartMode.FIRST && running.isPresent()) {
             RunningProcess p = running.get();
-            throw new CommandException("A lake already runs on " + config.data() + " (process " + p.pid()
-                    + "). Open it with: ./lake link. Stop it with: ./lake stop, or add a process to it with:"
-                    + " ./lake up --join");
+            throw new CommandException("A lake is already running on " + config.data() + " (process " + p.pid() + ")."
+                    + "\n  Open it:        " + CommandName.with("link")
+                    + "\n  Stop it:        " + CommandName.with("stop")
+                    + "\n  Add a process:  " + CommandName.with("up --join"));
         }
         Logs.toFiles(config.data(), config.logLevel(), running.isPresent() ? startMode : StartMode.FIRST);
         out.say((running.isPresent() ? "Joining the lake on " : "Starting Datapunk Lake on ") + config.data());
@@ -147,7 +146,7 @@ final class UpCommand implements Callable<Integer> {
         } else {
             boolean joined = lake.process().joined();
             options.terminal().say("");
-            options.terminal().say(joined ? "  Ctrl-C stops this process; the others serve on." : "  Ctrl-C stops it.");
+            options.terminal().say(joined ? "  Press Ctrl-C to stop this process only." : "  Press Ctrl-C to stop.");
         }
     }
 

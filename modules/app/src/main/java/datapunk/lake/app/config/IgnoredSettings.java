@@ -15,7 +15,14 @@ import java.util.stream.Stream;
 final class IgnoredSettings {
     /** Variables that are no setting, because the launcher, the tests or the search for servers read them. */
     private static final Set<String> OTHER_VARIABLES = Set.of(
-            "LAKE_CONFIG", "LAKE_HEAP", "LAKE_JAVA", "LAKE_JVM", "LAKE_PG_BIN", "LAKE_CHROMIUM", "LAKE_FIXTURES");
+            "LAKE_COMMAND",
+            "LAKE_CONFIG",
+            "LAKE_HEAP",
+            "LAKE_JAVA",
+            "LAKE_JVM",
+            "LAKE_PG_BIN",
+            "LAKE_CHROMIUM",
+            "LAKE_FIXTURES");
 
     private static final int MOST_TYPOS = 3;
 

@@ -66,7 +66,7 @@ public final class Settings {
         Map<String, String> values = new TreeMap<>();
         SettingsFile.read(file, notices).forEach((key, value) -> {
             if (!isKnown(key)) {
-                throw new ConfigException("There is no setting " + key + " (in " + file + "). Known are: "
+                throw new ConfigException("Unknown setting " + key + " in " + file + ". Valid settings: "
                         + String.join(", ", Setting.keys()) + ".");
             }
             values.put(key, SettingValues.unquoted(key + " (in " + file + ")", value));
@@ -114,7 +114,8 @@ public final class Settings {
                 name, text, base, Path.of(environment.getOrDefault("HOME", System.getProperty("user.home"))));
         Path literal = base.resolve(text).toAbsolutePath().normalize();
         if (!literal.equals(path) && Files.exists(literal)) {
-            notices.accept(name + " means " + path + ". What is in " + literal + " is not used; move it there.");
+            notices.accept(name + " expands to " + path + ". The contents of " + literal
+                    + " are not used. Move them to keep using them.");
         }
         return path;
     }
@@ -135,14 +136,14 @@ public final class Settings {
         for (Source source : sources) {
             if (dataOf(source, program).filter(named -> !named.equals(data)).isPresent()) {
                 notices.accept("lake.data in " + source.name() + " has no effect: the data folder is " + data
-                        + ", as LAKE_DATA, the main configuration file or the default says.");
+                        + ", set by LAKE_DATA, the main settings file or the default.");
             }
         }
         Path usual = program.resolve(Setting.DATA.defaultValue());
         boolean byFile = dataOf(sources.getFirst(), program).isEmpty();
         if (byFile && Files.notExists(data) && Files.isDirectory(usual.resolve("logs"))) {
-            notices.accept("lake.data names " + data + ", which does not exist yet. The lake in " + usual
-                    + " is not used; to keep it, stop the lake and move that folder there.");
+            notices.accept("lake.data is set to " + data + ", which does not exist yet. The lake in " + usual
+                    + " is not used. To keep it, stop the lake and move that folder there.");
         }
     }
 
@@ -173,7 +174,7 @@ public final class Settings {
         long value = Math.min(Long.parseLong(digits), Long.MAX_VALUE / unit) * unit;
         if (value < min || value > max) {
             throw new ConfigException(
-                    setting.key() + " must lie between " + min + " and " + max + ", not " + value + ".");
+                    setting.key() + " must be between " + min + " and " + max + ", not " + value + ".");
         }
         return value;
     }

@@ -32,7 +32,7 @@ final class SettingsFile {
         } catch (CharacterCodingException _) {
             throw new ConfigException(file + " is neither UTF-8 nor UTF-16. Save it as UTF-8.");
         } catch (IOException e) {
-            throw new ConfigException(file + " cannot be read: " + e.getMessage());
+            throw new ConfigException("Cannot read " + file + ": " + e.getMessage());
         }
     }
 
@@ -76,8 +76,8 @@ final class SettingsFile {
 
     private static Map.Entry<String, String> entry(String text, String place) throws IOException {
         if (withoutEscapes(text).contains("\\")) {
-            throw new ConfigException(text.split("[\\s=:]", 2)[0] + " (in " + place + ") has a single backslash,"
-                    + " which a properties file drops. Write paths with /, and a real backslash as \\\\.");
+            throw new ConfigException(text.split("[\\s=:]", 2)[0] + " (in " + place + ") contains a single backslash,"
+                    + " which properties files ignore. Use / in paths and \\\\ for a literal backslash.");
         }
         var properties = new Properties();
         properties.load(new StringReader(text));

@@ -1,6 +1,7 @@
 package datapunk.lake.app.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +32,7 @@ class HelpTest {
         Path file = folder.resolve("modules/app/help.txt");
         Files.createDirectories(file.getParent());
         Files.copy(FILE, file);
+        Files.copy(Path.of("checkout.sh"), file.resolveSibling("checkout.sh"));
         for (List<String> words : List.of(List.of("--help"), List.of("help"), List.<String>of())) {
             var command = new ProcessBuilder("/bin/sh", launcher.toString());
             command.command().addAll(words);
@@ -38,7 +40,7 @@ class HelpTest {
             command.environment().put("PATH", "/usr/bin:/bin");
             Process process = command.redirectErrorStream(true).start();
             String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertEquals(Files.readString(FILE), said);
+            assertTrue(said.startsWith(Files.readString(FILE) + "\nCommands in a source checkout:"), said);
             assertEquals(0, process.waitFor());
         }
     }

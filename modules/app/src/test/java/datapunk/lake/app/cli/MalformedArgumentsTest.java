@@ -36,10 +36,8 @@ class MalformedArgumentsTest {
             """)
     void aMalformedArgumentExitsWithTwo(String words, String message) {
         var errors = new StringWriter();
-        int code = new CommandLine(new LakeCommand())
-                .setExecutionExceptionHandler(new CommandErrorHandler())
-                .setErr(new PrintWriter(errors, true))
-                .execute(words.split(" "));
+        int code = new CommandRunner(new CommandLine(new LakeCommand()).setErr(new PrintWriter(errors, true)))
+                .run(words.split(" "));
         assertEquals(2, code, errors.toString());
         assertTrue(errors.toString().contains(message), errors.toString());
     }

@@ -48,8 +48,7 @@ final class ClientPrograms implements AutoCloseable {
         }
         command.addAll(arguments);
         var builder = new ProcessBuilder(command).redirectError(log(program).toFile());
-        builder.environment().keySet().removeIf(name -> name.startsWith("PG") || name.startsWith("LAKE_"));
-        builder.environment().putAll(environment());
+        connect(builder);
         try {
             Process process = builder.start();
             started.put(process, program);
@@ -57,6 +56,12 @@ final class ClientPrograms implements AutoCloseable {
         } catch (IOException e) {
             throw failure(program + " could not be run: " + e.getMessage());
         }
+    }
+
+    /** Makes a program connect to this database, whatever the environment of this process says. */
+    void connect(ProcessBuilder builder) throws IOException {
+        builder.environment().keySet().removeIf(name -> name.startsWith("PG") || name.startsWith("LAKE_"));
+        builder.environment().putAll(environment());
     }
 
     private Map<String, String> environment() throws IOException {

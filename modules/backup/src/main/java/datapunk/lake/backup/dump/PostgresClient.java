@@ -44,6 +44,22 @@ public final class PostgresClient {
         return new PostgresClient(find(Math.max(server, atLeast)), server, address);
     }
 
+    /** Runs a read-only {@code psql} on the terminal of this process and returns its exit code. */
+    public static int psql(DatabaseAddress address, List<String> arguments) throws IOException {
+        Path bin = ServerSearch.ofThisMachine()
+                .client(0)
+                .orElseThrow(() -> ClientPrograms.failure("psql was not found. Install the PostgreSQL client, or set "
+                        + ServerSearch.PG_BIN + " to its bin folder."))
+                .bin();
+        var builder = new ProcessBuilder(bin.resolve("psql").toString()).inheritIO();
+        builder.command().addAll(arguments);
+        try (var programs = new ClientPrograms(bin, address)) {
+            programs.connect(builder);
+            builder.environment().put("PGOPTIONS", "-c default_transaction_read_only=on");
+            return builder.start().onExit().join().exitValue();
+        }
+    }
+
     /** The programs of this major version or the next newer one. */
     public static ServerSearch.Client find(int major) {
         String named = System.getenv().getOrDefault(ServerSearch.PG_BIN, "");

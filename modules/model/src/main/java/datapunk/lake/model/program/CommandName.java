@@ -20,7 +20,7 @@ public final class CommandName {
     /** The command without directory names, which visitors who are not signed in must not see. */
     public static String withoutDirectories() {
         String command = typed();
-        if (command.startsWith("java -jar ")) {
+        if (command.contains(" -jar ")) {
             return "java -jar lake.jar";
         }
         return command.contains("/") ? "./lake" : command;

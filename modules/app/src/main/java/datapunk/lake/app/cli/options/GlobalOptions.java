@@ -5,6 +5,7 @@ import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.app.run.RunningProcess;
+import datapunk.lake.model.program.CommandName;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -15,18 +16,20 @@ import picocli.CommandLine.Option;
 public final class GlobalOptions {
     private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
 
-    @Option(
-            names = "--json",
-            description = "Answer in JSON on standard output; everything else goes to standard error.")
+    @Option(names = "--json", description = "Print the result as JSON. Other output goes to standard error.")
     public boolean json;
 
     /** The configuration. Settings that have no effect are reported on standard error, once each. */
     public LakeConfig config() {
-        return LakeConfig.read(System.getenv(), notice -> {
-            if (REPORTED.add(notice)) {
-                System.err.println("lake: " + notice);
-            }
-        });
+        LakeConfig config = LakeConfig.read(System.getenv(), GlobalOptions::report);
+        Installation.current().notices(config.data()).forEach(GlobalOptions::report);
+        return config;
+    }
+
+    private static void report(String notice) {
+        if (REPORTED.add(notice)) {
+            System.err.println("lake: " + notice);
+        }
     }
 
     /** Prints for people: to standard error when standard output is for a program. */
@@ -54,7 +57,7 @@ public final class GlobalOptions {
     public RunningProcess requireProcess() {
         return process()
                 .orElseThrow(() -> new CommandException(
-                        "No lake is running on " + config().data() + ". Start it with: ./lake up"));
+                        "No lake is running on " + config().data() + ". Start it with: " + CommandName.with("up")));
     }
 
     /** A client of the running lake; if there is none, an exception says how to start one. */

@@ -2,12 +2,14 @@ package datapunk.lake.app.cli.service;
 
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.cli.options.Installation;
 import datapunk.lake.app.client.MapLink;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.run.RunningLake;
 import datapunk.lake.app.run.ShutdownHook;
 import datapunk.lake.edge.Certificate;
+import datapunk.lake.model.program.CommandName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +24,8 @@ import picocli.CommandLine.Option;
 /** Writes the service, starts it, and waits until the lake answers. */
 @Command(
         name = "install",
-        description = "Start the lake now and at every boot, with the LAKE_ variables that are set now.",
-        footer = "Install again to change the variables.")
+        description = "Install and start a systemd service that uses the current LAKE_ variables.",
+        footer = "To change the variables, run this command again.")
 final class InstallCommand implements Callable<Integer> {
     private static final Duration START = Duration.ofMinutes(5);
 
@@ -33,20 +35,20 @@ final class InstallCommand implements Callable<Integer> {
     @Mixin
     private Systemd systemd = new Systemd();
 
-    @Option(names = "--print", description = "Only print the unit, and change nothing.")
+    @Option(names = "--print", description = "Print the unit file without installing it.")
     private boolean print;
 
     @Override
     public Integer call() throws IOException {
         LakeConfig config = options.config();
-        Path home = Path.of(System.getProperty("lake.home", "")).toAbsolutePath();
+        Installation installation = Installation.current();
         ServiceUnit unit = systemd.unit();
-        String text = unit.text(home, config.data());
+        String text = unit.text(installation, config.data());
         if (print) {
             System.out.print(text);
             return 0;
         }
-        check(home, config);
+        check(installation, config);
         boolean installed = unit.isInstalledFor(config.data());
         var environment = new HashMap<>(System.getenv());
         environment.put("LAKE_DATA", config.data().toString());
@@ -55,11 +57,11 @@ final class InstallCommand implements Callable<Integer> {
         Systemd.wake();
         if (installed) {
             systemd.order("stop");
-            options.terminal().say("The service is stopped until this command has succeeded.");
+            options.terminal().say("Stopped the existing service. It starts again when this command succeeds.");
         }
         if (options.process().isPresent()) {
             throw new CommandException(
-                    "A lake already runs on " + config.data() + ". Stop it with: ./lake stop, then install again.");
+                    "A lake is already running on " + config.data() + ". Stop it first: " + CommandName.with("stop"));
         }
         tryOut(config);
         unit.write(text, environment);
@@ -78,21 +80,23 @@ final class InstallCommand implements Callable<Integer> {
         return serves && systemd.startsAtBoot() ? 0 : 1;
     }
 
-    private static void check(Path home, LakeConfig config) throws IOException {
+    private static void check(Installation installation, LakeConfig config) throws IOException {
+        Path home = installation.home();
         if (!Systemd.isPresent()) {
-            throw new CommandException(
-                    "This machine does not run systemd, so nothing was installed. Let whatever starts"
-                            + " programs here (a container, OpenRC, @reboot in crontab -e) run: \""
-                            + home.resolve("lake") + "\" service run");
+            String start = installation.standaloneCommand().isPresent()
+                    ? "cd " + Installation.quoted(home) + " && " + CommandName.typed()
+                    : Installation.quoted(home.resolve("lake"));
+            throw new CommandException("This system does not use systemd, so no service was installed. Configure your"
+                    + " init system (launchd, OpenRC, @reboot in crontab) to run: " + start + " service run");
         }
-        if (!Files.isRegularFile(home.resolve("lake"))) {
-            throw new CommandException("The service needs the script of the lake; use: ./lake service install");
+        if (installation.standaloneJar().isEmpty() && !Files.isRegularFile(home.resolve("lake"))) {
+            throw new CommandException("Run this command with the lake launcher or with java -jar.");
         }
         Path folder = Files.exists(config.data()) ? config.data() : home;
         String owner = Files.getOwner(folder).getName();
         if (Systemd.isRoot() && !owner.equals("root") && owner.equals(System.getenv("SUDO_USER"))) {
             throw new CommandException(folder + " belongs to " + owner
-                    + ", and a service of root would lock that user out. Install without sudo.");
+                    + ", who would lose access if the service ran as root. Run this command without sudo.");
         }
         config.edge().tls().ifPresent(Certificate::new);
     }
@@ -100,7 +104,7 @@ final class InstallCommand implements Callable<Integer> {
     /** A start in the terminal shows wrong settings, and the token of a new lake, which must not reach the journal. */
     private void tryOut(LakeConfig config) {
         Terminal out = options.terminal();
-        out.say("Trying the lake on " + config.data());
+        out.say("Testing the configuration on " + config.data());
         try (RunningLake lake = ServiceCommand.start(config, out);
                 var _ = new ShutdownHook(lake::close)) {
             lake.token()

@@ -9,6 +9,7 @@ import datapunk.lake.app.run.ShutdownHook;
 import datapunk.lake.app.run.StartMode;
 import datapunk.lake.app.run.StepPrinter;
 import datapunk.lake.app.run.Version;
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Mixin;
 /** The commands about the service. */
 @Command(
         name = "service",
-        description = "Start the lake at every boot: install, uninstall, status.",
+        description = "Manage the systemd service that starts the lake at boot.",
         synopsisSubcommandLabel = "[COMMAND]",
         subcommands = InstallCommand.class)
 public final class ServiceCommand implements Callable<Integer> {
@@ -34,12 +35,12 @@ public final class ServiceCommand implements Callable<Integer> {
         return status(shared, new Systemd());
     }
 
-    @Command(name = "status", description = "Say whether the service is installed and serves; exit code 1 if not.")
+    @Command(name = "status", description = "Show the status of the service. Exits with 1 if it is not running.")
     int status(@Mixin GlobalOptions options, @Mixin Systemd systemd) throws IOException {
         return report(options, systemd) ? 0 : 1;
     }
 
-    @Command(name = "uninstall", description = "Stop the service and remove it. All data stays.")
+    @Command(name = "uninstall", description = "Stop and remove the service. Your data is kept.")
     void uninstall(@Mixin GlobalOptions options, @Mixin Systemd systemd) throws IOException {
         Path data = options.config().data();
         ServiceUnit unit = systemd.unit();
@@ -53,19 +54,22 @@ public final class ServiceCommand implements Callable<Integer> {
         options.terminal()
                 .say("The service " + unit.name()
                         + (installed
-                                ? " is stopped and removed. Your data stays in " + data + "."
+                                ? " was stopped and removed. Your data is still in " + data + "."
                                 : " is not installed."));
         if (options.json) {
             System.out.println(new JsonObject().put("removed", installed).encode());
         }
     }
 
-    @Command(name = "run", description = "What the service runs: like up, but builds nothing and prints no secret.")
+    @Command(
+            name = "run",
+            description =
+                    "Start the server for an init system. Unlike up, it never builds and prints no token or link.")
     void run(@Mixin GlobalOptions options) throws InterruptedException {
         Terminal out = options.terminal();
         try (RunningLake lake = start(options.config(), out);
                 var _ = new ShutdownHook(lake::close)) {
-            out.say("Serving at " + lake.process().address() + ". Sign in with: ./lake link");
+            out.say("Listening at " + lake.process().address() + ". Sign in with: " + CommandName.with("link"));
             new CountDownLatch(1).await();
         }
     }
@@ -86,13 +90,13 @@ public final class ServiceCommand implements Callable<Integer> {
                 .filter(_ -> state.equals("running"))
                 .map(process -> process.address().toString());
         out.say("The service " + unit.name() + " "
-                + url.map(address -> "serves at " + address).orElseGet(() -> words(state, systemd)));
+                + url.map(address -> "is running at " + address).orElseGet(() -> words(state, systemd)));
         if (installed) {
             String mend = Systemd.lingers() ? systemd.command("systemctl", "enable") : Systemd.lingerCommand();
-            out.say(atBoot ? "It starts at every boot." : "It does NOT start at boot until you run: " + mend);
+            out.say(atBoot ? "It starts at boot." : "It will not start at boot until you run: " + mend);
             out.say("  unit       " + unit.file());
             out.say("  variables  " + unit.settingsFile());
-            out.say("  messages   " + systemd.command("journalctl", "-u"));
+            out.say("  logs       " + systemd.command("journalctl", "-u"));
         }
         if (options.json) {
             System.out.println(new JsonObject()
@@ -110,11 +114,11 @@ public final class ServiceCommand implements Callable<Integer> {
         return switch (state) {
             case "absent" ->
                 Systemd.isPresent()
-                        ? "is not installed. Install it with: ./lake service install"
-                        : "is not installed, and this machine does not run systemd. See docs/always-on.md.";
+                        ? "is not installed. Install it with: " + CommandName.with("service install")
+                        : "is not installed, and this system does not use systemd.";
             case "running", "start" -> "is starting.";
             case "dead" -> "is stopped. Start it with: " + systemd.command("systemctl", "start");
-            default -> state.startsWith("stop") ? "is stopping." : "has failed; its messages say why.";
+            default -> state.startsWith("stop") ? "is stopping." : "has failed. See its logs for details.";
         };
     }
 }

@@ -21,7 +21,7 @@ final class Systemd {
     @Option(
             names = "--name",
             paramLabel = "NAME",
-            description = "Name of the service, if the machine has several lakes. Default: datapunk-lake.")
+            description = "Service name, for running several lakes on one machine. Default: datapunk-lake.")
     private String name = "datapunk-lake";
 
     private static String uid() {
@@ -67,9 +67,8 @@ final class Systemd {
                 () -> systemctl("show", "--property=Version").ok())) {
             throw new CommandException(
                     isRoot()
-                            ? "systemd does not answer; see: systemctl status"
-                            : "No systemd runs for your user. Start it with: " + lingerCommand()
-                                    + ", then install again.");
+                            ? "systemd is not responding. Check it with: systemctl status"
+                            : "systemd is not running for your user. Run this, then try again: " + lingerCommand());
         }
     }
 
@@ -111,7 +110,7 @@ final class Systemd {
 
     private static void require(Shell.Result result) {
         if (!result.ok()) {
-            throw new CommandException("systemd says: " + result.output());
+            throw new CommandException("systemctl failed: " + result.output());
         }
     }
 

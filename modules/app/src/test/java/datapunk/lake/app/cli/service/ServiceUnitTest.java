@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import datapunk.lake.app.cli.options.CommandException;
+import datapunk.lake.app.cli.options.Installation;
 import datapunk.lake.servers.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,13 +23,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ServiceUnitTest {
     private static final Path HOME = Path.of("/srv/my \"lake\" 100%");
     private static final Path DATA = HOME.resolve("data");
+    private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
 
     @TempDir
     Path folder;
 
     private ServiceUnit written(boolean system, Map<String, String> environment) throws IOException {
         var unit = new ServiceUnit("lake", system, folder.resolve("my config"));
-        unit.write(unit.text(HOME, DATA), environment);
+        unit.write(unit.text(new Installation(HOME, Optional.empty(), JAVA, Map.of()), DATA), environment);
         return unit;
     }
 
@@ -37,6 +40,19 @@ class ServiceUnitTest {
         assumeTrue(Shell.run("systemd-analyze", "--version").ok(), "no systemd is installed");
         Shell.Result verified = Shell.run(
                 "systemd-analyze", "verify", "" + written(system, Map.of()).file());
+        assertTrue(verified.ok() && !verified.output().contains("lake.service"), verified::output);
+    }
+
+    @Test
+    void theStandaloneJarIsNamedByItsFullPath() throws IOException {
+        var unit = new ServiceUnit("lake", false, folder);
+        var installation = new Installation(HOME, Optional.of(HOME.resolve("$old/../$new/lake.jar")), JAVA, Map.of());
+        String text = unit.text(installation, DATA);
+        assertTrue(text.contains("ExecStart=\"" + JAVA + "\" "), text);
+        assertTrue(text.contains(" -jar \"/srv/my \\\"lake\\\" 100%%/$$new/lake.jar\" service run\n"), text);
+        assumeTrue(Shell.run("systemd-analyze", "--version").ok(), "no systemd is installed");
+        unit.write(text, Map.of());
+        Shell.Result verified = Shell.run("systemd-analyze", "verify", "" + unit.file());
         assertTrue(verified.ok() && !verified.output().contains("lake.service"), verified::output);
     }
 
@@ -69,8 +85,11 @@ class ServiceUnitTest {
     @Test
     void atBootNothingIsBuilt() throws IOException {
         Path launcher = Files.copy(Path.of("../../lake"), folder.resolve("lake"));
+        Files.copy(
+                Path.of("checkout.sh"),
+                Files.createDirectories(folder.resolve("modules/app")).resolve("checkout.sh"));
         assertEquals(
-                new Shell.Result(1, "lake: the program is not built yet; build it with: ./lake build"),
+                new Shell.Result(1, "lake: the jar has not been built yet. Run: " + launcher + " build"),
                 Shell.run("sh", "" + launcher, "service", "run"));
     }
 }

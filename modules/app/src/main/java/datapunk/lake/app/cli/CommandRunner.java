@@ -1,0 +1,84 @@
+package datapunk.lake.app.cli;
+
+import datapunk.lake.app.cli.options.UsageException;
+import datapunk.lake.app.output.TextFormat;
+import datapunk.lake.model.program.CommandName;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Runs a command line. Errors go to standard error and, with {@code --json}, also to standard output as JSON. */
+public final class CommandRunner {
+    private final CommandLine root;
+
+    /** A runner that prints to the streams of the process. */
+    public CommandRunner() {
+        this(new CommandLine(new LakeCommand()));
+    }
+
+    CommandRunner(CommandLine root) {
+        this.root = root;
+    }
+
+    /** Returns the exit code. */
+    public int run(String... args) {
+        boolean json = Stream.of(args).takeWhile(arg -> !arg.equals("--")).anyMatch("--json"::equals);
+        root.setUsageHelpAutoWidth(true)
+                .setParameterExceptionHandler((error, _) -> fail(usageError(error), ExitCode.USAGE, json))
+                .setExecutionExceptionHandler((error, _, _) -> fail(
+                        ErrorMessages.of(error),
+                        error instanceof UsageException ? ExitCode.USAGE : ExitCode.SOFTWARE,
+                        json));
+        if (args.length == 0 || args[0].equals("help")) {
+            return help(
+                    Stream.of(args).skip(1).filter(arg -> !arg.startsWith("-")).toList(), json);
+        }
+        return root.execute(args);
+    }
+
+    private int help(List<String> names, boolean json) {
+        CommandLine command = root;
+        for (String name : names) {
+            CommandLine next = command.getSubcommands().get(name);
+            if (next == null) {
+                return fail(usageError(new UnmatchedArgumentException(command, List.of(name))), ExitCode.USAGE, json);
+            }
+            command = next;
+        }
+        command.usage(root.getOut());
+        return ExitCode.OK;
+    }
+
+    private static String usageError(ParameterException error) {
+        CommandLine command = error.getCommandLine();
+        String help = command.getCommandSpec().qualifiedName().replaceFirst("^lake ?", "") + " --help";
+        String message = error instanceof UnmatchedArgumentException unmatched
+                        && !unmatched.getUnmatched().isEmpty()
+                ? unknown(unmatched)
+                : String.valueOf(error.getMessage());
+        return message + "\nFor usage, run: " + CommandName.with(help.strip());
+    }
+
+    private static String unknown(UnmatchedArgumentException error) {
+        String word = error.getUnmatched().getFirst();
+        if (!error.isUnknownOption() && error.getCommandLine().getSubcommands().isEmpty()) {
+            return "Unexpected argument \"" + word + "\".";
+        }
+        List<String> similar = error.getSuggestions();
+        return (error.isUnknownOption() ? "Unknown option \"" : "Unknown command \"") + word + "\"."
+                + (similar.isEmpty() ? "" : " Did you mean " + String.join(" or ", similar) + "?");
+    }
+
+    private int fail(String message, int exitCode, boolean json) {
+        ("lake: " + message).lines().map(TextFormat::printable).forEach(root.getErr()::println);
+        if (json) {
+            var error = new JsonObject().put("error", message).put("exitCode", exitCode);
+            root.getOut().println(error.encode());
+        }
+        return exitCode;
+    }
+}
