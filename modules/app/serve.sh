@@ -1,6 +1,7 @@
 # Runs a process of the lake and starts it again when it crashes; read by ./lake, whose functions it uses.
 
 data=${data:-$LAKE_DATA}
+self=${self:-./lake}
 most_crashes=5
 within_seconds=600
 
@@ -12,7 +13,7 @@ reason() { # what the exit code of a crash says
   case "$1" in
     3) echo "it ran out of memory" ;; # -XX:+ExitOnOutOfMemoryError
     137) echo "it was killed, perhaps because the machine ran out of memory" ;;
-    *) echo "Java ended with code $1" ;;
+    *) echo "Java exited with code $1" ;;
   esac
 }
 
@@ -54,12 +55,12 @@ serve() { # serve COMMAND…: returns how it ended
     done
     crashes=$recent
     if [ "$count" -ge "$most_crashes" ]; then
-      say "the lake crashed $count times within $((within_seconds / 60)) minutes and is not started again." \
-        "The last time $(reason "$code"). The end of $data/logs/lake.0.log may say more." \
-        "To give it more memory: LAKE_HEAP=512m ./lake up. Its database runs on until: ./lake stop"
+      say "the server crashed $count times within $((within_seconds / 60)) minutes and will not be restarted." \
+        "Last crash: $(reason "$code"). See $data/logs/lake.0.log for details." \
+        "To give it more memory, set LAKE_HEAP=512m. To stop its database, run: $self stop"
       return "$code"
     fi
-    say "the lake crashed: $(reason "$code"). Starting it again; ./lake stop ends it."
+    say "the server crashed: $(reason "$code"). Restarting it. To stop it, run: $self stop"
     for word in "$@"; do # a new token was made by the first start
       shift
       [ "$word" = --new-token ] || set -- "$@" "$word"

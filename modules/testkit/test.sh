@@ -2,23 +2,24 @@
 
 usage() {
   cat <<'EOF'
-./lake test                  the tests of all modules and of the page, Error Prone, NullAway, formatting, linters
-./lake test --all            the same, and the tests tagged "slow"; some of those need micromamba
-./lake test --lint           only the linters (see tools/lint/README.md)
-./lake test --fast           only tests that need no server, no browser and no network; compiles without the checks
-./lake test --changed        only modules with changes that upstream does not have, and the modules that use them
-./lake test --fast --changed both
-./lake test -Dtest=ArcTest    other words go to Maven: here one test class
+Usage: ./lake test [OPTION]...
+Run the tests of all modules and of the web interface, the documentation check, NullAway and the linters.
 
-A test class that needs a server, a browser or the network has a name that ends in IT; --fast runs the classes named
-…Test and …Properties. At the end stand the times, what failed and why, and how many tests passed. All that Maven said is
-in target/test.log.
+  --all           Also run the tests tagged "slow". Some of them need micromamba.
+  --fast          Only run tests that need no server, browser or network. Skips the static checks.
+  --changed       Only test modules that differ from upstream, and the modules that depend on them.
+  --lint          Only run the linters.
+  --coverage      Write a JaCoCo report to target/coverage/index.html. Can be combined with the options above.
+  -Dtest=ArcTest  Run one test class. Other arguments are passed to Maven too.
+
+Test classes that need a server, a browser or the network end in IT. --fast runs those that end in Test or Properties.
+The full Maven output is in target/test.log.
 EOF
 }
 
 changed_modules() { # those with a file that differs from upstream; a file outside the modules counts for what reads it
   base=$(git merge-base HEAD '@{upstream}' 2>/dev/null || git merge-base HEAD origin/HEAD 2>/dev/null \
-    || git merge-base HEAD main 2>/dev/null) || die "--changed needs Git and a branch to compare with: an upstream, or main"
+    || git merge-base HEAD main 2>/dev/null) || die "--changed needs Git and an upstream or main branch to compare with"
   { git diff --name-only "$base" && git ls-files --others --exclude-standard; } | while IFS=/ read -r top module _; do
     case "$top" in
       modules) echo "$module" ;;
@@ -44,22 +45,38 @@ with_users() { # the modules given, and those whose pom names one of them, and s
   echo "$*"
 }
 
-want_headless_browser() { # Chromium without its windows needs half the CPU time; where it cannot be had, the whole one does
-  if have chromium-headless-shell || [ -n "${LAKE_CHROMIUM:-}" ]; then return 0; fi
-  refresh
-  if [ "$(id -u)" = 0 ] && apt-get install --simulate chromium-headless-shell >/dev/null 2>&1; then
-    want chromium-headless-shell
-  else
-    want_browser
-  fi
-}
-
 use_newer_postgres() { # for the tests of a newer pg_restore, which are skipped without it
   [ -z "${LAKE_TEST_NEWER_PG_BIN:-}" ] || return 0
   have micromamba || { say "micromamba is missing, so the tests with PostgreSQL 18 are skipped" && return 0; }
   [ -x target/postgresql-18/bin/pg_restore ] \
     || micromamba create -q -y -p "$home/target/postgresql-18" -c conda-forge postgresql=18 >&2
   export LAKE_TEST_NEWER_PG_BIN="$home/target/postgresql-18/bin"
+}
+
+use_release() { # for the tests of the archive and of the Compose file, which are skipped without them
+  LAKE_TEST_RELEASE=$(sh "$home/lake" release)
+  export LAKE_TEST_RELEASE
+  have micromamba || { say "micromamba is missing, so the test of the Compose file is skipped" && return 0; }
+  [ -d target/compose ] || micromamba create -q -y -p "$home/target/compose" -c conda-forge docker-compose >&2
+  LAKE_TEST_COMPOSE=$(find "$home/target/compose" -type f -name docker-compose | head -n 1)
+  export LAKE_TEST_COMPOSE
+}
+
+use_jacoco() {
+  jacoco=$home/target/jacoco
+  rm -rf "$jacoco" target/coverage
+  for tool in agent:runtime cli:nodeps; do
+    maven -q -N dependency:copy -DoutputDirectory="$jacoco" "-Dartifact=org.jacoco:org.jacoco.${tool%:*}:0.8.16:jar:${tool#*:}"
+    mv "$jacoco"/org.jacoco.*.jar "$jacoco/${tool%:*}.jar"
+  done
+}
+
+report_coverage() {
+  set --
+  for module in modules/*; do set -- "$@" --classfiles "$module/target/classes/datapunk" --sourcefiles "$module/src/main/java"; done
+  "$JAVA_HOME/bin/java" -jar "$jacoco/cli.jar" report "$jacoco/all.exec" "$@" --quiet --name "Datapunk Lake" \
+    --html target/coverage --csv target/coverage/jacoco.csv
+  say "coverage report: $home/target/coverage/index.html"
 }
 
 forget_unchecked() { # Maven would not compile again what a quick build compiled without Error Prone and NullAway
@@ -77,7 +94,7 @@ patterns() { # of the test classes in some folders: patterns "FOLDER…" "ENDING
 }
 
 run_maven() { # shows a line for each test class; the rest is in the log
-  say "building and testing; all that Maven says is in target/test.log"
+  say "building and testing; the full output is in target/test.log"
   maven -T 2 --fail-at-end -Dmaven.test.failure.ignore=true -Dsurefire.failIfNoSpecifiedTests=false "$@" 2>&1 \
     | tee target/test.log \
     | sed -un -e 's/^\[INFO\] Tests run.* elapsed: \(.*\) s -- in datapunk\.lake\./  \1 s /p' \
@@ -90,6 +107,7 @@ classpaths="dependency:build-classpath -Dmdep.outputFile=target/test.classpath" 
 fast=
 all=
 lint_only=
+coverage=
 changed=
 for word in "$@"; do
   shift
@@ -99,6 +117,7 @@ for word in "$@"; do
     --lint) lint_only=yes ;;
     --all) all=yes && set -- "$@" -Dlake.test.excluded=none ;;
     --changed) changed=yes ;;
+    --coverage) coverage=yes ;;
     *) set -- "$@" "$word" ;;
   esac
 done
@@ -107,28 +126,26 @@ if [ -n "$changed" ]; then
   # shellcheck disable=SC2046
   changed=$(with_users $(changed_modules))
   [ -n "$changed" ] || { say "nothing has changed" && exit; }
-  say "testing what changed and what uses it: $changed"
+  say "testing changed modules and their dependents: $changed"
 fi
-want_build_tools
 [ -n "$fast" ] || have shellcheck || want shellcheck
 if [ -z "$fast$lint_only" ]; then
   want_servers
   want_headless_browser
-  want_mosquitto
+  have mosquitto || [ -x /usr/sbin/mosquitto ] || want mosquitto
+  have mosquitto_pub || want mosquitto-clients
   have pgbouncer || [ -x /usr/sbin/pgbouncer ] || want pgbouncer
 fi
-install
-use_java
-mkdir -p target
+use_build_tools
 if [ -n "$lint_only" ]; then
-  use_node
   sh webroot/build.sh packages
   # shellcheck disable=SC2086
   maven -q -Dfast -Dweb.skip=true test-compile $classpaths
   exec sh tools/lint/lint.sh
 fi
 rm -rf modules/*/target/surefire-reports
-[ -z "$all" ] || use_newer_postgres
+[ -z "$all" ] || { use_newer_postgres; use_release; }
+[ -z "$coverage" ] || { use_jacoco; set -- "$@" "-Dlake.test.args=-javaagent:$jacoco/agent.jar=destfile=$jacoco/all.exec,includes=datapunk.*"; }
 
 folders=datapunk/lake
 # shellcheck disable=SC2086
@@ -144,9 +161,8 @@ MAVEN_OPTS="$MAVEN_OPTS -XX:TieredStopAtLevel=1" # most of it is over before a b
 if [ -n "$fast" ]; then
   LAKE_TEST_DATABASE=none LAKE_TEST_REDIS=none run_maven -Dfast -Dweb.skip=true "$@" test
 else
-  use_node
   say "checking the formatting"
-  maven -T 2 -Pformat spotless:check -q || unformatted="formatting: mend it with: mvn -Pformat spotless:apply"
+  maven -T 2 -Pformat spotless:check -q || unformatted="formatting: fix it with: mvn -Pformat spotless:apply"
   forget_unchecked
   # One PostgreSQL for all test classes. If this run is killed, the next one finds by the name that nobody needs it.
   LAKE_TEST_HOME=$(mktemp -d "/tmp/lake-test-$$-XXXXXX")
@@ -158,6 +174,7 @@ else
   say "running the linters"
   sh tools/lint/lint.sh || unlinted="linters: run them alone with: ./lake test --lint"
 fi
+[ -z "$coverage" ] || report_coverage
 result=0
 "$JAVA_HOME/bin/java" modules/testkit/src/main/java/datapunk/lake/testkit/report/TestSummary.java . ${unformatted:+"$unformatted"} \
   ${unlinted:+"$unlinted"} || result=$?

@@ -41,7 +41,7 @@ error_prone() {
 }
 
 failed=
-if select_files '^modules/[^/]+/src/(main|test)/java/.*\.java$'; then
+if select_files '^(modules/[^/]+/src/(main|test)/java|tools)/.*\.java$'; then
   error_prone || failed="$failed Error-Prone"
 fi
 if select_files '\.(ts|js|mjs|svelte)$'; then

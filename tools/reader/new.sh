@@ -4,11 +4,11 @@ name=${1:-}
 case "$name" in
   -h | --help | '')
     echo "Usage: ./lake gen reader NAME"
-    echo "Writes a reader for a new format that compiles, with a sample file and a test."
+    echo "Generate a compilable reader for a new format, with a sample file and a test."
     echo "NAME is the name of the format in lower case, such as fitbit-sleep."
     [ -n "$name" ] && exit 0 || exit 2
     ;;
-  *[!a-z0-9-]* | -* | *- | [0-9]*) die "a format is named in lower case letters, digits and dashes, such as fitbit-sleep" ;;
+  *[!a-z0-9-]* | -* | *- | [0-9]*) die "invalid format name. Use lower-case letters, digits and hyphens, such as fitbit-sleep" ;;
 esac
 
 formats=$home/modules/formats/src
@@ -16,7 +16,7 @@ package=$(printf %s "$name" | tr -d -)
 class=$(printf %s "$name" | awk -F- '{ for (i = 1; i <= NF; i++) printf "%s%s", toupper(substr($i, 1, 1)), substr($i, 2) }')Reader
 code=$formats/main/java/datapunk/lake/formats/$package
 tests=$formats/test/java/datapunk/lake/formats/$package
-[ ! -e "$code" ] || die "there is a package $package already: $code"
+[ ! -e "$code" ] || die "the package $package already exists: $code"
 mkdir -p "$code" "$tests"
 
 fill() { # a template into a file
@@ -30,5 +30,5 @@ fill test.txt "$tests/${class}Test.java"
 fill sample.txt "$formats/test/resources/samples/$name.json"
 echo "datapunk.lake.formats.$package.$class" >>"$formats/main/resources/META-INF/services/datapunk.lake.formats.FormatReader"
 echo
-echo "Next: put a small file of the format into the sample, and let the reader read it."
-echo "docs/adding-a-format.md shows how. ./lake test --fast tells what is missing."
+echo "Next: replace the sample with a small real file, and implement the reader."
+echo "See docs/adding-a-format.md. ./lake test --fast reports what is still missing."

@@ -1,0 +1,155 @@
+# shellcheck shell=sh disable=SC2154
+# The part of ./lake that only a source checkout has. Runs a developer command, or builds the jar and returns.
+
+developer_help() {
+  cat <<'EOF'
+
+Commands in a source checkout:
+  build    Build the jar. Other commands do this when a source file is newer.
+  test     Run the tests and linters.
+  dev      Run with sample data, and reload when a source file changes.
+  docs     Build or check the generated documentation and diagrams.
+  bench    Run benchmarks.
+  gen      Generate the skeleton of a file reader.
+  release  Build the release archive.
+EOF
+}
+
+want_build_tools() {
+  want_java jdk
+  have mvn || want maven
+  if ! have node || ! have npm; then want nodejs npm; fi
+}
+
+want_servers() { # for tests and benchmarks, which start before there is a jar to ask
+  have apt-get || return 0
+  [ -n "${LAKE_PG_BIN:-}" ] || debian_has_postgis || want_postgis
+  if can_install && ! have redis-server && ! have valkey-server; then want redis-server; fi
+}
+
+want_browser() {
+  have chromium || [ -n "${LAKE_CHROMIUM:-}" ] || want chromium
+}
+
+want_headless_browser() { # needs half the CPU time of the full Chromium, which is the fallback
+  if have chromium-headless-shell || [ -n "${LAKE_CHROMIUM:-}" ]; then return 0; fi
+  refresh
+  if can_install && apt-get install --simulate chromium-headless-shell >/dev/null 2>&1; then
+    want chromium-headless-shell
+  else
+    want_browser
+  fi
+}
+
+use_node() { # Debian 12 has Node.js 18
+  [ "$(node --version 2>/dev/null | sed 's/^v\([0-9]*\).*/\1/')" -lt 20 ] || return 0
+  tools=$home/target/node
+  [ -x "$tools/node_modules/node/bin/node" ] || {
+    say "the installed Node.js is older than 20; downloading a newer one with npm"
+    npm install --silent --no-audit --no-fund --prefix "$tools" node@22 >&2 || die "npm could not download Node.js 22"
+  }
+  PATH=$tools/node_modules/node/bin:$PATH
+  export PATH
+}
+
+use_build_tools() { # installs them, and everything else that is wanted
+  want_build_tools
+  install
+  use_java
+  use_node
+  mkdir -p "$home/target"
+  # Without these options, Maven's own libraries print warnings on Java 25.
+  export MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS:-}"
+}
+
+maven() {
+  mvn -B -ntp -Dstyle.color=never "$@"
+}
+
+package() { # package MODULE [MAVEN_ARGUMENT…]: builds a module and its dependencies, with progress
+  module=$1
+  shift
+  log=$home/target/build.log
+  begun=$(date +%s)
+  (cd "$home" && exec mvn -B -ntp -Dstyle.color=never -Dfast -DskipTests -Dmaven.test.skip -pl "$module" -am package "$@" \
+    >"$log" 2>&1) &
+  maven=$!
+  trap 'kill "$maven" 2>/dev/null; exit 130' INT TERM
+  while kill -0 "$maven" 2>/dev/null; do
+    if [ -t 2 ]; then
+      step=$(sed -n 's/^\[INFO\] Building .*\[\([0-9]*\)\/\([0-9]*\)\]$/\1 of \2/p' "$log" 2>/dev/null | tail -n 1)
+      printf '\rlake: module %s, %s s ' "${step:-1}" "$(($(date +%s) - begun))" >&2
+    fi
+    sleep 1
+  done
+  [ ! -t 2 ] || printf '\r\033[K' >&2
+  trap - INT TERM
+  wait "$maven" || {
+    grep '^\[ERROR\]' "$log" | head -n 20 >&2
+    die "the build failed. The full output is in $log"
+  }
+}
+
+changed_since() { # changed_since FILE PATH…: whether a source file under the paths is newer than the file
+  since=$1
+  shift
+  [ -n "$(find "$@" \( -name target -o -name node_modules -o -name dist -o -name test \) -prune \
+    -o -type f ! -name '*.md' -newer "$since" -print 2>/dev/null | head -n 1)" ]
+}
+
+built() {
+  [ -f "$jar" ] && ! changed_since "$jar" "$home/pom.xml" "$home/modules" "$home/webroot"
+}
+
+# shellcheck disable=SC2120
+build() { # build [MAVEN_ARGUMENT…]
+  say "building the jar (the first build takes a few minutes)"
+  # A running server keeps reading the old file.
+  [ ! -f "$jar" ] || { cp -p "$jar" "$jar.new" && mv "$jar.new" "$jar"; }
+  package modules/app "$@"
+  touch "$jar"
+  say "built in $(($(date +%s) - begun)) s"
+}
+
+ensure_jar() {
+  if built; then
+    want_java jdk
+    install
+    use_java
+  else
+    use_build_tools
+    build
+  fi
+}
+
+script=
+case "$* " in
+  "--help ") cat "$lib/help.txt" && developer_help && exit ;; # needs neither Java nor a build
+  "help build " | "build --help " | "build -h ") developer_help && exit ;;
+  "help test " | "help dev " | "help docs " | "help bench " | "help gen " | "help release ") exec sh "$0" "$2" --help ;;
+  "build "*)
+    ensure_jar
+    exit
+    ;;
+  "test "*) script=modules/testkit/test.sh ;;
+  "bench "*) script=modules/bench/bench.sh ;;
+  "dev "*) script=tools/dev/dev.sh ;;
+  "docs "*) script=tools/docs/docs.sh ;;
+  "release "*) script=tools/release/archive.sh ;;
+  "gen reader "* | "gen --help ") script=tools/reader/new.sh && { [ "$2" = --help ] || shift; } ;;
+  "gen "*) say "usage: $self gen reader NAME" && exit 2 ;;
+  "service run ") # nothing is installed or built at boot
+    [ -f "$jar" ] || die "the jar has not been built yet. Run: $self build"
+    use_java
+    ;;
+  "stop "* | "service status "* | "service uninstall "*) # an outdated jar can do these too
+    if [ -f "$jar" ]; then use_java; else ensure_jar; fi
+    ;;
+  *) ensure_jar ;;
+esac
+if [ -n "$script" ]; then
+  shift
+  # shellcheck source=/dev/null
+  . "$home/$script"
+  exit
+fi

@@ -1,0 +1,22 @@
+# shellcheck shell=sh disable=SC2154
+# ./lake bench; sourced by the launcher, whose functions and variables it uses.
+
+want_servers
+[ "${1:-}" != web ] || want_browser
+use_build_tools
+built || build
+package modules/bench
+traces=$home/modules/bench/target/traces/simulator.jar # contains public traces for eviction policies
+case " $* " in
+  *" --quick "*) ;;
+  " cache "*)
+    if [ ! -f "$traces" ]; then
+      say "downloading public traces (96 MB, once)"
+      (cd "$home" && maven -q -Ptraces -pl modules/bench dependency:copy@traces >"$home/target/traces.log" 2>&1) \
+        || say "the traces could not be downloaded; only synthetic traces are replayed"
+    fi
+    ;;
+esac
+exec "$JAVA_HOME/bin/java" -XX:+UseSerialGC -Xmx768m --enable-native-access=ALL-UNNAMED \
+  -Dlake.jar="$jar" -Dlake.flags="$(flags)" -Dlake.traces="$traces" -Dlake.webroot="$home/webroot" \
+  -cp "$home/modules/bench/target/bench.jar" datapunk.lake.bench.Main "$@"

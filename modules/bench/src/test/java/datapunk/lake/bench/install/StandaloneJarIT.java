@@ -1,0 +1,89 @@
+package datapunk.lake.bench.install;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The jar alone, outside the checkout, run by an ordinary user. */
+@Timeout(600)
+class StandaloneJarIT {
+    private static final String LAKE = "java -jar lake.jar ";
+
+    @TempDir
+    Path home;
+
+    @BeforeEach
+    void copyTheJar() throws IOException {
+        Files.copy(Path.of(System.getProperty("lake.jar", "../app/target/lake.jar")), home.resolve("lake.jar"));
+    }
+
+    private static void assertContains(String expected, String output) {
+        assertTrue(output.contains(expected), output);
+        assertFalse(output.contains("./lake") || output.contains("config/lake.properties"), output);
+    }
+
+    @Test
+    void importsTheSampleAndServesItWithTheCommandOfItsServiceUnit() throws Exception {
+        try (var shell = new UserShell(home)) {
+            assertContains(LAKE + "up", shell.run(1, LAKE + "link"));
+            assertContains("Your access token", shell.run(0, LAKE + "demo --exit"));
+            shell.run(0, LAKE + "settings | sed 's/^#lake.backup.keep=5/lake.backup.keep=0/' > data/lake.properties");
+
+            String unit = shell.run(0, "java -Xmx300m -jar lake.jar service install --print");
+            assertContains("WorkingDirectory=" + home.toRealPath() + "/\n", unit);
+            String start = unit.replaceFirst("(?s).*\nExecStart=([^\n]*).*", "$1");
+            assertContains("-Xmx300m", start);
+            assertContains("lake.jar link", shell.start(start, "Sign in with"));
+
+            assertContains("Great Buddha", shell.run(0, LAKE + "day 2019-10-27"));
+            assertContains("postgis", shell.run(0, LAKE + "db -- -Atc 'select extname from pg_extension'"));
+            assertContains("read-only", shell.run(1, LAKE + "db -- -c 'delete from block'"));
+            assertContains(
+                    "set LAKE_DATA=" + home.toRealPath().resolve("data"),
+                    shell.run(1, "mkdir other && cd other && java -jar ../lake.jar link"));
+            assertContains("Stopped", shell.run(0, LAKE + "stop"));
+        }
+    }
+
+    @Test
+    void aFirstStartGeneratesNoSampleAndHintsNameTheJar() throws Exception {
+        try (var shell = new UserShell(home)) {
+            String started = shell.start(LAKE + "up", "Ctrl-C");
+            assertContains("Your access token", started);
+            assertFalse(Files.exists(home.resolve("data/sample")));
+            assertContains(LAKE + "stop", shell.run(1, LAKE + "up"));
+            assertContains(LAKE + "import", shell.run(0, LAKE + "imports"));
+            assertContains(LAKE + "devices add", shell.run(0, LAKE + "devices"));
+            assertContains("-Xmx", shell.run(0, "LAKE_HEAP=1g " + LAKE + "status"));
+            assertContains("Commands:", shell.run(0, LAKE));
+            shell.run(0, LAKE + "stop");
+        }
+    }
+
+    @Test
+    void anOldJavaIsToldWhichVersionIsNeeded() throws Exception {
+        Path installed = Path.of("/usr/lib/jvm");
+        assumeTrue(Files.isDirectory(installed));
+        Optional<Path> old;
+        try (Stream<Path> folders = Files.list(installed)) {
+            old = folders.filter(folder -> folder.getFileName().toString().matches("java-(8|11|17|21)-.*"))
+                    .map(folder -> folder.resolve("bin/java"))
+                    .filter(Files::isExecutable)
+                    .findAny();
+        }
+        assumeTrue(old.isPresent(), "no old Java is installed");
+        try (var shell = new UserShell(home)) {
+            assertContains("Datapunk Lake needs Java 25 or newer.", shell.run(1, old.get() + " -jar lake.jar up"));
+        }
+    }
+}
