@@ -24,16 +24,15 @@ final class FormatsPage {
         var page = new StringBuilder("""
                 # Formats
 
-                What the lake reads, and where people get it. `DocsTest` draws this page from the readers. The name
-                of a file never matters: the lake looks at its first bytes. Archives (zip, tar, gzip) are opened,
-                also within each other. Whatever nobody reads is kept as a document and read again when a reader
-                for it comes.
+                The formats that the lake imports, and where to get them. This page is generated from the readers.
+                Formats are detected by content, never by file name. Archives (zip, tar, gzip) are opened, including
+                nested ones. Unrecognised files are stored as documents and can be re-read once a reader exists.
                 """);
         if (!speeds.isEmpty()) {
             page.append("""
 
-                    **Speed** is how many records one core reads in a second, and in brackets how that compares with
-                    the plain parser of the format on the same bytes. `./lake bench formats` measures it.
+                    **Speed** is records per second on one core. The figure in brackets is that speed relative to a
+                    plain parser of the format on the same bytes. Measure it with `./lake bench formats`.
                     """);
         }
         readers.stream()
@@ -46,16 +45,16 @@ final class FormatsPage {
         FormatDescription description = reader.description();
         Speed speed = speeds.get(reader.format());
         return "\n## " + description.title() + "\n\n"
-                + MarkdownText.item("**Where:** " + description.origin())
-                + MarkdownText.item("**Read:** " + description.read())
-                + (description.unread().isEmpty() ? "" : MarkdownText.item("**Left out:** " + description.unread()))
+                + MarkdownText.item("**Source:** " + description.origin())
+                + MarkdownText.item("**Imported:** " + description.read())
+                + (description.unread().isEmpty() ? "" : MarkdownText.item("**Not imported:** " + description.unread()))
                 + (speed == null
                         ? ""
                         : MarkdownText.item(String.format(
                                 Locale.ROOT,
-                                "**Speed:** %,d records a second (%.1f ×)",
+                                "**Speed:** %,d records per second (%.1f×)",
                                 speed.recordsPerSecond(),
                                 speed.ratio())))
-                + MarkdownText.item("Name in the ledger: `" + reader.format() + "`");
+                + MarkdownText.item("**Name in import reports:** `" + reader.format() + "`");
     }
 }

@@ -1,6 +1,7 @@
 package datapunk.lake.backup;
 
 import datapunk.lake.backup.Manifest.Reason;
+import datapunk.lake.model.program.CommandName;
 import datapunk.lake.servers.FolderLock;
 import datapunk.lake.store.schema.LakeContents;
 import java.io.IOException;
@@ -82,12 +83,12 @@ public record BackupFolder(Path path) {
         Path given = Path.of(name).toAbsolutePath().normalize();
         Path folder = Files.exists(given) ? given : path.resolve(name);
         if (!Files.exists(folder)) {
-            throw new BackupException(
-                    "There is no backup " + name + ". See them all with: ./lake backup --list, or name a folder.");
+            throw new BackupException("Backup " + name + " not found. Specify a folder, or list backups with: "
+                    + CommandName.with("backup --list"));
         }
         if (folder.toString().endsWith(UNFINISHED)) {
-            throw new BackupException(folder + " was not finished and cannot be restored. Take another backup;"
-                    + " ./lake backup --list names them.");
+            throw new BackupException(folder + " is incomplete and cannot be restored. Choose another backup from: "
+                    + CommandName.with("backup --list"));
         }
         if (!Files.exists(folder.resolve(Manifest.NAME))) {
             List<Backup> inside = new BackupFolder(folder).list();
@@ -101,7 +102,7 @@ public record BackupFolder(Path path) {
             throw new BackupException(
                     inside.isEmpty()
                             ? folder + " is not a backup: it has no " + Manifest.NAME + "."
-                            : folder + " holds " + inside.size() + " backups. Name one of them; the newest is "
+                            : folder + " contains " + inside.size() + " backups. Specify one of them. The newest is "
                                     + inside.getFirst().folder());
         }
         return new Backup(folder, Manifest.read(folder));
@@ -114,11 +115,11 @@ public record BackupFolder(Path path) {
 
     private Optional<String> problem() {
         if (!Files.isDirectory(path)) {
-            return Optional.of("There is no folder " + path + ". Connect its disk, or create it.");
+            return Optional.of("The folder " + path + " does not exist. Connect its disk, or create it.");
         }
         return Files.isWritable(path)
                 ? Optional.empty()
-                : Optional.of("Nothing can be written into " + path + ". Look who owns it, or take another folder.");
+                : Optional.of(path + " is not writable. Check its owner, or use another folder.");
     }
 
     /**
@@ -132,7 +133,7 @@ public record BackupFolder(Path path) {
         }
         FolderLock lock = FolderLock.tryAcquire(path)
                 .orElseThrow(() -> new BackupException(
-                        "Another process is writing a backup into " + path + "; wait until it has finished."));
+                        "Another process is writing a backup to " + path + ". Wait for it to finish."));
         for (Path left : folders(name -> name.endsWith(UNFINISHED))) {
             DurableFiles.delete(left);
         }

@@ -25,7 +25,7 @@ final class BackupReport {
      * @param problem why the last one could not be made
      */
     static Report of(List<Backup> backups, String plan, Optional<String> problem, ZoneId zone) {
-        String state = backups.isEmpty() ? "There is no backup yet." : existing(backups, zone);
+        String state = backups.isEmpty() ? "No backups yet." : existing(backups, zone);
         return new Report(
                 "backups",
                 problem.isPresent() ? Status.DEGRADED : Status.UP,
@@ -37,7 +37,7 @@ final class BackupReport {
         Instant last = backups.getFirst().manifest().made();
         return String.format(
                 Locale.ROOT,
-                "%d %s with %,.0f MB, the last of %s.",
+                "%d %s (%,.0f MB), the latest from %s.",
                 backups.size(),
                 backups.size() == 1 ? "backup" : "backups",
                 Math.ceil(bytes(backups) / MEGABYTE),

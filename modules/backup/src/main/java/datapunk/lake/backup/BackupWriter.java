@@ -5,6 +5,7 @@ import datapunk.lake.backup.Manifest.Reason;
 import datapunk.lake.backup.dump.DumpScope;
 import datapunk.lake.backup.dump.PostgresClient;
 import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.model.program.CommandName;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.store.schema.LakeContents;
@@ -89,8 +90,8 @@ public final class BackupWriter {
 
     private BackupException failed(IOException e) {
         return new BackupException(
-                "The backup could not be written into " + folder.path() + ": " + e.getMessage()
-                        + ". Look whether the disk is full or read-only, or take another folder.",
+                "Cannot write the backup to " + folder.path() + ": " + e.getMessage()
+                        + ". Check whether the disk is full or read-only, or use another folder.",
                 e);
     }
 
@@ -105,8 +106,8 @@ public final class BackupWriter {
             space.require((long) (databaseBytes * SHARE) + copiedBytes(originals), "a backup");
             int postgres = connection.getMetaData().getDatabaseMajorVersion();
             DumpScope scope = DumpScope.find(connection)
-                    .orElseThrow(() -> new BackupException(
-                            "There is no lake in " + lake.database() + " yet. Start it once with: ./lake up"));
+                    .orElseThrow(() -> new BackupException("There is no lake in " + lake.database()
+                            + " yet. Start it once with: " + CommandName.with("up")));
             PostgresClient.of(connection, lake.database(), 0)
                     .dump(
                             target.resolve(Backup.DATABASE),
@@ -114,7 +115,7 @@ public final class BackupWriter {
                             value(connection, "select pg_export_snapshot()"),
                             () -> {
                                 space.look();
-                                progress.at("writing the database", DurableFiles.size(target.resolve(Backup.DATABASE)));
+                                progress.at("dumping the database", DurableFiles.size(target.resolve(Backup.DATABASE)));
                             });
             takeOriginals(originals, space);
             return new Manifest(

@@ -31,8 +31,8 @@ final class DatabaseSwap implements AutoCloseable {
 
     private static FolderLock lock(Path data) {
         return FolderLock.tryAcquire(work(data))
-                .orElseThrow(() -> new BackupException("A backup is being restored into " + data
-                        + " by another process; wait until it has finished."));
+                .orElseThrow(() -> new BackupException(
+                        "Another process is restoring a backup into " + data + ". Wait for it to finish."));
     }
 
     /** Exists while a restoration is going on. */

@@ -35,9 +35,9 @@ record FreeSpace(Path folder, long reserve) {
     void require(long bytes, String what) {
         long free = free();
         if (free - reserve < bytes) {
-            throw new NoSpaceException("There is no room for " + what + " in " + folder + ": it needs about "
+            throw new NoSpaceException("Not enough space for " + what + " in " + folder + ": it needs about "
                     + size(bytes) + (reserve > 0 ? ", and " + size(reserve) + " must stay free for the lake" : "")
-                    + ", but only " + size(free) + " are free. Make room there, or take another disk.");
+                    + ", but only " + size(free) + " is free. Free up space, or use another disk.");
         }
     }
 

@@ -3,6 +3,7 @@ package datapunk.lake.backup;
 import datapunk.lake.backup.dump.DumpContents;
 import datapunk.lake.backup.dump.DumpScope;
 import datapunk.lake.backup.dump.PostgresClient;
+import datapunk.lake.model.program.CommandName;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.DatabaseAddress;
 import datapunk.lake.servers.PrivatePostgres;
@@ -71,8 +72,8 @@ public final class LakeRestore {
 
     private static BackupException failed(Path data, IOException e) {
         return new BackupException(
-                "A backup could not be restored into " + data + ": " + e.getMessage()
-                        + ". Look whether the disk is full or read-only, then try again.",
+                "Cannot restore the backup into " + data + ": " + e.getMessage()
+                        + ". Check whether the disk is full or read-only, then try again.",
                 e);
     }
 
@@ -103,9 +104,8 @@ public final class LakeRestore {
 
     private void requireUnused() {
         if (PrivatePostgres.isUsed(DatabaseSwap.current(data))) {
-            throw new BackupException(
-                    "The database in " + data + " is in use. Stop the lake with ./lake stop, wait for a"
-                            + " backup that is being written, and try again.");
+            throw new BackupException("The database in " + data + " is in use. Stop the lake ("
+                    + CommandName.with("stop") + "), wait for any running backup to finish, and try again.");
         }
     }
 
@@ -120,9 +120,9 @@ public final class LakeRestore {
         if (before) {
             PrivatePostgres.stopOrphanIn(current);
             if (!Files.getFileStore(current).equals(Files.getFileStore(fresh))) {
-                throw new BackupException(
-                        current + " is a disk of its own and cannot be moved aside. Restore into another"
-                                + " data folder with LAKE_DATA.");
+                throw new BackupException(current
+                        + " is a mount point and cannot be moved aside. Set LAKE_DATA to restore into another data"
+                        + " folder.");
             }
         }
         swap.exchange(fresh, aside);
@@ -149,10 +149,9 @@ public final class LakeRestore {
     public Restored intoDatabase(Backup backup, DatabaseAddress database) {
         try (Connection connection = new Database(database).openChecked()) {
             if (!LakeContents.read(connection).tables().isEmpty()) {
-                throw new BackupException(
-                        "The database " + database + " is not empty, and a backup never replaces what is"
-                                + " in a database of yours. Create a new one with PostGIS, name it in lake.database.url, and try"
-                                + " again.");
+                throw new BackupException("The database " + database
+                        + " is not empty, and a restore never overwrites an external database. Create a new one with"
+                        + " PostGIS, set it in lake.database.url, and try again.");
             }
             connection.rollback();
             check(backup);
@@ -166,17 +165,17 @@ public final class LakeRestore {
     }
 
     private void check(Backup backup) throws IOException {
-        progress.at("checking the backup", 0);
+        progress.at("verifying the backup", 0);
         List<String> unknown = new ArrayList<>(backup.manifest().contents().migrations());
         unknown.removeAll(Schema.MIGRATIONS);
         if (!unknown.isEmpty()) {
             throw new BackupException("This backup was made by a newer version of the lake ("
-                    + backup.manifest().version() + "). Nothing has been changed. Update the lake, then restore it.");
+                    + backup.manifest().version() + "). Nothing was changed. Update the lake, then restore it.");
         }
         Optional<Path> damage = backup.damage();
         if (damage.isPresent()) {
             throw new BackupException("This backup is damaged: " + damage.get()
-                    + " is not as it was written. Restore another one; ./lake backup --list names them.");
+                    + " failed verification. Choose another backup from: " + CommandName.with("backup --list"));
         }
     }
 
@@ -195,8 +194,9 @@ public final class LakeRestore {
                     jobs,
                     () -> progress.at("restoring the database", size(connection)));
             if (!LakeContents.read(connection).equals(expected(manifest.contents(), dump))) {
-                throw new BackupException("The restored database does not hold what the backup says, so it is not used."
-                        + " Restore another backup; ./lake backup --list names them.");
+                throw new BackupException(
+                        "The restored database does not match the backup's manifest and was not used. Choose another"
+                                + " backup from: " + CommandName.with("backup --list"));
             }
             progress.at("preparing the database", 0);
             Schema.prepare(database);

@@ -45,7 +45,7 @@ public record Manifest(
     static final int FORMAT = 2;
 
     private static final String ABOUT =
-            "A backup of Datapunk Lake. Restore it with: ./lake restore FOLDER (the one that this file is in)";
+            "A Datapunk Lake backup. To restore it, pass this folder to the restore command.";
 
     public Manifest {
         files = Map.copyOf(files);
@@ -138,7 +138,7 @@ public record Manifest(
         if (format > FORMAT) {
             throw new BackupException("This backup was made by a newer version of the lake (" + json.getValue("version")
                     + "): it has format " + format + ", and this version reads formats up to " + FORMAT
-                    + ". Nothing has been changed. Update the lake, then restore it.");
+                    + ". Nothing was changed. Update the lake, then restore it.");
         }
         return new Manifest(
                 Instant.parse(json.getString("made")),

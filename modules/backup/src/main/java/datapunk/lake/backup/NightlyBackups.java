@@ -79,12 +79,12 @@ final class NightlyBackups implements Runnable {
     private void report() {
         reported = System.nanoTime();
         String plan = elsewhere
-                ? "Another process of this lake makes them."
+                ? "Another process of this lake makes the backups."
                 : config.keep() == 0
-                        ? "None are made at night, because lake.backup.keep is 0."
-                        : "The next one is made at night, if something has changed.";
+                        ? "Nightly backups are off (lake.backup.keep is 0)."
+                        : "The next backup runs at night if data has changed.";
         Optional<String> obstacle =
-                programProblem.or(() -> folder.problem(lake.data())).map(why -> "No backup is possible. " + why);
+                programProblem.or(() -> folder.problem(lake.data())).map(why -> "Cannot create backups. " + why);
         if (config.keep() == 0 || elsewhere) {
             plan += obstacle.map(why -> " " + why).orElse("");
             obstacle = Optional.empty();

@@ -103,10 +103,10 @@ class BackupFolderTest {
         assertEquals(good, folder.find(path.toString()).folder(), "the only one in the folder");
         Path unfinished = Files.createDirectory(path.resolve("lake-1.unfinished"));
         assertEquals(List.of("lake-0"), names());
-        refused("was not finished", unfinished.toString());
-        refused("There is no backup lake-7", "lake-7");
+        refused("is incomplete", unfinished.toString());
+        refused("Backup lake-7 not found", "lake-7");
         Path second = backup("lake-2", 2, Reason.NIGHT);
-        refused("the newest is " + second, path.toString());
+        refused("The newest is " + second, path.toString());
         refused("is not a backup", Files.createDirectory(path.resolve("photos")).toString());
 
         assertEquals(Optional.empty(), folder.find("lake-0").damage());

@@ -93,7 +93,7 @@ class DatabaseSwapTest {
     void noLakeStartsWhileABackupIsRestored() throws IOException {
         try (var swap = DatabaseSwap.begin(data)) {
             var error = assertThrows(BackupException.class, () -> DatabaseSwap.settle(data));
-            assertTrue(error.getMessage().contains("is being restored"), error::getMessage);
+            assertTrue(error.getMessage().contains("is restoring a backup"), error::getMessage);
             assertTrue(Files.exists(swap.work()));
         }
         settles("old");

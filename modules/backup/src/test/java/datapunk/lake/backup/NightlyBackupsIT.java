@@ -86,13 +86,13 @@ class NightlyBackupsIT {
         Path here = data.resolve("backups");
         Path elsewhere = data.resolve("other-machine");
         try (var first = new Process(here)) {
-            first.await(report -> report.detail().startsWith("1 backup with"));
+            first.await(report -> report.detail().startsWith("1 backup ("));
             try (var second = new Process(elsewhere)) {
-                second.await(report -> report.detail().contains("Another process of this lake makes them."));
+                second.await(report -> report.detail().contains("Another process of this lake makes the backups."));
                 assertEquals(1, in(here).size());
                 assertEquals(List.of(), in(elsewhere));
                 first.close();
-                second.await(report -> report.detail().startsWith("1 backup with"));
+                second.await(report -> report.detail().startsWith("1 backup ("));
             }
         }
         Backup backup = in(here).getFirst();
@@ -110,7 +110,7 @@ class NightlyBackupsIT {
         execute("delete from block");
         execute("insert into locality values (1, '', '', '', '', '', '')");
         try (var changed = new Process(here)) {
-            changed.await(report -> report.detail().startsWith("2 backups with"));
+            changed.await(report -> report.detail().startsWith("2 backups ("));
         }
     }
 
@@ -127,7 +127,7 @@ class NightlyBackupsIT {
         assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=2m", "lake-test", disk.toString()), "no right to mount");
         try (var process = new Process(disk)) {
             Report report = process.await(r -> r.status() == Status.DEGRADED);
-            assertTrue(report.detail().contains("There is no room for a backup in " + disk), report::detail);
+            assertTrue(report.detail().contains("Not enough space for a backup in " + disk), report::detail);
             assertEquals(List.of(), in(disk));
         } finally {
             run("umount", "-l", disk.toString());
@@ -139,7 +139,7 @@ class NightlyBackupsIT {
         Path folder = elsewhere.resolve("usb/lake");
         try (var process = new Process(folder)) {
             Report report = process.await(r -> r.status() == Status.DEGRADED);
-            assertTrue(report.detail().contains("There is no folder " + folder), report::detail);
+            assertTrue(report.detail().contains("The folder " + folder + " does not exist"), report::detail);
             assertTrue(Files.notExists(folder));
         }
     }

@@ -177,7 +177,7 @@ class SharedDatabaseIT {
 
     private static void assertNewer(RuntimeException refusal) {
         String said = String.valueOf(refusal.getMessage());
-        assertTrue(said.contains("newer version") && said.contains("Nothing has been changed"), said);
+        assertTrue(said.contains("newer version") && said.contains("Nothing was changed"), said);
     }
 
     @Test

@@ -21,7 +21,7 @@ abstract class ImportBench extends ServerBench {
     @Option(
             names = "--copies",
             defaultValue = "3",
-            description = "Runs of the bare COPY; medians count (${DEFAULT-VALUE}).")
+            description = "Number of plain COPY runs; the median is used (${DEFAULT-VALUE}).")
     private int copies = 3;
 
     private static final int LOOK_MILLIS = 20;
@@ -81,7 +81,7 @@ abstract class ImportBench extends ServerBench {
         say(what + ": " + cost
                 + String.format(
                         Locale.ROOT,
-                        ", days worked out %.1f s later; read %,d stored %,d duplicate %,d superseded %,d rejected %,d",
+                        ", timeline built %.1f s later; read %,d stored %,d duplicate %,d superseded %,d rejected %,d",
                         daysSeconds,
                         ledger.getLong("read"),
                         ledger.getLong("stored"),

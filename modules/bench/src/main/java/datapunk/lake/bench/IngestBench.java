@@ -73,7 +73,7 @@ final class IngestBench extends ImportBench {
         long support = reference.number("select pg_relation_size('support')");
         Cpu.Cost same = timed("the same file again", lake, postgres, points, () -> lake.importFile(zips.getFirst()));
         Cpu.Cost overlap =
-                timed("a newer export, 90 % known", lake, postgres, points, () -> lake.importFile(zips.getLast()));
+                timed("a newer export, 90% duplicates", lake, postgres, points, () -> lake.importFile(zips.getLast()));
         reference.run("insert into account (shard_key, name, token_hash) values (2, 'second'," + " encode(sha256('"
                 + SECOND_TOKEN + "'), 'hex'))");
         String upload = lake.upload(zips.getFirst(), SECOND_TOKEN);

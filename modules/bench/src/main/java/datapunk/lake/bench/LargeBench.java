@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "large",
-        description = "Import very large files and compare the memory with that for a tenth of each.",
+        description = "Import very large files and compare memory use with files a tenth of the size.",
         mixinStandardHelpOptions = true)
 final class LargeBench extends ImportBench {
 
@@ -32,13 +32,13 @@ final class LargeBench extends ImportBench {
             names = "--contents",
             split = ",",
             defaultValue = "MAILS,VISITS,HEALTH,ARCHIVE",
-            description = "What is imported (${DEFAULT-VALUE}).")
+            description = "What to import (${DEFAULT-VALUE}).")
     private List<LargeContent> contents = List.of();
 
-    @Option(names = "--share", defaultValue = "1", description = "Share of the full size (${DEFAULT-VALUE}).")
+    @Option(names = "--share", defaultValue = "1", description = "Fraction of the full size (${DEFAULT-VALUE}).")
     private double share;
 
-    @Option(names = "--quick", description = "Only a thousandth of the full size.")
+    @Option(names = "--quick", description = "Use a thousandth of the full size.")
     private boolean quick;
 
     @Override

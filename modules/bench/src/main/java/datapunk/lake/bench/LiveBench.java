@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "live",
         mixinStandardHelpOptions = true,
-        description = "Send points by HTTP and MQTT, and compare with a bare INSERT and commit for each.")
+        description = "Send points over HTTP and MQTT, and compare with a plain INSERT and commit per point.")
 final class LiveBench extends ServerBench {
     /** Early enough that no phone reaches the present. */
     static final Instant START = Instant.parse("2024-01-01T00:00:00Z");
@@ -40,16 +40,19 @@ final class LiveBench extends ServerBench {
     private static final int WARM_UP = 600;
     private static final String BYTES = "select sum(pg_total_relation_size(relid)) from pg_stat_user_tables";
 
-    @Option(names = "--connections", defaultValue = "32", description = "Phones that send at once (${DEFAULT-VALUE}).")
+    @Option(
+            names = "--connections",
+            defaultValue = "32",
+            description = "Number of phones sending concurrently (${DEFAULT-VALUE}).")
     private int connections = 32;
 
     @Option(
             names = "--seconds",
             defaultValue = "15",
-            description = "Length of each measurement, and of the warming up before it (${DEFAULT-VALUE}).")
+            description = "Duration of each measurement and of its warm-up (${DEFAULT-VALUE}).")
     private int seconds = 15;
 
-    @Option(names = "--quick", description = "Leave out the day of 50 phones and the CPU per point (30 minutes).")
+    @Option(names = "--quick", description = "Skip the day of 50 phones and the CPU time per point (30 minutes).")
     private boolean quick;
 
     @Option(names = "--cpu-only", description = "Measure only the CPU time per point of one phone.")
@@ -122,7 +125,7 @@ final class LiveBench extends ServerBench {
                 .put("duplicate", books.duplicate())
                 .put("rejected", books.rejected());
         if (!books.isBalanced()) {
-            throw new IOException("the books are not balanced: " + books);
+            throw new IOException("the record counts do not add up: " + books);
         }
     }
 

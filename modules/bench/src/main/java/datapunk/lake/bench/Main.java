@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 /** {@code ./lake bench}: measures the lake, mostly against plain PostgreSQL in the same run. */
 @Command(
         name = "bench",
-        description = "Measure the lake, mostly against plain PostgreSQL in the same run.",
+        description = "Run benchmarks, most of them against a plain PostgreSQL baseline in the same run.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {

@@ -52,7 +52,7 @@ record PointCost(ServerBench bench, LakeProcess lake, long postgres, int points)
         Cpu.Cost moving = Cpu.of(postgres, lake.pid(), () -> send(phone, departure + points, PACE));
         // Background work can only raise the baseline, which would make points look cheaper.
         double idle = Math.min(idleBefore, idlePerSecond());
-        ServerBench.say(points + " points resting: " + resting + "; moving: " + moving);
+        ServerBench.say(points + " points stationary: " + resting + "; moving: " + moving);
         bench.put("idle_cpu_per_10_s_" + size, Phone.INTERVAL * idle);
         bench.put("point_cpu_s_resting_" + size, (resting.cpu() - idle * resting.wall()) / points);
         bench.put("point_cpu_s_moving_" + size, (moving.cpu() - idle * moving.wall()) / points);

@@ -109,7 +109,7 @@ final class ReadLatency {
         }
         return counts.entrySet().stream()
                 .max(Map.Entry.comparingByValue())
-                .orElseThrow(() -> new IOException("no fixes: " + summary.encode()))
+                .orElseThrow(() -> new IOException("no points: " + summary.encode()))
                 .getKey();
     }
 }

@@ -32,7 +32,7 @@ final class RecordsBench extends ImportBench {
     @Option(names = "--records", defaultValue = "1000000", description = "Records (${DEFAULT-VALUE}).")
     private long records;
 
-    @Option(names = "--web-pages", description = "Add each note a second time as a web page, as a real Takeout does.")
+    @Option(names = "--web-pages", description = "Also add each note as a web page, as a real Takeout does.")
     private boolean webPages;
 
     @Override
@@ -56,7 +56,7 @@ final class RecordsBench extends ImportBench {
             latency(lake);
             List<StartedImport> overlapping = new ArrayList<>();
             Cpu.Cost overlap = timed(
-                    "a newer export, 90 % known",
+                    "a newer export, 90% duplicates",
                     lake, postgres, size.records(), () -> {
                         overlapping.add(lake.importFile(newer));
                         return overlapping.getFirst();

@@ -11,14 +11,14 @@ import picocli.CommandLine.Option;
 /** Imports N heart rates, about one a minute, and measures their size and how long answers take over HTTP. */
 @Command(
         name = "series",
-        description = "Import N heart rates, one a minute; measure their size and how long answers take.",
+        description = "Import N heart rate samples, one per minute, and measure storage size and query latency.",
         mixinStandardHelpOptions = true)
 final class SeriesBench extends ImportBench {
     private static final LocalDate FIRST = LocalDate.of(2014, 1, 1);
     private static final int PER_DAY = 1440;
     private static final String TABLES = "'series', 'rollup', 'support', 'day_change'";
 
-    @Option(names = "--measurements", defaultValue = "5000000", description = "Heart rates (${DEFAULT-VALUE}).")
+    @Option(names = "--measurements", defaultValue = "5000000", description = "Number of samples (${DEFAULT-VALUE}).")
     private long measurements;
 
     @Override

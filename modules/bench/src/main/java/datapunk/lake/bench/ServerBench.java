@@ -19,13 +19,13 @@ import picocli.CommandLine.Option;
 
 /** A benchmark with a PostgreSQL and a folder of its own. */
 abstract class ServerBench implements Callable<Integer> {
-    @Option(names = "--heap", defaultValue = "256m", description = "-Xmx of the lake (${DEFAULT-VALUE}).")
+    @Option(names = "--heap", defaultValue = "256m", description = "Heap size (-Xmx) of the server (${DEFAULT-VALUE}).")
     private String heap = "256m";
 
     @Option(names = "--keep", description = "Keep the working folder and print its name.")
     private boolean keep;
 
-    @Option(names = "--json", description = "End with one line of JSON.")
+    @Option(names = "--json", description = "Print the result as JSON on the last line.")
     private boolean json;
 
     /** Environment variables of the lakes that it starts. */

@@ -19,17 +19,18 @@ import picocli.CommandLine.Option;
 @Command(
         name = "soak",
         mixinStandardHelpOptions = true,
-        description = "Send for minutes with garbage and broken connections, then compare every acknowledged point.")
+        description = "Send for several minutes with malformed messages and dropped connections, then verify every"
+                + " acknowledged point.")
 final class SoakBench extends ServerBench {
     private static final int PHONES = 32;
 
-    @Option(names = "--minutes", defaultValue = "10", description = "Length (${DEFAULT-VALUE}).")
+    @Option(names = "--minutes", defaultValue = "10", description = "Duration (${DEFAULT-VALUE}).")
     private int minutes = 10;
 
     @Option(
             names = "--rate",
             defaultValue = "2500",
-            description = "Messages a second, half by HTTP and half by MQTT (${DEFAULT-VALUE}).")
+            description = "Messages per second, half over HTTP and half over MQTT (${DEFAULT-VALUE}).")
     private int rate = 2500;
 
     @Override

@@ -81,8 +81,8 @@ final class TilesWhileImporting {
         result.put("watched_import_s", ImportBench.rounded(seconds / TURNS));
         ImportBench.say(String.format(
                 Locale.ROOT,
-                "tiles of ways: idle p50 %.1f p95 %.1f ms (%d), while importing p50 %.1f p95 %.1f ms (%d), ratio %.2f;"
-                        + " an import took %.1f s",
+                "route tiles: idle p50 %.1f p95 %.1f ms (%d), while importing p50 %.1f p95 %.1f ms (%d),"
+                        + " ratio %.2f; an import took %.1f s",
                 percentile(idle, 50),
                 p95(idle),
                 idle.size(),

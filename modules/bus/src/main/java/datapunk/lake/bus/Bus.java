@@ -75,14 +75,14 @@ public final class Bus {
             return known;
         }
         if (error instanceof ReplyException r && r.failureType() == ReplyFailure.TIMEOUT) {
-            return new Fault(Fault.Category.CAPACITY, "timeout", "No answer from " + address + " in time; try again.")
+            return new Fault(Fault.Category.CAPACITY, "timeout", "No response from " + address + " in time. Try again.")
                     .exception();
         }
         if (error instanceof ReplyException r && r.failureType() == ReplyFailure.NO_HANDLERS) {
             return new Fault(
                             Fault.Category.LAKE,
                             "not-running",
-                            "The part of the lake behind " + address + " is not running.")
+                            "The module that handles " + address + " is not running.")
                     .exception();
         }
         return logged(address, error);
@@ -115,10 +115,7 @@ public final class Bus {
             return known;
         }
         LOG.log(Level.SEVERE, "event=call-failed door=" + address, error);
-        return new Fault(
-                        Fault.Category.LAKE,
-                        "internal",
-                        "The lake made a mistake while answering; the log of the server names it.")
+        return new Fault(Fault.Category.LAKE, "internal", "Internal server error. See the server log for details.")
                 .exception();
     }
 

@@ -36,10 +36,9 @@ final class LocalNode implements CacheNode {
                 coherence.freshness().age(),
                 state,
                 switch (state) {
-                    case UP -> "Answers are kept in memory and in Redis.";
-                    case AWAY ->
-                        "Redis does not answer as it should; answers are kept in memory only." + lastRedisError();
-                    case NONE -> "There is no Redis; answers are kept in memory only.";
+                    case UP -> "Caching in memory and in Redis.";
+                    case AWAY -> "Redis is unavailable. Caching in memory only." + lastRedisError();
+                    case NONE -> "Redis is not in use. Caching in memory only.";
                 });
     }
 
@@ -48,7 +47,7 @@ final class LocalNode implements CacheNode {
                 .redis()
                 .map(RedisTier::lastError)
                 .filter(why -> !why.isEmpty())
-                .map(why -> " It said: " + why)
+                .map(why -> " Last error: " + why)
                 .orElse("");
     }
 

@@ -44,7 +44,7 @@ final class SnapshotFile {
             warmer.onRestart(List.of());
             return Optional.empty();
         } catch (SnapshotException e) {
-            String notice = file.getFileName() + ": " + e.getMessage() + " Warming begins to learn anew.";
+            String notice = file.getFileName() + ": " + e.getMessage() + " Cache warming starts from scratch.";
             LOG.warning("event=warm-snapshot-refused why=\"" + e.getMessage() + "\"");
             return Optional.of(notice);
         }

@@ -148,7 +148,7 @@ final class WarmerAdapter implements ReadListener, Warmer.Cache {
             return;
         }
         String why =
-                warmer.lastDecision(key).map(decision -> decision.sentence()).orElse("It was likely to be asked for.");
+                warmer.lastDecision(key).map(decision -> decision.sentence()).orElse("It was likely to be requested.");
         readPath.get().prefetch(question.get(), why).onSuccess(done::accept);
     }
 

@@ -71,7 +71,7 @@ public final class Certificate {
             if (trouble.isEmpty()) {
                 LOG.warning(() -> "event=certificate-kept why=\"" + e.getMessage() + "\"");
             }
-            trouble = Optional.of(e.getMessage() + " The certificate that was read before stays in use.");
+            trouble = Optional.of(e.getMessage() + " The previous certificate remains in use.");
         }
     }
 
@@ -81,7 +81,7 @@ public final class Certificate {
         Duration left = Duration.between(now, end);
         Duration fifth = Duration.between(own().getNotBefore().toInstant(), end).dividedBy(5);
         boolean due = left.compareTo(WARNING) < 0 && left.compareTo(fifth) < 0;
-        String detail = (left.isNegative() ? "The certificate ended at " : "The certificate is good until ")
+        String detail = (left.isNegative() ? "The certificate expired at " : "The certificate is valid until ")
                 + end
                 + (due ? "; renew " + files.certificate() + "." : ".");
         return new Report(

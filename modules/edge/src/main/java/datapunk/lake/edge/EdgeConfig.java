@@ -53,8 +53,8 @@ public record EdgeConfig(Optional<Tls> tls, Optional<URI> url, Proxies proxies, 
 
     /** Reads the setting {@code lake.url}. @throws IllegalArgumentException with a sentence for people */
     public static URI parseUrl(String text) {
-        String wanted = "lake.url must look like https://lake.example.org or http://10.8.0.1:8080, without a path:"
-                + " the lake needs a name or a port of its own.";
+        String wanted = "lake.url must look like https://lake.example.org or http://10.8.0.1:8080, without a path."
+                + " The lake needs its own host name or port.";
         String plain = text.toLowerCase(Locale.ROOT).replaceFirst("/$", "");
         if (!plain.matches("https?://[^/?#@]+")) {
             throw new IllegalArgumentException(wanted);

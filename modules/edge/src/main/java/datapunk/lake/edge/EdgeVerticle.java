@@ -58,7 +58,7 @@ final class EdgeVerticle extends VerticleBase {
         boolean shared = redis.filter(buckets -> !buckets.isAway()).isPresent();
         var metrics = new ArrayList<>(List.of(Metric.of("lake_limit_shared", shared ? 1 : 0)));
         limits.buckets().forEach(buckets -> metrics.addAll(buckets.metrics()));
-        String detail = shared ? "All processes count requests together." : "This process counts requests alone.";
+        String detail = shared ? "Rate limits are shared by all processes." : "Rate limits apply to this process only.";
         bus.ask(MonitorApi.REPORT, new Report("limits", Status.UP, detail, metrics));
     }
 

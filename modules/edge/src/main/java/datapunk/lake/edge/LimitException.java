@@ -21,12 +21,12 @@ public final class LimitException extends RuntimeException {
     /** The fault {@code rate-limited}. */
     public Fault fault() {
         String cause = allowance.limit().equals(RateLimits.WRONG)
-                ? "Too many wrong keys came from this address; check yours."
-                : "Too many requests came from this " + allowance.limit() + ".";
+                ? "Too many invalid keys from this address. Check your key."
+                : "Too many requests from this " + allowance.limit() + ".";
         return new Fault(
                 Fault.Category.CAPACITY,
                 "rate-limited",
-                cause + " Nothing was kept; send it again in " + allowance.resetSeconds()
-                        + " s. The setting is lake.limit." + allowance.limit() + ".");
+                cause + " Nothing was stored. Retry in " + allowance.resetSeconds()
+                        + " s. The limit is set by lake.limit." + allowance.limit() + ".");
     }
 }

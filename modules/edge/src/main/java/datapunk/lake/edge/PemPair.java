@@ -40,14 +40,16 @@ record PemPair(List<X509Certificate> chain, PrivateKey key) {
         List<X509Certificate> chain = chain(first, certificates);
         String key = text(second, files.key());
         if (key.contains("ENCRYPTED")) {
-            throw new IllegalArgumentException(second + " has a password, which nobody can type at boot."
-                    + " Remove it with: openssl pkey -in OLD -out NEW");
+            throw new IllegalArgumentException(second
+                    + " is password-protected, which is not supported. Remove the password with: openssl pkey -in"
+                    + " OLD -out NEW");
         }
         if (!key.contains("PRIVATE KEY-----")) {
-            throw new IllegalArgumentException(second + " holds no key. Name a PEM file such as privkey.pem.");
+            throw new IllegalArgumentException(
+                    second + " contains no private key. Use a PEM file such as privkey.pem.");
         }
         String foreign = second + " is not the RSA or ECDSA key of the first certificate in " + files.certificate()
-                + ". Name the two files that were made together.";
+                + ". Use a matching certificate and key.";
         var pair = new PemPair(chain, key(certificates, key, chain.getFirst(), foreign));
         if (!pair.fits()) {
             throw new IllegalArgumentException(foreign);
@@ -59,9 +61,10 @@ record PemPair(List<X509Certificate> chain, PrivateKey key) {
         try (InputStream in = Files.newInputStream(file)) {
             return new String(in.readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1);
         } catch (NoSuchFileException e) {
-            throw new IllegalArgumentException(name + " is not there.", e);
+            throw new IllegalArgumentException(name + " does not exist.", e);
         } catch (AccessDeniedException e) {
-            throw new IllegalArgumentException(name + " may not be read by the user of the lake; name a copy.", e);
+            throw new IllegalArgumentException(
+                    name + " is not readable by the user that runs the lake. Use a readable copy.", e);
         } catch (IOException e) {
             throw new IllegalArgumentException(name + " cannot be read: " + e.getMessage() + ".", e);
         }
@@ -69,7 +72,8 @@ record PemPair(List<X509Certificate> chain, PrivateKey key) {
 
     private static List<X509Certificate> chain(String name, String pem) {
         if (pem.isEmpty()) {
-            throw new IllegalArgumentException(name + " holds no certificate. Name a PEM file such as fullchain.pem.");
+            throw new IllegalArgumentException(
+                    name + " contains no certificate. Use a PEM file such as fullchain.pem.");
         }
         try {
             var bytes = new ByteArrayInputStream(pem.getBytes(StandardCharsets.ISO_8859_1));
@@ -77,7 +81,7 @@ record PemPair(List<X509Certificate> chain, PrivateKey key) {
                     .map(X509Certificate.class::cast)
                     .toList();
         } catch (CertificateException e) {
-            throw new IllegalArgumentException(name + " holds a damaged certificate; copy it again.", e);
+            throw new IllegalArgumentException(name + " contains a damaged certificate. Copy it again.", e);
         }
     }
 

@@ -44,8 +44,8 @@ public final class Proxies {
     }
 
     private static IllegalArgumentException wrong(String text) {
-        return new IllegalArgumentException("lake.proxies must list the addresses or networks of your own proxies,"
-                + " such as 127.0.0.1, ::1, 172.17.0.0/16; not \"" + text + "\".");
+        return new IllegalArgumentException("Invalid lake.proxies \"" + text
+                + "\". List the addresses or networks of your proxies, such as 127.0.0.1, ::1, 172.17.0.0/16.");
     }
 
     static Optional<InetAddress> literal(String text) {

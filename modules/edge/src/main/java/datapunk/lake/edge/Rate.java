@@ -22,9 +22,8 @@ public record Rate(long requests, Duration window) {
         }
         Matcher parts = TEXT.matcher(text);
         if (!parts.matches()) {
-            throw new IllegalArgumentException(setting
-                    + " must be a number of requests in a time, such as 5/s, 600/10m or 1000/h, or off; not \"" + text
-                    + "\".");
+            throw new IllegalArgumentException("Invalid " + setting + " \"" + text
+                    + "\". Use requests per period, such as 5/s, 600/10m or 1000/h, or off.");
         }
         String units = parts.group(2) == null ? "1" : parts.group(2);
         return Optional.of(new Rate(Long.parseLong(parts.group(1)), Duration.parse("PT" + units + parts.group(3))));

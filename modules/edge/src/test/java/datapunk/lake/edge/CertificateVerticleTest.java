@@ -102,16 +102,16 @@ class CertificateVerticleTest {
     void everyWrongFileIsExplained(@TempDir Path elsewhere) throws IOException {
         SelfSigned own = SelfSigned.write(folder, "lake.example");
         Path other = folder.resolve("other.pem");
-        assertRefused("is not there", other, own.key());
+        assertRefused("does not exist", other, own.key());
         assertRefused("cannot be read", folder, own.key());
-        assertRefused("holds no certificate", own.key(), own.certificate());
-        assertRefused("holds no key", own.certificate(), own.certificate());
+        assertRefused("contains no certificate", own.key(), own.certificate());
+        assertRefused("contains no private key", own.certificate(), own.certificate());
         assertRefused(
-                "made together",
+                "matching certificate and key",
                 own.certificate(),
                 SelfSigned.write(elsewhere, "lake.example").key());
         Shell.run("openssl", "pkey", "-aes128", "-passout", "pass:word", "-in", "" + own.key(), "-out", "" + other);
-        assertRefused("has a password", own.certificate(), other);
+        assertRefused("is password-protected", own.certificate(), other);
         Files.writeString(other, Files.readString(own.certificate()).replaceFirst("\n.*\n", "\n"));
         assertRefused("damaged", other, own.key());
     }
@@ -135,6 +135,6 @@ class CertificateVerticleTest {
         assertEquals(
                 Status.DEGRADED,
                 certificate.report(now.plus(Duration.ofDays(77))).status());
-        assertTrue(certificate.report(now.plus(Duration.ofDays(91))).detail().contains("ended"));
+        assertTrue(certificate.report(now.plus(Duration.ofDays(91))).detail().contains("expired"));
     }
 }

@@ -31,7 +31,7 @@ class EdgeConfigTest {
                 EdgeConfig.Limits.parse("5/s", "600/10m", "off"));
         for (String wrong : List.of("", "5", "0/s", "5/0s", "5/week", "99999999999999999999/s")) {
             var refused = assertThrows(IllegalArgumentException.class, () -> Rate.parse("lake.limit.key", wrong));
-            assertTrue(refused.getMessage().startsWith("lake.limit.key"), wrong);
+            assertTrue(refused.getMessage().startsWith("Invalid lake.limit.key"), wrong);
         }
     }
 }

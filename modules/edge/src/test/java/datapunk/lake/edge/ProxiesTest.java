@@ -35,6 +35,6 @@ class ProxiesTest {
     void namesAndTheWholeInternetAreNoProxies(String text) {
         assertTrue(assertThrows(IllegalArgumentException.class, () -> Proxies.parse(text))
                 .getMessage()
-                .startsWith("lake.proxies"));
+                .startsWith("Invalid lake.proxies"));
     }
 }

@@ -59,7 +59,7 @@ final class ContentDispatcher {
         try {
             inside = PeekableInputStream.of(guard.watch(new GZIPInputStream(in, BUFFER)));
         } catch (IOException e) {
-            String why = "It begins like a gzip file but cannot be unpacked. Download it again.";
+            String why = "This looks like a gzip file but cannot be decompressed. Download it again.";
             refused(new ContentInfo(path, "gzip", size, Optional.of(why)), why, level);
             return;
         }
@@ -144,10 +144,11 @@ final class ContentDispatcher {
         if (e instanceof ArchiveLimitException) {
             return String.valueOf(e.getMessage());
         }
-        String cause = e instanceof EOFException ? "it ends too early" : "its bytes are damaged";
+        String cause = e instanceof EOFException ? "the file is truncated" : "the data is damaged";
         return String.format(
                 Locale.ROOT,
-                "Cannot be read beyond byte %,d: %s. What came before was kept; download it again to get the rest.",
+                "Cannot read past byte %,d: %s. Everything before it was kept. Download the file again to"
+                        + " get the rest.",
                 bytes,
                 cause);
     }
@@ -256,8 +257,8 @@ final class ContentDispatcher {
         refused(
                 path,
                 size,
-                "It is an archive inside of " + level.depth()
-                        + " others, deeper than is followed. Unpack it and hand it in" + " by itself.",
+                "This archive is nested inside " + level.depth()
+                        + " others, which exceeds the limit. Extract it and import it separately.",
                 level);
     }
 

@@ -18,8 +18,9 @@ public final class DocumentEnd {
 
     /** A sentence for the user about data that follows the end. @param offset byte offset of this data */
     public static String sentence(long offset) {
-        return "The file goes on after its end, at byte " + offset + ", as if two files had been joined."
-                + " What came before was kept; hand in the rest as a file of its own.";
+        return "Unexpected data after the end of the document at byte " + offset
+                + ", as if two files were concatenated. Everything before it was kept. Import the rest as a"
+                + " separate file.";
     }
 
     /**

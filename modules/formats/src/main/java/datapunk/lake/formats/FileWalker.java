@@ -20,8 +20,8 @@ import java.util.function.Predicate;
  */
 public final class FileWalker {
     private static final String NO_DIRECTORY =
-            "The end of this zip archive is missing or damaged, so entries may be missing;"
-                    + " what is there was kept. Download it again to get the rest.";
+            "The end of this zip archive is missing or damaged, so files may be missing. Everything"
+                    + " readable was kept. Download it again to get the rest.";
     private final FormatReaders readers;
     private final ArchiveLimits limits;
 

@@ -7,11 +7,11 @@ import java.util.regex.Pattern;
 /** Tells what a content is that no reader can read, and what was expected instead. */
 public final class UnreadContent {
     private static final String EXPECTED =
-            " Expected a Google Takeout (zip or tgz), the export of another service, tracks such as GPX, KML, FIT or"
-                    + " TCX, photos, mails, contacts or calendars.";
+            " Expected a Google Takeout (zip or tgz), an export from another service, tracks such as"
+                    + " GPX, KML, FIT or TCX, photos, emails, contacts or calendars.";
 
     /** Somebody who wants to keep a text may do so, while most single ones are handed in by mistake. */
-    private static final String KEEP = " To keep it as a document, put it into a folder or a zip, and hand that in.";
+    private static final String KEEP = " To store it as a document, import it inside a folder or zip.";
 
     /** Names with which the zip of an office document or a program may begin; their order is not fixed. */
     private static final Pattern OFFICE_PART =
@@ -41,59 +41,58 @@ public final class UnreadContent {
 
     private static final List<MagicNumber> MAGIC_NUMBERS = List.of(
             new MagicNumber(
-                    0, "%PDF", "application/pdf", "This is a PDF document; places printed in it cannot be read."),
+                    0, "%PDF", "application/pdf", "This is a PDF document. Locations cannot be extracted from it."),
             new MagicNumber(
                     0,
                     "7z\u00bc\u00af",
                     "application/x-7z-compressed",
-                    "This is a 7z archive. Unpack it and hand in the files."),
+                    "This is a 7z archive. Extract it and import the files."),
             new MagicNumber(
-                    0, "Rar!", "application/vnd.rar", "This is a RAR archive. Unpack it and hand in the files."),
-            new MagicNumber(0, "BZh", "application/x-bzip2", "This is a bzip2 file. Unpack it and hand in the files."),
+                    0, "Rar!", "application/vnd.rar", "This is a RAR archive. Extract it and import the files."),
+            new MagicNumber(0, "BZh", "application/x-bzip2", "This is a bzip2 file. Extract it and import the files."),
             new MagicNumber(
-                    0, "\u00fd7zXZ", "application/x-xz", "This is an xz file. Unpack it and hand in the files."),
+                    0, "\u00fd7zXZ", "application/x-xz", "This is an xz file. Extract it and import the files."),
             new MagicNumber(
                     0,
                     "\u0028\u00b5\u002f\u00fd",
                     "application/zstd",
-                    "This is a zstd file. Unpack it and hand in the files."),
+                    "This is a zstd file. Extract it and import the files."),
             new MagicNumber(0, "SQLite format 3\0", "application/vnd.sqlite3", "This is an SQLite database."),
+            new MagicNumber(0, "bplist00", "application/x-bplist", "This is an Apple binary property list."),
             new MagicNumber(
-                    0, "bplist00", "application/x-bplist", "This is a binary property list of an Apple device."),
-            new MagicNumber(
-                    0, "\u00d0\u00cf\u0011\u00e0", "application/x-ole-storage", "This is an old Office document."),
+                    0, "\u00d0\u00cf\u0011\u00e0", "application/x-ole-storage", "This is a legacy Office document."),
             new MagicNumber(0, "!BDN", "application/vnd.ms-outlook", "This is an Outlook mailbox (PST)."),
             new MagicNumber(
-                    4, "Bud1", FINDER_NOTE, "This is a .DS_Store, a note of the macOS Finder; it holds no data."),
+                    4, "Bud1", FINDER_NOTE, "This is a .DS_Store file from the macOS Finder. It contains no data."),
             new MagicNumber(
                     0,
                     "\0\u0005\u0016\u0007",
                     FINDER_NOTE,
-                    "This is an AppleDouble file from __MACOSX; it holds no data."));
+                    "This is an AppleDouble file from __MACOSX. It contains no data."));
 
     private static final List<TextPattern> TEXT_PATTERNS = List.of(
             new TextPattern(
                     "^<(!doctype html|html).*(archive content|archive_browser|your archive|archiv)",
-                    "This is the index page of a Google archive, not its data. Hand in the archive itself."),
+                    "This is the index page of a Google archive, not its data. Import the archive itself."),
             new TextPattern("^<(!doctype html|html)", "This is a web page (HTML)." + KEEP),
             new TextPattern(
                     "^<.{0,4000}Health Export CDA",
-                    "This repeats what export.xml of Apple Health says, so only that file is read."),
-            new TextPattern("^<\\?xml|^<\\w+", "This is an XML file of a kind that is not read." + KEEP),
-            new TextPattern("^[\\[{]\\s*[\\]}]\\s*$", "This is an empty JSON file without any record."),
+                    "This file duplicates Apple Health's export.xml, so only export.xml is read."),
+            new TextPattern("^<\\?xml|^<\\w+", "This is an XML file in an unsupported format." + KEEP),
+            new TextPattern("^[\\[{]\\s*[\\]}]\\s*$", "This is an empty JSON file."),
             new TextPattern(
                     "^.{0,3000}encrypted.{0,80}backup|^.{0,3000}backup.{0,80}encrypted",
-                    "This says that the Timeline backups are encrypted; they can only be exported on the phone:"
-                            + " Settings, Location, Location services, Timeline, Export."),
+                    "Your Timeline backups are encrypted and can only be exported on your phone: Settings >"
+                            + " Location > Location services > Timeline > Export."),
             new TextPattern(
                     "^[\\[{].*\"placeUrl\".*\"selectedChoice\"", "These are answers to questions in Google Maps."),
-            new TextPattern("^[\\[{]", "This is JSON of a kind that is not read." + KEEP),
+            new TextPattern("^[\\[{]", "This is a JSON file in an unsupported format." + KEEP),
             new TextPattern(
                     "^\"\\w+\"\\s*:",
-                    "This is a piece of JSON that begins in the middle of a record." + " Hand in the whole file."),
+                    "This is a JSON fragment that starts in the middle of a record. Import the complete file."),
             new TextPattern(
                     "^[^\n]{0,2000}[,;\t][^\n ][^\n]{0,2000}\r?\n",
-                    "This is a table (CSV) of a kind that is not read." + KEEP));
+                    "This is a CSV table in an unsupported format." + KEEP));
 
     private UnreadContent() {}
 
@@ -149,7 +148,7 @@ public final class UnreadContent {
 
     private static String identify(ContentHead head) {
         if (head.size() == 0) {
-            return "This file is empty (0 bytes); its download or unpacking may have failed.";
+            return "This file is empty (0 bytes). The download or extraction may have failed.";
         }
         for (MagicNumber magicNumber : MAGIC_NUMBERS) {
             if (magicNumber.matches(head)) {
@@ -157,7 +156,7 @@ public final class UnreadContent {
             }
         }
         if (isOfficeDocument(head) && head.byteAt(0) == 'P') {
-            return "This is an office document or a program (a zip in form only)." + KEEP;
+            return "This is an office document or a program, not a regular zip archive." + KEEP;
         }
         String text = head.text();
         for (TextPattern textPattern : TEXT_PATTERNS) {
@@ -166,9 +165,11 @@ public final class UnreadContent {
             }
         }
         if (text.isBlank()) {
-            return "This file holds nothing but blanks.";
+            return "This file contains only whitespace.";
         }
         boolean binary = text.chars().limit(2000).anyMatch(c -> c == 0 || c == 0xfffd);
-        return binary ? "This is a binary file of an unknown kind." : "This is text of a kind that is not read." + KEEP;
+        return binary
+                ? "This is a binary file in an unknown format."
+                : "This is a text file in an unsupported format." + KEEP;
     }
 }

@@ -35,7 +35,7 @@ final class DocumentEndTest {
             long at = json.length()
                     + after.length()
                     - after.replaceFirst("^[\\s\0]+", "").length();
-            assertTrue(partial.why().contains("goes on after its end, at byte " + at + ","), partial.why());
+            assertTrue(partial.why().contains("after the end of the document at byte " + at + ","), partial.why());
             assertEquals(alone, visitor.all().records.size());
         }
     }

@@ -108,7 +108,7 @@ final class FileWalkerTest {
         assertEquals(3, count(visitor));
         RecordingVisitor deeper = RecordingVisitor.of(TestArchives.zip("x.zip", TestArchives.zip("a.tgz", two)));
         assertEquals(0, count(deeper));
-        assertTrue(why(deeper.outcome("b.zip")).contains("deeper"));
+        assertTrue(why(deeper.outcome("b.zip")).contains("exceeds the limit"));
         assertInstanceOf(Outcome.Partial.class, deeper.outcome("in.bin"));
     }
 
@@ -249,10 +249,10 @@ final class FileWalkerTest {
         byte[] many = TestArchives.zip("a", THREE, "b", THREE, "c", THREE, "d", THREE);
         assertEquals(6, count(new RecordingVisitor().walk(entries, many)));
         assertTrue(why(new RecordingVisitor().walk(entries, many).outcome("in.bin"))
-                .contains("more than 2 entries"));
+                .contains("limit of 2 entries"));
         byte[] tar = TestArchives.tar("a", THREE, "b", THREE, "c", THREE);
         assertTrue(
-                why(new RecordingVisitor().walk(entries, tar).outcome("in.bin")).contains("more than 2 entries"));
+                why(new RecordingVisitor().walk(entries, tar).outcome("in.bin")).contains("limit of 2 entries"));
     }
 
     @Test
@@ -285,12 +285,12 @@ final class FileWalkerTest {
         assertDescribed("<!DOCTYPE html><html><title>Google Data Export Archive Contents</title>", "index page");
         assertDescribed("{}", "empty JSON");
         assertDescribed("[ ]", "empty JSON");
-        assertDescribed("\"latitudeE7\": 1 }, {", "piece of JSON");
+        assertDescribed("\"latitudeE7\": 1 }, {", "JSON fragment");
         assertDescribed("Your Timeline backups are encrypted", "encrypted");
         assertDescribed("{\"a\":1}", "JSON");
         assertDescribed("[{\"placeUrl\":\"x\",\"selectedChoice\":\"y\"}]", "Google Maps");
         assertDescribed("<?xml version='1.0'?><osm/>", "XML");
-        assertDescribed("<ClinicalDocument><id extension='Health Export CDA'/>", "export.xml of Apple Health");
+        assertDescribed("<ClinicalDocument><id extension='Health Export CDA'/>", "Apple Health's export.xml");
         assertDescribed("a;b\n1;2\n", "CSV");
         assertDescribed("\0\0\0\1Bud1\0", "DS_Store");
         assertDescribed("hello", "text");
@@ -308,8 +308,8 @@ final class FileWalkerTest {
     @Test
     void aZipWithoutEntriesFailsWithAReason() {
         assertTrue(why(RecordingVisitor.of(TestArchives.text("PK\u0003\u0004")).outcome("in.bin"))
-                .contains("no entry"));
+                .contains("contains no files"));
         assertTrue(
-                why(RecordingVisitor.of(TestArchives.zip()).outcome("in.bin")).contains("no entry"));
+                why(RecordingVisitor.of(TestArchives.zip()).outcome("in.bin")).contains("contains no files"));
     }
 }

@@ -170,7 +170,7 @@ final class ZipDirectoryTest {
         RecordingVisitor visitor = RecordingVisitor.of(both.toByteArray());
         assertEquals(5, visitor.all().positions().size());
         var partial = assertInstanceOf(Outcome.Partial.class, visitor.outcome("in.bin"));
-        assertTrue(partial.why().contains("joined"), partial.why());
+        assertTrue(partial.why().contains("concatenated"), partial.why());
     }
 
     @Test
@@ -180,7 +180,7 @@ final class ZipDirectoryTest {
         zip[directory + 10] = 14;
         RecordingVisitor visitor = RecordingVisitor.of(zip);
         assertEquals(3, visitor.all().positions().size());
-        assertTrue(visitor.item("a.json").message().orElseThrow().contains("packed in a way"));
+        assertTrue(visitor.item("a.json").message().orElseThrow().contains("unsupported compression method"));
     }
 
     @Test

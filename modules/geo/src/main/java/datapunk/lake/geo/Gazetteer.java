@@ -71,7 +71,7 @@ public final class Gazetteer {
             try {
                 return new Gazetteer();
             } catch (IOException e) {
-                throw new UncheckedIOException("The place names bundled with the program cannot be read.", e);
+                throw new UncheckedIOException("Cannot read the bundled place names.", e);
             }
         }
     }

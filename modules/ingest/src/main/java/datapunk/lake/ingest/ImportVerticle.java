@@ -141,7 +141,7 @@ final class ImportVerticle extends VerticleBase {
                         ledger.files().stream().anyMatch(line -> line.path().equals(path))
                                 ? open(request)
                                 : Future.failedFuture(invalidOption(
-                                        "That import has no file with this path. Use a path from its ledger.")));
+                                        "This import has no file with that path. Use a path from the import report.")));
     }
 
     private Future<KindsRemoved> removeKinds(RemoveKinds remove) {
@@ -156,8 +156,8 @@ final class ImportVerticle extends VerticleBase {
         if (jobs.isEnding(cancel.owner(), cancel.id())) {
             return Future.failedFuture(Fault.user(
                             "import-not-running",
-                            "All records of that import are in the lake already, and only the days are being worked out."
-                                    + " To remove them, undo the import once it has ended.")
+                            "All records of this import are already stored, and only the timeline is still being built."
+                                    + " To remove them, undo the import after it finishes.")
                     .exception());
         }
         boolean here = jobs.cancel(cancel.owner(), cancel.id());
@@ -173,9 +173,10 @@ final class ImportVerticle extends VerticleBase {
 
     private Future<ImportUndone> undo(UndoImport undo) {
         if (jobs.isRunning(undo.id())) {
-            return Future.failedFuture(
-                    Fault.user("import-running", "That import has not ended; cancel it or wait, then undo it.")
-                            .exception());
+            return Future.failedFuture(Fault.user(
+                            "import-running",
+                            "This import is still running. Cancel it or wait for it to finish, then undo it.")
+                    .exception());
         }
         return bus.ask(StoreWriteApi.UNDO, new StoreWriteApi.Undo(undo.owner(), undo.id()))
                 .compose(undone -> vertx.executeBlocking(

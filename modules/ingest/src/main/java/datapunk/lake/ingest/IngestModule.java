@@ -157,8 +157,8 @@ public final class IngestModule implements LakeModule {
                         "ingest",
                         waitingFor.isEmpty() ? Status.UP : Status.DEGRADED,
                         waitingFor
-                                .map(what -> "An import is waiting: " + what + ". It goes on by itself.")
-                                .orElse("Imports can be started."),
+                                .map(what -> "An import is waiting: " + what + ". It will resume automatically.")
+                                .orElse("Ready to import."),
                         metrics.measures()));
     }
 }

@@ -178,7 +178,7 @@ class ImportFaultsTest extends ImportTestCase {
         ImportFinished f = awaitEnd();
 
         assertEquals(Status.FAILED, f.ledger().status());
-        assertTrue(f.ledger().message().orElseThrow().contains("not there any more"));
+        assertTrue(f.ledger().message().orElseThrow().contains("no longer exists"));
         assertEquals(1, store.lines.size());
     }
 }

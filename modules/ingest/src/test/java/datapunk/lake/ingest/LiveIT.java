@@ -432,7 +432,7 @@ class LiveIT {
         assertThrows(FaultException.class, () -> send(lake, phone, TUESDAY, points(0, 1)));
         assertTimeoutPreemptively(Duration.ofSeconds(RealLake.GUARD_SECONDS), () -> {
             var report = lake.reports.take();
-            while (!report.detail().contains("no room")) {
+            while (!report.detail().contains("out of disk space")) {
                 report = lake.reports.take();
             }
             assertEquals(MonitorApi.Status.DEGRADED, report.status());

@@ -53,7 +53,7 @@ final class HealthReports {
         Report r = h.report();
         Duration quiet = Duration.between(h.when(), clock.instant());
         return quiet.compareTo(SILENCE) > 0
-                ? new PartHealth(r.part(), Status.DOWN, "Has not reported for " + quiet.toSeconds() + " seconds.")
+                ? new PartHealth(r.part(), Status.DOWN, "No status report for " + quiet.toSeconds() + " seconds.")
                 : new PartHealth(r.part(), r.status(), r.detail());
     }
 

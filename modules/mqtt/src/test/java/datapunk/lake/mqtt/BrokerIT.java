@@ -350,7 +350,7 @@ class BrokerIT {
                 var _ = lake.start(on(port), edge)) {
             lake.awaitHealth("cannot listen on 127.0.0.1:" + port);
             other.close();
-            lake.awaitHealth("listens on 127.0.0.1:" + port);
+            lake.awaitHealth("is listening on 127.0.0.1:" + port);
             for (int code : List.of(0x86, 0x9f)) {
                 assertEquals(code, new Mosquitto("mosquitto_pub -V 5 -u a -P guess -t a -n -p " + port).end());
             }

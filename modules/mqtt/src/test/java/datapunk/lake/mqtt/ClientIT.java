@@ -185,11 +185,11 @@ class ClientIT {
     void healthSaysWhatToDoAboutAWrongPasswordAndAnUnknownCertificate() throws Exception {
         try (var _ = lake.start(
                 client("wrong", Optional.of(signed.certificate()), "a", "a", Optional.empty()), EdgeConfig.DIRECT)) {
-            lake.awaitHealth("check user and password");
+            lake.awaitHealth("Check the user name and password");
         }
         try (var _ =
                 lake.start(client("p%40ss:word", Optional.empty(), "a", "a", Optional.empty()), EdgeConfig.DIRECT)) {
-            lake.awaitHealth("lake.mqtt.client.ca must name");
+            lake.awaitHealth("lake.mqtt.client.ca must be the CA");
         }
     }
 }

@@ -24,14 +24,14 @@ record ConnectionFaults(DatabaseAddress address) {
         if (said.contains(JdbcTlsFactory.class.getName())) {
             return fault(
                     SqlFaults.TLS,
-                    "Cannot use the TLS files that lake.database.url names ("
-                            + root(error).getMessage() + ")."
-                            + " sslrootcert and sslcert must be PEM certificates, and sslkey an unencrypted key.");
+                    "Cannot use the TLS files in lake.database.url ("
+                            + root(error).getMessage()
+                            + "). sslrootcert and sslcert must be PEM certificates, and sslkey an unencrypted key.");
         }
         if (said.contains("PgjdbcHostnameVerifier")) {
             return fault(
                     SqlFaults.TLS,
-                    "The certificate of " + server() + " is not issued for the host name " + address.host()
+                    "The certificate of " + server() + " is not valid for the host name " + address.host()
                             + ". Use a name from the certificate in lake.database.url, or sslmode=verify-ca.");
         }
         if (SqlFaults.find(error, SSLException.class::isInstance).isPresent()) {
@@ -69,19 +69,19 @@ record ConnectionFaults(DatabaseAddress address) {
 
     private String missingGrant(String said) {
         String role = '"' + address.user() + '"';
-        return "The role " + role + " lacks a privilege in " + address + " (" + said + "). It must be able to create"
-                + " tables and must own those of the lake. As a superuser, run in that database: grant usage, create"
-                + " on schema public to " + role + ";";
+        return "The role " + role + " lacks a privilege in " + address + " (" + said
+                + "). It must be able to create tables and must own the lake's tables. As a superuser, run in"
+                + " that database: grant usage, create on schema public to " + role + ";";
     }
 
     private FaultException general(FaultException e) {
         return switch (e.fault().code()) {
-            case SqlFaults.REFUSED -> fault(SqlFaults.REFUSED, e.fault().detail() + " It names " + address + ".");
+            case SqlFaults.REFUSED -> fault(SqlFaults.REFUSED, e.fault().detail() + " It points to " + address + ".");
             case SqlFaults.AWAY ->
                 fault(
                         SqlFaults.AWAY,
-                        "No PostgreSQL answers at " + address.host() + ":" + address.port()
-                                + "; start it, or correct lake.database.url.");
+                        "Cannot connect to PostgreSQL at " + address.host() + ":" + address.port()
+                                + ". Start it, or correct lake.database.url.");
             default -> e;
         };
     }

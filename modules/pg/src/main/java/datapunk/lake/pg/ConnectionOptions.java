@@ -65,9 +65,9 @@ public record ConnectionOptions(DatabaseTls tls, String channelBinding, int conn
         // The value gives a misspelt sslmode away, and options that are joined by something other than "&".
         if (SECURITY.matcher(name.toLowerCase(Locale.ROOT)).find()
                 || option.matches(".*(=require|=verify.(ca|full)|sslmode=.*)")) {
-            throw new IllegalArgumentException(SETTING + " has the security option \"" + name
-                    + "\", which the lake does not support. Remove it; the supported ones are sslmode, sslrootcert,"
-                    + " sslcert, sslkey and channel_binding");
+            throw new IllegalArgumentException(SETTING + " has the unsupported security option \"" + name
+                    + "\". Remove it. The supported options are sslmode, sslrootcert, sslcert, sslkey and"
+                    + " channel_binding");
         }
         notices.add("The option \"" + name + "\" in " + SETTING + " is not supported and has no effect.");
     }

@@ -212,9 +212,9 @@ public final class Database {
                 if (first.size() > 1 || second.size() > 1 || first.equals(second)) {
                     throw Fault.outside(
                                     SqlFaults.REFUSED,
-                                    "lake.database.url names a connection pooler in transaction or statement mode,"
-                                            + " which is not supported: the lake needs session locks and prepared"
-                                            + " statements. Use pool_mode = session, or connect to PostgreSQL directly.")
+                                    "lake.database.url points to a connection pooler in transaction or statement mode, which is"
+                                            + " not supported: the lake needs session locks and prepared statements. Use pool_mode ="
+                                            + " session, or connect to PostgreSQL directly.")
                             .exception();
                 }
             }

@@ -67,7 +67,7 @@ public record DatabaseAddress(
     private static void requireOneHost(String host) {
         if (host.contains(",") || host.startsWith("/") || host.startsWith("%2F")) {
             throw new IllegalArgumentException(
-                    "lake.database.url must name one TCP host; host lists and Unix sockets are not supported");
+                    "lake.database.url must specify one TCP host; host lists and Unix sockets are not supported");
         }
     }
 
@@ -103,14 +103,14 @@ public record DatabaseAddress(
     }
 
     private static IllegalArgumentException twice(String name) {
-        return new IllegalArgumentException("lake.database.url gives two different values for " + name);
+        return new IllegalArgumentException("lake.database.url has two different values for " + name);
     }
 
     /** The message contains no part of the URL and no cause, because the URL contains a password. */
     private static IllegalArgumentException unreadable() {
         return new IllegalArgumentException(
-                "lake.database.url must look like postgresql://user:password@host:5432/database; in user and password"
-                        + " write anything but letters and digits as %XX");
+                "lake.database.url must look like postgresql://user:password@host:5432/database;"
+                        + " percent-encode (%XX) anything other than letters and digits in the user and password");
     }
 
     private static URI uri(String url) {

@@ -124,8 +124,7 @@ public record DatabaseTls(SslMode mode, Optional<Path> authorities, Optional<Pat
         try {
             return Files.readAllBytes(file);
         } catch (IOException _) {
-            throw Fault.outside(
-                            SqlFaults.TLS, "Cannot read " + file + ", which " + option + " in lake.database.url names.")
+            throw Fault.outside(SqlFaults.TLS, "Cannot read " + file + " (" + option + " in lake.database.url).")
                     .exception();
         }
     }

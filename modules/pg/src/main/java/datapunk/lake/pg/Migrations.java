@@ -72,7 +72,7 @@ public final class Migrations {
         if (!unknown.isEmpty()) {
             throw new SQLException(
                     "This database was updated by a newer version of the lake (unknown migration " + unknown.getLast()
-                            + "). Nothing has been changed. Update the lake, or restore a backup made by this version.",
+                            + "). Nothing was changed. Update the lake, or restore a backup made by this version.",
                     INCOMPATIBLE);
         }
         if (!applied.isEmpty() && !applied.keySet().containsAll(names)) {
@@ -89,7 +89,7 @@ public final class Migrations {
             } else if (!known.equals(hash)) {
                 throw new SQLException(
                         "The migration " + name
-                                + " was changed after it had been applied; use the version of the lake that made this database.",
+                                + " was modified after it was applied. Use the version of the lake that created this database.",
                         INCOMPATIBLE);
             }
         }

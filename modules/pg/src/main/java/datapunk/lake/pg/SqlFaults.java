@@ -52,7 +52,7 @@ public final class SqlFaults {
         return new Fault(
                         Fault.Category.LAKE,
                         "internal",
-                        "The lake made a mistake while it used its database; the log of the server names it.")
+                        "Internal error while accessing the database. See the server log for details.")
                 .exception();
     }
 
@@ -67,41 +67,41 @@ public final class SqlFaults {
             return new Fault(
                             Fault.Category.CAPACITY,
                             "too-much",
-                            "That was too much to find at once; ask for a smaller area or a shorter time.")
+                            "The query timed out. Request a smaller area or a shorter period.")
                     .exception();
         }
         LOG.warning(() -> "event=database-error state=" + state + " why=\"" + error + "\"");
         if (state.startsWith("53")) {
             return Fault.outside(
-                            FULL, "The database has no room or memory left; make room where it runs, and it goes on.")
+                            FULL,
+                            "The database is out of disk space or memory. Free some on the database server, and the lake"
+                                    + " will resume.")
                     .exception();
         }
         if (state.startsWith("28")) {
             return Fault.outside(
                             REFUSED,
-                            "The database refuses the user or the password; correct them in lake.database.url.")
+                            "The database rejected the user name or password. Correct them in lake.database.url.")
                     .exception();
         }
         if (state.equals("3D000")) {
-            return Fault.outside(
-                            REFUSED,
-                            "The server has no database of that name; create it, or correct lake.database.url.")
+            return Fault.outside(REFUSED, "The database does not exist. Create it, or correct lake.database.url.")
                     .exception();
         }
         return new Fault(
                         Fault.Category.LAKE,
                         "database-error",
-                        "The database did not accept what the lake asked of it; the log of the server says why.")
+                        "A database query failed. See the server log for details.")
                 .exception();
     }
 
     private static FaultException away() {
-        return Fault.outside(AWAY, "The database does not answer; the lake goes on when it is back.")
+        return Fault.outside(AWAY, "The database is unavailable. The lake will resume when it is back.")
                 .exception();
     }
 
     private static FaultException busy() {
-        return new Fault(Fault.Category.CAPACITY, "database-busy", "The database is busy; try again.").exception();
+        return new Fault(Fault.Category.CAPACITY, "database-busy", "The database is busy. Try again.").exception();
     }
 
     private static boolean isLostConnection(Throwable error) {

@@ -103,7 +103,7 @@ class DatabaseTlsIT {
         "NAME?sslmode=verify-full&sslrootcert=DIR/certified.crt, is not trusted",
         "NAME?sslmode=verify-ca&sslrootcert=DIR/certified.crt, is not trusted",
         "NAME?sslmode=require&sslrootcert=DIR/certified.crt, is not trusted",
-        "ADDRESS?sslmode=verify-full&sslrootcert=DIR/localhost.crt, not issued for the host name 127.0.0.1",
+        "ADDRESS?sslmode=verify-full&sslrootcert=DIR/localhost.crt, not valid for the host name 127.0.0.1",
         "NAME?sslmode=verify-full&sslrootcert=DIR/absent.crt, absent.crt",
         "NAME?sslmode=verify-full&sslrootcert=DIR/localhost.key, must be PEM certificates",
         "CERTIFIED?sslmode=require, client certificate"

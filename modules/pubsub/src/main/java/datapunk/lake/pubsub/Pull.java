@@ -89,8 +89,8 @@ final class Pull {
                     : ServiceAccountCredentials.fromStream(new ByteArrayInputStream(Files.readAllBytes(file.get())));
         } catch (IOException | IllegalArgumentException e) {
             throw new IOException(
-                    file.map(given -> given + " cannot be read as a key.").orElse("There are no default credentials.")
-                            + " Name the JSON key of a service account in lake.pubsub.credentials.",
+                    file.map(given -> given + " is not a readable key file.").orElse("No default credentials found.")
+                            + " Set lake.pubsub.credentials to the JSON key file of a service account.",
                     e);
         }
     }
@@ -104,7 +104,7 @@ final class Pull {
     Optional<String> trouble() {
         Optional<String> seen = watch.trouble();
         return hasGivenUp() && seen.orElse(StreamWatch.CONNECTING).equals(StreamWatch.CONNECTING)
-                ? Optional.of("The client has failed: " + subscriber.failureCause())
+                ? Optional.of("The client failed: " + subscriber.failureCause())
                 : seen;
     }
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** Knows whether the stream of messages is open. Google's client calls itself running also while it tries in vain. */
 final class StreamWatch implements ClientInterceptor {
-    static final String CONNECTING = "The lake is connecting.";
+    static final String CONNECTING = "Connecting.";
 
     private final PubSubConfig config;
     private volatile Optional<String> trouble = Optional.of(CONNECTING);
@@ -62,14 +62,13 @@ final class StreamWatch implements ClientInterceptor {
     private String explain(Status status) {
         return switch (status.getCode()) {
             case NOT_FOUND ->
-                "There is no " + config.subscription() + "; create it, or correct lake.pubsub.subscription.";
+                config.subscription() + " does not exist. Create it, or correct lake.pubsub.subscription.";
             case PERMISSION_DENIED ->
-                "Give the service account the role Pub/Sub Subscriber on " + config.subscription() + ".";
-            case UNAUTHENTICATED ->
-                "Google does not accept the credentials; name a new key in lake.pubsub.credentials.";
+                "Grant the service account the Pub/Sub Subscriber role on " + config.subscription() + ".";
+            case UNAUTHENTICATED -> "Google rejected the credentials. Set a new key in lake.pubsub.credentials.";
             default ->
-                "Nothing can be pulled from " + config.endpoint() + " (" + status.getCode() + ": "
-                        + status.getDescription() + "). The lake tries again.";
+                "Cannot pull from " + config.endpoint() + " (" + status.getCode() + ": " + status.getDescription()
+                        + "). Retrying.";
         };
     }
 }

@@ -111,7 +111,7 @@ class PubSubIT {
             sql.createStatement().execute("alter table tail add constraint broken check (false) not valid");
             stream.deliver("1", PUBLISHED, Map.of("device", "bike"), TIMELESS);
             assertEquals("nack 1", server.nextReply());
-            awaitHealth("not kept yet");
+            awaitHealth("has not been stored yet");
             sql.createStatement().execute("alter table tail drop constraint broken");
             stream.deliver("1", PUBLISHED, Map.of("device", "bike"), TIMELESS);
             assertEquals("ack 1", server.nextReply());
@@ -139,10 +139,10 @@ class PubSubIT {
                         signed.certificate().toFile(), signed.key().toFile()));
                 var _ = pull(Optional.of(key), "https://localhost:" + server.port())) {
             String account = serviceAccount();
-            awaitHealth("key.json cannot be read");
+            awaitHealth("key.json is not a readable key file");
             Files.writeString(key, account);
             server.nextStream().end(Status.NOT_FOUND);
-            awaitHealth("There is no " + SUBSCRIPTION);
+            awaitHealth(SUBSCRIPTION + " does not exist");
             var stream = server.nextStream();
             assertEquals("Bearer granted", stream.authorization());
             stream.deliver("1", PUBLISHED, Map.of("device", "car"), TIMELESS);

@@ -35,7 +35,7 @@ public final class FolderLock implements AutoCloseable {
 
     private static ServerException unusable(Path folder, IOException e) {
         return new ServerException(
-                "The data folder " + folder + " cannot be used (" + e + "); check who owns it, or set LAKE_DATA.", e);
+                "Cannot use the data folder " + folder + " (" + e + "). Check its owner, or set LAKE_DATA.", e);
     }
 
     /** Locks the folder and creates it when absent; empty when a process has the lock. */
@@ -89,7 +89,7 @@ public final class FolderLock implements AutoCloseable {
 
     private static ServerException refused(Path folder, String pid) {
         return new ServerException("The data folder " + folder + " is in use by process " + pid
-                + "; stop that lake first (./lake stop), or set LAKE_DATA to another folder.");
+                + ". Stop that lake first, or set LAKE_DATA to another folder.");
     }
 
     @Override
@@ -97,7 +97,7 @@ public final class FolderLock implements AutoCloseable {
         try {
             channel.close();
         } catch (IOException e) {
-            throw new ServerException("The lock of the data folder could not be released.", e);
+            throw new ServerException("Cannot release the lock on the data folder.", e);
         }
     }
 }

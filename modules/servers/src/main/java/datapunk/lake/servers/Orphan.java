@@ -26,8 +26,8 @@ final class Orphan {
                 return;
             }
         }
-        throw new ServerException("Process " + orphan.get().pid() + " still serves " + folder
-                + " and does not stop; end it, then start the lake again.");
+        throw new ServerException("Process " + orphan.get().pid() + " is still using " + folder
+                + " and did not stop. Kill it, then start the lake again.");
     }
 
     static Optional<ProcessHandle> find(Path pidFile, Path folder) throws IOException {

@@ -51,12 +51,13 @@ record OsAccount(String how, List<String> prefix) {
     static OsAccount postgresAccount(Path folder) {
         if (!Shell.run("id", POSTGRES).ok()) {
             throw new ServerException(
-                    "PostgreSQL refuses to run as root, user namespaces are off and there is no account `postgres`.",
+                    "PostgreSQL cannot run as root, user namespaces are disabled, and there is no `postgres`"
+                            + " user.",
                     "adduser --system --group postgres");
         }
         Shell.Result given = Shell.run("chown", "-R", POSTGRES + ":" + POSTGRES, folder.toString());
         if (!given.ok()) {
-            throw new ServerException("The folder " + folder + " could not be given to `postgres`: " + given.output());
+            throw new ServerException("Cannot change the owner of " + folder + " to `postgres`: " + given.output());
         }
         return setpriv("account", POSTGRES, POSTGRES, folder);
     }
@@ -67,8 +68,8 @@ record OsAccount(String how, List<String> prefix) {
         letPass(folder, group);
         if (!Shell.run(account.command(Path.of("/usr/bin/test"), "-w", folder.toString()))
                 .ok()) {
-            throw new ServerException("The account " + user + " under which PostgreSQL must run cannot write to "
-                    + folder + "; put the data where it can by LAKE_DATA, for instance /var/lib/lake.");
+            throw new ServerException("PostgreSQL must run as the user " + user + ", who cannot write to " + folder
+                    + ". Set LAKE_DATA to a folder that this user can access, such as /var/lib/lake.");
         }
         return account;
     }

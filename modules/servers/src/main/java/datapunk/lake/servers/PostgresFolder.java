@@ -48,13 +48,13 @@ final class PostgresFolder {
         Path version = data().resolve("PG_VERSION");
         if (!Files.exists(version)) {
             throw new ServerException(
-                    data() + " is not a PostgreSQL data folder; move it away and start the lake again.");
+                    data() + " is not a PostgreSQL data folder. Move it elsewhere and start the lake again.");
         }
         int major = Integer.parseInt(Files.readString(version).strip());
         return search.ofMajor(major)
                 .orElseThrow(() -> new ServerException(
-                        "The data in " + data() + " belongs to PostgreSQL " + major
-                                + ", which is not installed here with PostGIS.",
+                        "The data in " + data() + " requires PostgreSQL " + major
+                                + " with PostGIS, which is not installed.",
                         search.installer().postgres(major)));
     }
 
@@ -71,7 +71,7 @@ final class PostgresFolder {
         try {
             Shell.Result made = Shell.run(initdb(postgres, account, fresh, password, settings));
             if (!made.ok()) {
-                throw new ServerException("initdb could not make " + fresh + ": " + made.output());
+                throw new ServerException("initdb failed to create " + fresh + ": " + made.output());
             }
         } finally {
             Files.deleteIfExists(password);

@@ -80,10 +80,10 @@ public final class PrivatePostgres implements AutoCloseable, SharedServer.Superv
             started = server;
             return server;
         } catch (IOException e) {
-            throw new ServerException("PostgreSQL could not be started in " + folder + ": " + e, e);
+            throw new ServerException("Cannot start PostgreSQL in " + folder + ": " + e, e);
         } catch (SQLException e) {
             throw new ServerException(
-                    "PostgreSQL in " + folder + " runs but could not be prepared: " + e.getMessage(), e);
+                    "PostgreSQL in " + folder + " is running but could not be initialised: " + e.getMessage(), e);
         } finally {
             if (started == null) {
                 folderLock.close();
@@ -101,7 +101,7 @@ public final class PrivatePostgres implements AutoCloseable, SharedServer.Superv
         try {
             return UsageLock.isHeld(folder);
         } catch (IOException e) {
-            throw new ServerException("The folder " + folder + " cannot be used: " + e, e);
+            throw new ServerException("Cannot use the folder " + folder + ": " + e, e);
         }
     }
 
@@ -115,7 +115,7 @@ public final class PrivatePostgres implements AutoCloseable, SharedServer.Superv
         try {
             new PostgresFolder(folder).stopOrphan();
         } catch (IOException e) {
-            throw new ServerException("The server left behind in " + folder + " could not be looked at: " + e, e);
+            throw new ServerException("Cannot inspect the leftover server in " + folder + ": " + e, e);
         }
     }
 
@@ -243,7 +243,7 @@ public final class PrivatePostgres implements AutoCloseable, SharedServer.Superv
                 return candidate;
             }
             if (attempt == PORTS_TRIED || !candidate.endOfLog().contains("could not bind")) {
-                throw new ServerException("PostgreSQL ended while starting; its last words: " + candidate.endOfLog());
+                throw new ServerException("PostgreSQL exited during startup. End of its log: " + candidate.endOfLog());
             }
             port = PortFile.choose(folder.portFile());
         }
@@ -268,7 +268,7 @@ public final class PrivatePostgres implements AutoCloseable, SharedServer.Superv
                 } catch (SQLException e) {
                     if (System.nanoTime() > deadline) {
                         throw new ServerException(
-                                "PostgreSQL took no connection for two minutes: " + e.getMessage(), e);
+                                "PostgreSQL did not accept connections within two minutes: " + e.getMessage(), e);
                     }
                 }
             }

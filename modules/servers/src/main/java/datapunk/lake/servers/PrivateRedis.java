@@ -77,7 +77,7 @@ public final class PrivateRedis implements AutoCloseable, SharedServer.Supervise
             started = true;
             return redis;
         } catch (IOException e) {
-            throw new ServerException("Redis could not be started in " + folder + ": " + e, e);
+            throw new ServerException("Cannot start Redis in " + folder + ": " + e, e);
         } finally {
             if (!started) {
                 folderLock.close();
@@ -91,7 +91,7 @@ public final class PrivateRedis implements AutoCloseable, SharedServer.Supervise
         try {
             Orphan.stop(folder.resolve("pid"), folder, SIGNALS);
         } catch (IOException e) {
-            throw new ServerException("The server left behind in " + folder + " could not be looked at: " + e, e);
+            throw new ServerException("Cannot inspect the leftover server in " + folder + ": " + e, e);
         }
     }
 
@@ -206,7 +206,7 @@ public final class PrivateRedis implements AutoCloseable, SharedServer.Supervise
         try {
             while (!ready) {
                 if (supervisedProcess.endedWithin(20) || System.nanoTime() > deadline) {
-                    throw new ServerException("Redis did not start; its last words: " + supervisedProcess.endOfLog());
+                    throw new ServerException("Redis did not start. End of its log: " + supervisedProcess.endOfLog());
                 }
                 ready = ping(port, password);
             }

@@ -13,7 +13,7 @@ public final class ServerException extends RuntimeException {
     }
 
     ServerException(String sentence, String mend) {
-        super(mend.isEmpty() ? sentence : sentence + " Mend it with: " + mend);
+        super(mend.isEmpty() ? sentence : sentence + " Fix it with: " + mend);
         this.mend = mend;
     }
 

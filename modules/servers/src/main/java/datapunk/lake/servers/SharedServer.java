@@ -85,7 +85,7 @@ public final class SharedServer implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            throw new ServerException("The folder " + serverType.folder() + " cannot be used: " + e, e);
+            throw new ServerException("Cannot use the folder " + serverType.folder() + ": " + e, e);
         }
     }
 
@@ -104,7 +104,7 @@ public final class SharedServer implements AutoCloseable {
             pause();
         }
         throw new ServerException("The server in " + serverType.folder()
-                + " which another process of the lake keeps does not answer; look into its server.log.");
+                + ", managed by another process of the lake, is not responding. Check its server.log.");
     }
 
     private static void pause() {
@@ -172,7 +172,7 @@ public final class SharedServer implements AutoCloseable {
             }
             usageLock.close();
         } catch (IOException e) {
-            throw new ServerException("The folder " + serverType.folder() + " cannot be used: " + e, e);
+            throw new ServerException("Cannot use the folder " + serverType.folder() + ": " + e, e);
         } finally {
             lock.unlock();
         }

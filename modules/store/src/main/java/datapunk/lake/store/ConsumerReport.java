@@ -45,20 +45,20 @@ final class ConsumerReport {
             return new Report(
                     "derived",
                     Status.DEGRADED,
-                    "These cannot be brought up to date and are tried again: " + String.join(", ", failing)
-                            + ". The log says why. What they work out is old until then, and some answers take longer.",
+                    "Update failed and will be retried: " + String.join(", ", failing)
+                            + ". See the log for details. Until then, derived data may be stale and some queries slower.",
                     metrics);
         }
         return new Report(
                 "derived",
                 Status.UP,
                 (behind.isEmpty()
-                                ? "Everything that is derived from your data is up to date."
-                                : "These catch up with the last changes: " + String.join(", ", behind) + ".")
+                                ? "All derived data is up to date."
+                                : "Catching up with recent changes: " + String.join(", ", behind) + ".")
                         + (renewed == 0
                                 ? ""
-                                : " Since an update this month, " + renewed
-                                        + " days are told differently, because the rules are better."),
+                                : " An update this month improved the timeline rules and changed " + renewed
+                                        + " days."),
                 metrics);
     }
 }

@@ -55,7 +55,7 @@ final class DutyVerticle extends VerticleBase {
                 .map(rows -> new DutyApi.Duty(rows.iterator().next().getBoolean(0)))
                 .recover(error -> {
                     close();
-                    return Future.failedFuture(Fault.outside(SqlFaults.AWAY, "The database does not answer.")
+                    return Future.failedFuture(Fault.outside(SqlFaults.AWAY, "The database is unavailable.")
                             .exception());
                 });
     }

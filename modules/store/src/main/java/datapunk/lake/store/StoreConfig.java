@@ -14,7 +14,7 @@ public record StoreConfig(String databaseUrl, int pool, boolean hints, LocalFile
 
     public StoreConfig {
         if (pool < 1 || pool > 100) {
-            throw new IllegalArgumentException("lake.database.pool must lie between 1 and 100");
+            throw new IllegalArgumentException("lake.database.pool must be between 1 and 100");
         }
     }
 

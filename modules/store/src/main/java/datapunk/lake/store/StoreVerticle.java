@@ -129,12 +129,12 @@ final class StoreVerticle extends VerticleBase {
                 .map(rows -> new Report(
                         "postgres",
                         Status.UP,
-                        "The database answers.",
+                        "The database is available.",
                         List.of(Metric.of("lake_database_ping_seconds", (System.nanoTime() - begun) / 1e9))))
                 .otherwise(error -> new Report(
                         "postgres",
                         Status.DOWN,
-                        "The database does not answer; imports wait and go on when it is back.",
+                        "The database is unavailable. Imports will resume when it is back.",
                         List.of()))
                 .compose(report -> bus.ask(MonitorApi.REPORT, report))
                 .compose(reported -> ConsumerReport.of(pool))

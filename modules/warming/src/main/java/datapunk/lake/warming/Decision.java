@@ -12,22 +12,22 @@ public record Decision(CandidateSource source, double probability, double thresh
 
     /** What happened to a candidate. */
     public enum CandidateState {
-        BELOW_THRESHOLD("too unlikely to be asked for in time, so it was left alone"),
-        SPARED("it belongs to the keys that are never warmed, so that there is something to compare with"),
+        BELOW_THRESHOLD("skipped as too unlikely"),
+        SPARED("it is in the control group, which is never prefetched"),
         SOURCE_OFF("warming from this source is off"),
-        QUEUED("it waits to be loaded"),
+        QUEUED("it is queued"),
         QUEUE_FULL("the queue was full of better candidates"),
-        EXPIRED("it waited too long in the queue, because of the budget or a busy database"),
-        TOO_LATE("somebody asked for it before its turn came"),
+        EXPIRED("it expired in the queue because of the budget or a busy database"),
+        TOO_LATE("it was requested before it could be prefetched"),
         LOADING("it is being loaded"),
-        LOADED("it was loaded from the database and waits for its first reader"),
-        FROM_REDIS("it was fetched from Redis and waits for its first reader"),
-        STALE("a change overtook the loading, so the result was dropped"),
+        LOADED("it was loaded from the database and has not been read yet"),
+        FROM_REDIS("it was fetched from Redis and has not been read yet"),
+        STALE("the data changed while it was loading, so the result was discarded"),
         LOADING_ELSEWHERE("another process was loading it"),
-        TOO_LARGE("it is too large to be kept"),
+        TOO_LARGE("it is too large to cache"),
         FAILED("the load failed"),
-        USEFUL("it was loaded ahead and somebody read it"),
-        WASTED("it was loaded ahead and nobody read it in time");
+        USEFUL("it was prefetched and read"),
+        WASTED("it was prefetched but not read in time");
 
         private final String words;
 
@@ -39,14 +39,14 @@ public record Decision(CandidateSource source, double probability, double thresh
     /** The decision as a sentence with figures. */
     public String sentence() {
         String from = switch (source) {
-            case MOVES -> "as a likely next move of its reader";
-            case INVALIDATED -> "after a change made the kept answer untrue";
+            case MOVES -> "as a likely next request";
+            case INVALIDATED -> "after a change invalidated the cached result";
             case HABIT -> "because it is often read at this hour";
-            case RESTART -> "as one of the hottest before the restart";
+            case RESTART -> "as one of the most requested before the restart";
         };
         return String.format(
                 Locale.ROOT,
-                "Looked at %s: %.0f %% likely to be asked for in time, %.0f %% are needed; %s.",
+                "Considered %s: %.0f%% likely to be requested in time (threshold: %.0f%%); %s.",
                 from,
                 probability * 100,
                 threshold * 100,

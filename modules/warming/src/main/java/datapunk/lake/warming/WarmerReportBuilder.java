@@ -54,22 +54,21 @@ record WarmerReportBuilder(
         WarmerReport.PrefetchCounts counts = scheduler.counts();
         OptionalDouble share = counts.usefulShare();
         return switch (status) {
-            case OFF -> "Warming is switched off.";
-            case PAUSED -> "Warming waits, because the database is busy.";
+            case OFF -> "Warming is off.";
+            case PAUSED -> "Warming is paused because the database is busy.";
             case RESTING ->
                 idle
-                        ? "Warming rests: keys that may be warmed are not hit noticeably more often than those that never are."
-                        : "Warming rests: too little of what it loaded was read.";
+                        ? "Warming is suspended: its hit ratio is not noticeably higher than that of the control group."
+                        : "Warming is suspended: too few prefetched results were read.";
             case ON ->
                 counts.loads() == 0
-                        ? "Warming is on and learns; nothing was worth loading ahead so far."
+                        ? "Warming is on and learning. Nothing has been worth prefetching yet."
                         : String.format(
                                 Locale.ROOT,
-                                "Warming is on: %,d answers were loaded ahead%s.",
+                                "Warming is on: %,d results prefetched%s.",
                                 counts.loads(),
                                 share.isPresent()
-                                        ? String.format(
-                                                Locale.ROOT, ", %.0f %% of them were read", share.getAsDouble() * 100)
+                                        ? String.format(Locale.ROOT, ", %.0f%% of them read", share.getAsDouble() * 100)
                                         : "");
         };
     }
@@ -77,10 +76,12 @@ record WarmerReportBuilder(
     private ControlReport controlReport() {
         OptionalDouble gain = comparison.gain();
         String sentence = gain.isEmpty()
-                ? "One key in twenty is never warmed; too few of them were asked for to compare."
+                ? "One key in twenty is never prefetched, as a control group. It has too few requests for a"
+                        + " comparison yet."
                 : String.format(
                         Locale.ROOT,
-                        "Keys that may be warmed are hit %+.1f points (± %.1f) more often than like ones that never are.",
+                        "Hit ratio compared with the control group, which is never prefetched: %+.1f percentage"
+                                + " points (± %.1f).",
                         gain.getAsDouble() * 100,
                         comparison.errorMargin() * 100);
         return new ControlReport(group(false), group(true), toPoints(gain), sentence);

@@ -76,25 +76,24 @@ final class WarmerSnapshot {
                 readActivity(in);
             }
         } catch (BufferUnderflowException | IllegalArgumentException e) {
-            throw new SnapshotException("The warmer's snapshot has the right checksum and the wrong contents ("
-                    + e.getClass().getSimpleName() + "); delete it.");
+            throw new SnapshotException("The warming snapshot has a valid checksum but invalid contents ("
+                    + e.getClass().getSimpleName() + "). Delete it.");
         }
     }
 
     private static void check(ByteBuffer in, byte[] bytes) {
         if (bytes.length < HEADER_BYTES + 8 || in.getInt() != MAGIC) {
-            throw new SnapshotException("This is no snapshot of the warmer (" + bytes.length
-                    + " bytes); it starts without what it learned.");
+            throw new SnapshotException("This is not a warming snapshot (" + bytes.length + " bytes) and was ignored.");
         }
         int schema = in.getInt();
         if (schema != SCHEMA) {
-            throw new SnapshotException("The warmer's snapshot has version " + schema + " and this lake writes version "
-                    + SCHEMA + "; it starts without what it learned.");
+            throw new SnapshotException(
+                    "The warming snapshot has version " + schema + " instead of " + SCHEMA + " and was ignored.");
         }
         int size = in.getInt();
         if (size != bytes.length || in.getLong(size - 8) != checksum(bytes, size - 8)) {
-            throw new SnapshotException("The warmer's snapshot is half written or damaged (" + bytes.length + " of "
-                    + size + " bytes); it starts without what it learned.");
+            throw new SnapshotException("The warming snapshot is incomplete or damaged (" + bytes.length + " of " + size
+                    + " bytes) and was ignored.");
         }
     }
 

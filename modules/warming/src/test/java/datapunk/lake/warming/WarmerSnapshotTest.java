@@ -47,7 +47,7 @@ class WarmerSnapshotTest {
 
         for (int length : new int[] {0, 3, 4, 11, 12, 20, 1_000, bytes.length / 2, bytes.length - 1}) {
             String message = assertRefused(Arrays.copyOf(bytes, length));
-            assertTrue(message.endsWith("it starts without what it learned."), message);
+            assertTrue(message.endsWith("and was ignored."), message);
         }
     }
 
@@ -56,7 +56,7 @@ class WarmerSnapshotTest {
         byte[] bytes = trained().warmer.snapshot();
         bytes[bytes.length / 2] ^= 4;
 
-        assertTrue(assertRefused(bytes).contains("half written or damaged"));
+        assertTrue(assertRefused(bytes).contains("incomplete or damaged"));
     }
 
     @Test
@@ -71,6 +71,6 @@ class WarmerSnapshotTest {
     void otherBytesAreRefused() {
         assertTrue(assertRefused(
                         "not a snapshot at all, but long enough".getBytes(java.nio.charset.StandardCharsets.UTF_8))
-                .contains("no snapshot"));
+                .contains("not a warming snapshot"));
     }
 }

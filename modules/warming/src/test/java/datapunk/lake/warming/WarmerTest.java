@@ -66,7 +66,7 @@ class WarmerTest {
         QuestionKey key = QuestionKey.span(USER, 4, 3);
         Decision decision = cache.warmer.lastDecision(key).orElseThrow();
         assertEquals(CandidateSource.INVALIDATED, decision.source());
-        assertTrue(decision.sentence().startsWith("Looked at after a change made the kept answer untrue: "));
+        assertTrue(decision.sentence().startsWith("Considered after a change invalidated the cached result: "));
         assertTrue(decision.probability() >= decision.threshold());
     }
 

@@ -2,6 +2,7 @@ package datapunk.lake.web;
 
 import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.model.Owner;
+import datapunk.lake.model.program.CommandName;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -42,21 +43,21 @@ public record WebConfig(
     private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "::1", "[::1]");
 
     public WebConfig {
-        require(!host.isBlank(), "lake.host must name an address to listen on, for instance 127.0.0.1.");
-        require(port >= 0 && port <= 65_535, "lake.port must be 0 to 65535, not " + port + ".");
+        require(!host.isBlank(), "lake.host must be an address to listen on, such as 127.0.0.1.");
+        require(port >= 0 && port <= 65_535, "lake.port must be between 0 and 65535, not " + port + ".");
         require(
                 !open || LOOPBACK.contains(host),
-                "lake.open lets everyone in who reaches the port, so lake.host must be 127.0.0.1, ::1 or localhost, not "
-                        + host
-                        + "; leave lake.open out and sign in with a token instead.");
+                "lake.open disables authentication, so lake.host must be 127.0.0.1, ::1 or localhost, not " + host
+                        + ". Remove lake.open and sign in with a token instead.");
         require(
                 !open
                         || (edge.proxies().isEmpty()
                                 && edge.url().stream().map(URI::getHost).allMatch(LOOPBACK::contains)),
-                "An open lake (lake.open, --open, the demo) would let in everyone who comes by lake.url or lake.proxies;"
-                        + " leave these two out, or start with ./lake up and sign in.");
+                "An open lake (lake.open, --open or the demo) has no authentication and cannot be used with"
+                        + " lake.url or lake.proxies. Remove those settings, or start with " + CommandName.with("up")
+                        + " and sign in.");
         require(localKey.length() >= 32, "The local key must have at least 32 characters.");
-        require(uploadLimit > 0, "lake.upload.bytes must be a number of bytes above 0, not " + uploadLimit + ".");
+        require(uploadLimit > 0, "lake.upload.bytes must be greater than 0, not " + uploadLimit + ".");
         uploads = uploads.toAbsolutePath().normalize();
         maps = maps.toAbsolutePath().normalize();
     }

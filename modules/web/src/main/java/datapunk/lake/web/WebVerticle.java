@@ -114,8 +114,8 @@ final class WebVerticle extends VerticleBase {
         if (isPortTaken(error)) {
             return Fault.user(
                             "port-taken",
-                            "Another program listens on " + config.host() + ":" + config.port()
-                                    + " already; stop it or choose another port with LAKE_PORT.")
+                            config.host() + ":" + config.port()
+                                    + " is already in use. Stop the other program, or choose another port with LAKE_PORT.")
                     .exception();
         }
         return error;

@@ -118,7 +118,7 @@ class PageVerticleTest {
                 .compose(response -> response.body())
                 .map(Buffer::toString)
                 .eventually(client::close));
-        assertTrue(page.contains("built without its page"));
+        assertTrue(page.contains("built without the web interface"));
     }
 
     @Test

@@ -116,7 +116,9 @@ final class BackupCommand implements Callable<Integer> {
                     TIME.withZone(ZoneId.systemDefault()).format(manifest.made()),
                     TextFormat.bytes(manifest.bytes()),
                     manifest.contents().fixes(),
-                    manifest.reason().words()));
+                    manifest.reason() == Manifest.Reason.REQUEST
+                            ? "manual"
+                            : manifest.reason().words()));
         }
         Map<String, Long> originals = new TreeMap<>();
         backups.forEach(backup -> originals.putAll(backup.manifest().originals()));

@@ -44,7 +44,7 @@ class EditingPageIT extends BrowserTestCase {
     @Test
     void pointsAreSelectedExcludedAndRestored() {
         try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP.light())) {
-            session.go(DAY).awaitText("6 points ignored. Too far from the points before and after");
+            session.go(DAY).awaitText("6 points ignored. Too far from the neighbouring points");
             session.awaitTrue("() => window.lakeMap?.getZoom() > 9");
             session.screenshot("edit-day");
             session.button("Review").click();

@@ -195,7 +195,7 @@ class CliIT {
             assertEquals(10, cache.getJsonArray("policies").size());
             var shown = program.run("cache");
             assertEquals(0, shown.code(), shown::toString);
-            assertTrue(shown.out().startsWith("The cache "), shown::out);
+            assertTrue(shown.out().startsWith("Not enough requests yet"), shown::out);
             JsonObject set = program.run("cache", "set", "queries", "policy=lru", "bytes=4m", "ttl=1h", "--json")
                     .json();
             assertEquals("lru", set.getString("policy"));
@@ -205,7 +205,7 @@ class CliIT {
             sentence(program.run("cache", "set", "tiles", "bytes=-5"), "lake.cache.tiles.bytes");
             sentence(2, program.run("cache", "set", "tiles", "colour=red"), "colour");
             var why = program.run("cache", "why", "/api/summary");
-            assertTrue(why.out().contains("It is in memory"), why::toString);
+            assertTrue(why.out().contains("In memory: "), why::toString);
             sentence(program.run("cache", "why", "/nowhere"), "/api/tiles/5/16/10.mvt");
             var off = program.run("cache", "warming", "off", "--json");
             assertEquals(0, off.code(), off::toString);

@@ -121,7 +121,7 @@ class CrashIT {
             try (var last = program.up()) {
                 JsonObject ledger = LakeUnderTest.awaitEnd(last.client(), id);
                 assertEquals("failed", ledger.getString("status"));
-                assertTrue(ledger.getString("message").contains("set aside"), ledger::encodePrettily);
+                assertTrue(ledger.getString("message").contains("abandoned"), ledger::encodePrettily);
                 String next = last.client().startImport(List.of(other));
                 assertEquals("done", LakeUnderTest.awaitEnd(last.client(), next).getString("status"));
             }
@@ -144,7 +144,7 @@ class CrashIT {
                 JsonObject ledger = LakeUnderTest.awaitEnd(second.client(), id);
                 JsonObject replaced = Balance.file(ledger, "replaced.json");
                 assertEquals("failed", replaced.getString("status"), ledger::encodePrettily);
-                assertTrue(replaced.getString("message").startsWith("Another file"), ledger::encodePrettily);
+                assertTrue(replaced.getString("message").startsWith("This file was replaced"), ledger::encodePrettily);
                 assertTrue(replaced.getLong("stored") > 0, ledger::encodePrettily);
                 assertEquals(10, Balance.file(ledger, "untouched.json").getLong("stored"), ledger::encodePrettily);
                 assertEquals(2, ledger.getJsonArray("files").size(), ledger::encodePrettily);
@@ -167,7 +167,9 @@ class CrashIT {
                 JsonObject ledger = LakeUnderTest.awaitEnd(second.client(), id);
                 JsonObject gone = Balance.file(ledger, "gone.json");
                 assertEquals("failed", gone.getString("status"), ledger::encodePrettily);
-                assertTrue(String.valueOf(gone.getString("message")).contains("taken away"), ledger::encodePrettily);
+                assertTrue(
+                        String.valueOf(gone.getString("message")).contains("This file was removed"),
+                        ledger::encodePrettily);
                 assertTrue(gone.getBoolean("partial"), gone::encode);
                 assertTrue(gone.getLong("stored") > 0, gone::encode);
                 assertEquals(10, Balance.file(ledger, "there.json").getLong("stored"), ledger::encodePrettily);

@@ -142,7 +142,7 @@ class DeletionIT {
         assertEquals(35, lake.client.summary().getLong("fixes"));
 
         JsonObject again = http.upload(ride, wedding);
-        assertEquals("Removed because of positions that you have deleted: ride.gpx.", again.getString("message"));
+        assertEquals("Removed because they contained points that you deleted: ride.gpx.", again.getString("message"));
         awaitStored("ride.gpx", "wedding.zip");
     }
 
@@ -170,7 +170,7 @@ class DeletionIT {
                 folder.resolve("newer.zip"),
                 "Google Photos/Other/b.jpg.json",
                 sidecar("b.jpg", START.plusSeconds(9)))));
-        assertEquals("Kept, but with positions that you have deleted: newer.zip.", again.getString("message"));
+        assertEquals("Kept, but still containing points that you deleted: newer.zip.", again.getString("message"));
         photoHasNoPosition();
         assertEquals(List.of("newer.zip", "takeout.zip"), stored());
 
@@ -242,7 +242,7 @@ class DeletionIT {
                 actions(lake.client.previewDeletion(deletion("auto"))));
         assertEquals(JsonArray.of(), lake.client.delete(deletion("keep")).getJsonArray("originals"));
         assertEquals(
-                "Kept, but with positions that you have deleted: plain.gpx.",
+                "Kept, but still containing points that you deleted: plain.gpx.",
                 http.upload(plain).getString("message"));
         assertEquals(List.of("cut.gpx", "plain.gpx", "pulse.gpx"), stored());
         assertEquals(

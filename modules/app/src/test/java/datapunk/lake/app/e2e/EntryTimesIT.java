@@ -98,7 +98,7 @@ final class EntryTimesIT {
     @Test
     void aPhotoWithAPositionIsConvertedAndTheLedgerSaysSo() throws Exception {
         JsonObject ledger = lake.load(sample("photo-local-time.jpg"));
-        assertTrue(ledger.encode().contains("time zone of their position"), ledger::encode);
+        assertTrue(ledger.encode().contains("time zone at their location"), ledger::encode);
         assertEquals(List.of("2019-10-12T09:30:00Z"), starts("2019-10-12", "America/Chicago"));
         assertEquals("Asia/Tokyo", around("2019-10-12", "UTC").getFirst().getString("zone"));
     }

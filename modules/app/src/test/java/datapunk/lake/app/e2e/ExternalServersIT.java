@@ -167,10 +167,10 @@ class ExternalServersIT {
                                 folder.resolve("bare"), TestServers.database().url())
                         .withVariable("LAKE_PG_BIN", folder.toString());
                 var lake = program.up()) {
-            assertTrue(LakeProgram.text(lake.output()).contains("No backup is possible."));
+            assertTrue(LakeProgram.text(lake.output()).contains("Cannot create backups."));
             Await.until(
                     "Health says so",
-                    () -> program.run("status", "--json").out().contains("No backup is possible."));
+                    () -> program.run("status", "--json").out().contains("Cannot create backups."));
             CommandResult doctor = program.run("doctor");
             assertEquals(1, doctor.code());
             assertTrue(doctor.out().contains("LAKE_PG_BIN"), doctor::out);

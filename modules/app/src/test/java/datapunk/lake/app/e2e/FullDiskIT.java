@@ -79,7 +79,7 @@ class FullDiskIT {
                 Await.until(
                         "the import says what it waits for",
                         () -> reasons.stream()
-                                .anyMatch(reason -> reason.matches("the disk is full, about \\d+ MB more are needed")));
+                                .anyMatch(reason -> reason.matches("the disk is full; about \\d+ MB more is needed")));
                 Await.until(
                         "health says so too",
                         () -> lake.client.health().encode().contains("An import is waiting: the disk is full"));

@@ -75,7 +75,7 @@ class OriginalsIT {
             JsonObject kept = lake.awaitEnd(load(lake, true));
             assertTrue(
                     kept.getString("message")
-                            .contains("Removed because of positions that you have deleted: Records.json."),
+                            .contains("Removed because they contained points that you deleted: Records.json."),
                     kept::encodePrettily);
             Await.until("the original is deleted again", () -> originals().isEmpty());
         }

@@ -141,7 +141,7 @@ class UpgradeIT {
         assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=1m", "lake-test", disk.toString()), "no right to mount");
         try (var program = new LakeProgram(data, old.url())) {
             var error = assertThrows(BackupException.class, () -> LakeUnderTest.over(old, data));
-            assertTrue(error.getMessage().contains("There is no room for a backup in " + disk), error::getMessage);
+            assertTrue(error.getMessage().contains("Not enough space for a backup in " + disk), error::getMessage);
             assertTrue(error.getMessage().endsWith("./lake up --without-backup"), error::getMessage);
             assertEquals(OLD_MIGRATIONS, migrations());
             try (var lake = program.up("--without-backup")) {

@@ -54,7 +54,7 @@ final class ClientPrograms implements AutoCloseable {
             started.put(process, program);
             return process;
         } catch (IOException e) {
-            throw failure(program + " could not be run: " + e.getMessage());
+            throw failure("Cannot run " + program + ": " + e.getMessage());
         }
     }
 

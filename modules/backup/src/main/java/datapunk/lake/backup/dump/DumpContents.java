@@ -63,7 +63,7 @@ public record DumpContents(String schema, List<String> entries, Set<String> tabl
                 return table.group(1);
             }
         }
-        throw ClientPrograms.failure("This backup does not have the tables of a lake.");
+        throw ClientPrograms.failure("This backup does not contain the tables of a lake.");
     }
 
     /** The oldest {@code pg_restore} that reads this dump, which a client newer than its server may have written. */

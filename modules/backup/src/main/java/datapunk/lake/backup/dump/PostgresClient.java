@@ -65,13 +65,12 @@ public final class PostgresClient {
         String named = System.getenv().getOrDefault(ServerSearch.PG_BIN, "");
         return ServerSearch.ofThisMachine()
                 .client(major)
-                .orElseThrow(
-                        () -> ClientPrograms.failure("Backups and restores need pg_dump and pg_restore of PostgreSQL "
-                                + major + " or newer, and there are none "
+                .orElseThrow(() ->
+                        ClientPrograms.failure("Backup and restore require pg_dump and pg_restore from PostgreSQL "
+                                + major + " or newer, which were not found "
                                 + (named.isEmpty() ? "on this machine" : "in " + named) + ". Install postgresql-client-"
-                                + major
-                                + " (from apt.postgresql.org if your system lacks it), or set " + ServerSearch.PG_BIN
-                                + " to the folder that has them."));
+                                + major + " (from apt.postgresql.org if your system lacks it), or set "
+                                + ServerSearch.PG_BIN + " to the folder that contains them."));
     }
 
     /**

@@ -46,13 +46,19 @@ public final class CacheBench implements Callable<Integer> {
         PROCESSES
     }
 
-    @Option(names = "--seeds", split = ",", defaultValue = "1,2,3", description = "Households (${DEFAULT-VALUE}).")
+    @Option(
+            names = "--seeds",
+            split = ",",
+            defaultValue = "1,2,3",
+            description = "Seeds of the simulated households (${DEFAULT-VALUE}).")
     private List<Long> seeds = List.of();
 
-    @Option(names = "--quick", description = "One household of 14 days, no public traces, no processes.")
+    @Option(
+            names = "--quick",
+            description = "Simulate one household for 14 days. Skip the public traces and the multi-process test.")
     private boolean quick;
 
-    @Option(names = "--log", description = "Replay this request log of a lake instead of households.")
+    @Option(names = "--log", description = "Replay this request log instead of simulated households.")
     private @Nullable Path log;
 
     @Option(names = "--megabytes", defaultValue = "128", description = "Size of the cache, MiB (${DEFAULT-VALUE}).")
@@ -65,10 +71,10 @@ public final class CacheBench implements Callable<Integer> {
             names = "--parts",
             split = ",",
             defaultValue = "POLICIES,REPLAY,PROCESSES",
-            description = "What is measured (${DEFAULT-VALUE}).")
+            description = "What to measure (${DEFAULT-VALUE}).")
     private Set<Part> parts = EnumSet.allOf(Part.class);
 
-    @Option(names = "--json", description = "End with one line of JSON.")
+    @Option(names = "--json", description = "Print the result as JSON on the last line.")
     private boolean json;
 
     @Override
@@ -99,7 +105,7 @@ public final class CacheBench implements Callable<Integer> {
                 .map(Path::of)
                 .filter(Files::exists)
                 .filter(file -> !quick);
-        say(jar.isPresent() ? "replaying public traces" : "replaying the traces that can be made here");
+        say(jar.isPresent() ? "replaying public traces" : "replaying the locally generated traces");
         PolicyTable table = new PolicyTraces(jar).run();
         System.out.println("# Policies\n\n" + table.markdown() + "\n" + table.verdict() + "\n");
         result.put("policy_excess_pp", Math.round(table.excess() * 1000) / 1000.0);
@@ -119,13 +125,13 @@ public final class CacheBench implements Callable<Integer> {
         var results = new Results(runner.run());
         var tables = new ResultTables(results);
         System.out.println("# Warming\n\n" + megabytes
-                + " MB, the first half of the days is learned from, the second counts. Latency is "
-                + "simulated: 1 ms from memory, the load's time more otherwise.\n");
+                + " MB. The first half of the days is for training, the second half is measured. Latency is"
+                + " simulated: 1 ms from memory, plus the load time on a miss.\n");
         for (long seed : results.seeds()) {
             System.out.println((seed == 0 ? "Request log" : "Seed " + seed) + "\n\n" + tables.contenderTable(seed));
         }
         System.out.println(tables.seedTable());
-        System.out.println("On the mean, against " + Contender.BASELINE.name() + ":\n" + tables.means() + "\n");
+        System.out.println("Mean, compared with " + Contender.BASELINE.name() + ":\n" + tables.means() + "\n");
         result.mergeIn(results.json());
         say(String.format(Locale.ROOT, "replayed in %.0f s", (System.nanoTime() - startNanos) / 1e9));
         if (chart != null) {
@@ -156,7 +162,8 @@ public final class CacheBench implements Callable<Integer> {
         LoggedTrace trace = LoggedTrace.of(file);
         List<String> notices = new ArrayList<>(trace.notices());
         if (trace.isHidden()) {
-            notices.add("The keys of this log are hidden: eviction and popularity can be compared, warming cannot.");
+            notices.add("The keys in this log are hashed, so eviction and popularity can be compared, but warming"
+                    + " cannot.");
         }
         notices.forEach(this::say);
         return trace;

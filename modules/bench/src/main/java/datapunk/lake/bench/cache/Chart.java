@@ -34,7 +34,7 @@ final class Chart {
         var svg = new StringBuilder(String.format(
                 Locale.ROOT, """
                 <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %d %d" width="%d" role="img" aria-labelledby="t">
-                <title id="t">Misses removed and queries added by each way to run the cache, against W-TinyLFU without warming</title>
+                <title id="t">Misses removed and queries added by each cache configuration, against W-TinyLFU without warming</title>
                 <style>
                 text{font:13px system-ui,sans-serif;fill:#1f2933}.s{fill:#65717e;font-size:12px}.h{font-weight:600}
                 .ours{fill:#0f7f74}.other{fill:#a9b4c0}.cost{fill:#c2681f}.less{fill:#7fb069}.axis{stroke:#c8d0d8}
@@ -57,8 +57,8 @@ final class Chart {
         svg.append(axis(LABELS, y)).append(axis(LABELS + PANEL + GAP, y));
         svg.append(String.format(
                 Locale.ROOT,
-                "<text x=\"10\" y=\"%d\" class=\"s\">%s made-up households, 128 MB, second half of the days. "
-                        + "Perfect foresight with the same budget removes %.0f %%.</text>%n</svg>%n",
+                "<text x=\"10\" y=\"%d\" class=\"s\">%s simulated households, 128 MB, second half of the"
+                        + " days. Perfect prefetching with the same budget removes %.0f%%.</text>%n</svg>%n",
                 height - 8,
                 (results.seeds().size() == 1 ? "Of " : "Mean of ")
                         + results.seeds().size(),

@@ -66,7 +66,7 @@ final class ReplayRunner {
             double cpu = (threads.getCurrentThreadCpuTime() - startNanos) / 1e9;
             progress.accept(String.format(
                     Locale.ROOT,
-                    "%s, %s: %s: %.1f %% hits, %.1f CPU s",
+                    "%s, %s: %s: %.1f%% hits, %.1f CPU s",
                     trace.name(),
                     experiment.name().toLowerCase(Locale.ROOT),
                     contender.name(),

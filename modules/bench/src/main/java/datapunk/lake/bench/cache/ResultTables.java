@@ -80,7 +80,7 @@ final class ResultTables {
                 .filter(c -> c != Contender.BASELINE)
                 .map(c -> String.format(
                         Locale.ROOT,
-                        "  %-30s removes %5.1f %% of misses for %+6.1f %% queries and %+6.1f %% database time",
+                        "  %-30s removes %5.1f%% of misses for %+6.1f%% queries and %+6.1f%% database time",
                         c.name(),
                         results.mean(s -> results.missesRemoved(s, c)),
                         results.mean(s -> results.extraQueries(s, c)),

@@ -43,9 +43,8 @@ final class Cluster implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(shutdownHook);
         this.postgres = PrivatePostgres.start(folder, ServerSettings.forTests());
         PrivateRedis first = PrivateRedis.start(folder, ServerSettings.forTests())
-                .orElseThrow(
-                        () -> new IllegalStateException(
-                                "Redis is not installed; without it there is nothing to disturb: apt-get install redis-server"));
+                .orElseThrow(() -> new IllegalStateException(
+                        "This benchmark requires Redis. Install it with: apt-get install redis-server"));
         this.redis = Optional.of(first);
         this.redisUrl = first.url();
     }

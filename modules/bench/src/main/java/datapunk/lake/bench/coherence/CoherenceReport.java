@@ -125,9 +125,9 @@ public record CoherenceReport(
         }
         return text.append(String.format(
                         Locale.ROOT,
-                        "99 %% of the answers within %.0f ms%n"
-                                + "%d writes; own writes missed %d of %d; wrong answers %d; failed reads %d%n"
-                                + "loads of one cold key for 300 requests: %d; Redis away %d; holder hung %d; failed %d%n",
+                        "99%% of responses within %.0f ms%n%d writes; own writes missed %d of %d; wrong results %d;"
+                                + " failed reads %d%nloads of one cold key for 300 requests: %d; Redis unavailable %d; lease"
+                                + " holder hung %d; failed %d%n",
                         answerP99Millis,
                         writes,
                         ownWritesMissed,

@@ -69,7 +69,7 @@ public final class CoherenceRun {
 
     private CoherenceReport measure(Cluster cluster, Connection database, Path folder)
             throws IOException, InterruptedException, SQLException {
-        progress.accept("three lakes are up, seed " + settings.seed());
+        progress.accept("three processes are running, seed " + settings.seed());
         var writer = new LakeWriter(cluster, database, folder, new Random(random.nextLong()));
         writer.writeEachRegister();
         LockSupport.parkNanos(SETTLED_NANOS);

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 /** Reads a long content of each format into an empty sink, and the same bytes with the plain parser of the format. */
 @Command(
         name = "formats",
-        description = "Measure how fast each format is read, beside its plain parser on the same bytes.",
+        description = "Measure how fast each format is read, compared with a plain parser on the same bytes.",
         mixinStandardHelpOptions = true)
 public final class FormatsBench implements Callable<Integer> {
     /** So many rounds in a row without a better time end the measurement. */
@@ -50,13 +50,15 @@ public final class FormatsBench implements Callable<Integer> {
     @Parameters(paramLabel = "FORMAT", description = "Only these formats.")
     private List<String> only = List.of();
 
-    @Option(names = "--megabytes", defaultValue = "20", description = "Size of each content (${DEFAULT-VALUE}).")
+    @Option(names = "--megabytes", defaultValue = "20", description = "Size of each test file (${DEFAULT-VALUE}).")
     private int megabytes;
 
-    @Option(names = "--json", description = "End with one JSON object.")
+    @Option(names = "--json", description = "Print the result as JSON on the last line.")
     private boolean json;
 
-    @Option(names = "--record", description = "Write the figures into this file, from which docs/formats.md is drawn.")
+    @Option(
+            names = "--record",
+            description = "Write the results to this file, from which docs/formats.md is generated.")
     private Optional<Path> record = Optional.empty();
 
     private long records;
@@ -116,7 +118,7 @@ public final class FormatsBench implements Callable<Integer> {
                 content.length / own / 1e6,
                 speed.containsKey("reader_ratio")
                         ? speed.getDouble("reader_ratio") + " of the plain parser"
-                                + (speed.getDouble("reader_ratio") < GOAL ? ", less than wanted" : "")
+                                + (speed.getDouble("reader_ratio") < GOAL ? ", below target" : "")
                         : ""));
         return speed;
     }

@@ -50,7 +50,7 @@ final class LivesFolder {
                     .sorted()
                     .toList();
             if (found.isEmpty()) {
-                throw new IOException("There is no " + TRUTH + " in " + folder + ".");
+                throw new IOException("No " + TRUTH + " in " + folder + ".");
             }
             return found.stream().map(LivesFolder::life);
         }
@@ -61,7 +61,7 @@ final class LivesFolder {
         try (Stream<Path> files = Files.walk(folder)) {
             Path records = files.filter(f -> f.getFileName().toString().equals("Records.json"))
                     .findFirst()
-                    .orElseThrow(() -> new IOException("There is no Records.json in " + folder + "."));
+                    .orElseThrow(() -> new IOException("No Records.json in " + folder + "."));
             JsonObject life = new JsonObject(Files.readString(truth));
             return new KnownLife(
                     folder.getFileName().toString(),

@@ -20,20 +20,20 @@ import picocli.CommandLine.Option;
 /** Fits the travel mode model, and validates it on routes and phones that were held out of its training. */
 @Command(
         name = "modes",
-        description = "Fit the travel mode model, or validate it on routes and phones that it has not seen.",
+        description = "Train the travel mode model, or validate it on held-out routes and phones.",
         mixinStandardHelpOptions = true)
 public final class ModesBench implements Callable<Integer> {
     @Option(
             names = "--lives",
             required = true,
             paramLabel = "FOLDER",
-            description = "Real labelled traces: Records.json and truth.json, in one folder for each phone.")
+            description = "Real labelled traces: Records.json and truth.json, in one folder per phone.")
     private @Nullable Path folder;
 
-    @Option(names = "--write", paramLabel = "FOLDER", description = "Fit on all traces and write the weights here.")
+    @Option(names = "--write", paramLabel = "FOLDER", description = "Train on all traces and write the weights here.")
     private @Nullable Path target;
 
-    @Option(names = "--json", description = "End with one line of JSON.")
+    @Option(names = "--json", description = "Print the result as JSON on the last line.")
     private boolean json;
 
     @Override

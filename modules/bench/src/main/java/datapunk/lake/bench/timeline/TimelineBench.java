@@ -29,34 +29,39 @@ import picocli.CommandLine.Option;
 /** Works out stays and moves of lives that are known exactly, and says how much of them is right. */
 @Command(
         name = "timeline",
-        description = "Work out stays and moves of lives that are known exactly, and say how much is right.",
+        description = "Measure the accuracy of derived stays and moves against ground truth.",
         mixinStandardHelpOptions = true)
 public final class TimelineBench implements Callable<Integer> {
     @Option(
             names = "--lives",
             paramLabel = "FOLDER",
-            description = "Judge the lives in this folder: Records.json and truth.json, in one folder for each life.")
+            description = "Evaluate the histories in this folder: Records.json and truth.json, in one folder per"
+                    + " person.")
     private @Nullable Path lives;
 
-    @Option(names = "--sample", description = "Judge the eleven years of the person whom the demo shows.")
+    @Option(names = "--sample", description = "Evaluate the eleven years of sample data.")
     private boolean sample;
 
-    @Option(names = "--seeds", split = ",", defaultValue = "1,2", description = "Made-up lives (${DEFAULT-VALUE}).")
+    @Option(
+            names = "--seeds",
+            split = ",",
+            defaultValue = "1,2",
+            description = "Seeds of the synthetic histories (${DEFAULT-VALUE}).")
     private List<Long> seeds = List.of();
 
-    @Option(names = "--people", split = ",", description = "Kinds of people; default all: ${COMPLETION-CANDIDATES}")
+    @Option(names = "--people", split = ",", description = "Kinds of people (default: all): ${COMPLETION-CANDIDATES}")
     private Set<Person> people = EnumSet.allOf(Person.class);
 
     @Option(names = "--phones", split = ",", defaultValue = "dense,usual,sparse,poor", description = "${DEFAULT-VALUE}")
     private List<String> phones = List.of();
 
-    @Option(names = "--misses", description = "Name every stay that was missed or invented.")
+    @Option(names = "--misses", description = "List every missed or spurious stay.")
     private boolean misses;
 
-    @Option(names = "--confusion", description = "Show what each labelled travel mode is shown as.")
+    @Option(names = "--confusion", description = "Show the confusion matrix of travel modes.")
     private boolean confusion;
 
-    @Option(names = "--json", description = "End with one line of JSON.")
+    @Option(names = "--json", description = "Print the result as JSON on the last line.")
     private boolean json;
 
     @Override
@@ -126,7 +131,8 @@ public final class TimelineBench implements Callable<Integer> {
     private static void say(Score s) {
         System.err.printf(
                 Locale.ROOT,
-                "%-28s stays %.3f  boundary %4.0f s  modes %.3f  distance %.3f  countries wrong %d  untold %.3f  as stays %.3f%n",
+                "%-28s stays %.3f  boundary %4.0f s  modes %.3f  distance %.3f  countries wrong %d "
+                        + " uncovered %.3f  as stays %.3f%n",
                 s.life(),
                 s.stays(),
                 s.boundary(),

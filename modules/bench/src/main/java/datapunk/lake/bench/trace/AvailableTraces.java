@@ -54,7 +54,7 @@ final class AvailableTraces {
         try (var zip = new ZipFile(jar.toFile())) {
             ZipEntry entry = zip.getEntry(FOLDER + trace.path);
             if (entry == null) {
-                throw new IOException(jar + " holds no " + trace.path + "; it must be Caffeine's simulator");
+                throw new IOException(jar + " does not contain " + trace.path + "; use Caffeine's simulator jar");
             }
             return KeyTrace.of(trace.format.read(zip.getInputStream(entry)));
         }

@@ -34,7 +34,7 @@ record ExpectedHits(List<String> policies, List<Double> tolerances, List<Integer
     static ExpectedHits read() throws IOException {
         try (InputStream in = ExpectedHits.class.getResourceAsStream(TABLE)) {
             if (in == null) {
-                throw new IOException("the program lacks its " + TABLE);
+                throw new IOException("missing resource " + TABLE);
             }
             return parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));
         }

@@ -29,13 +29,13 @@ public record PolicyTable(List<PolicyRow> rows, List<String> leftOut) {
                 rows.stream().map(row -> row.trace() + row.entries()).distinct().count() + " rows of traces";
         String missing = leftOut.isEmpty()
                 ? ""
-                : "; not replayed for want of the simulator's jar: " + String.join(", ", leftOut);
+                : "; skipped because the simulator jar is missing: " + String.join(", ", leftOut);
         return rows.stream()
                 .filter(row -> row.excess() > 0)
                 .max(Comparator.comparingDouble(PolicyRow::excess))
                 .map(row -> String.format(
                         Locale.ROOT,
-                        "%s on %s @ %d hits %.2f %% and should hit %.2f, %.2f points beyond its tolerance%s",
+                        "%s on %s @ %d hits %.2f%% instead of the expected %.2f, %.2f points outside its tolerance%s",
                         row.policy(),
                         row.trace(),
                         row.entries(),
@@ -43,7 +43,7 @@ public record PolicyTable(List<PolicyRow> rows, List<String> leftOut) {
                         row.expectedPercent(),
                         row.excess(),
                         missing))
-                .orElse("every policy hits what it should on " + replayed + missing);
+                .orElse("every policy has the expected hit ratio on " + replayed + missing);
     }
 
     /** The table in Markdown: per cent hit, and behind it what was expected where that differs by 0.005 or more. */

@@ -36,7 +36,7 @@ public final class PolicyTraces {
     private List<PolicyRow> replay(KeyTrace trace, ExpectedHits.Row row, ExpectedHits table) throws IOException {
         if (trace.requests() != row.requests()) {
             throw new IOException("the trace " + row.trace() + " has " + trace.requests() + " requests instead of "
-                    + row.requests() + "; it is not the one that was measured");
+                    + row.requests() + "; it is not the reference trace");
         }
         var rows = new ArrayList<PolicyRow>();
         for (int i = 0; i < table.policies().size(); i++) {

@@ -15,19 +15,19 @@ record Goal(String field, String meaning, OptionalDouble most) {
     /** All values, in the order of the table. */
     static final List<Goal> ALL = List.of(
             of("life_server_ms", "/api/life, not cached", 300),
-            of("life_complete_ms", "the page Life, until everything is drawn", 1500),
-            of("life_ribbon_ms", "  until the ribbon is there"),
-            of("life_webgl_ms", "  until MapLibre has taken the map over"),
+            of("life_complete_ms", "Life page, fully rendered", 1500),
+            of("life_ribbon_ms", "  until the ribbon is shown"),
+            of("life_webgl_ms", "  until MapLibre renders the map"),
             of("day_ms", "the next day, after a key press", 50),
             of("day_server_ms", "  /api/diary of a day, not cached"),
-            of("map_tile_ms", "a tile of ways of the home town, not cached"),
+            of("map_tile_ms", "a route tile of the home town, not cached"),
             of("map_tiles_p95_ms", "  the tiles around it, 95th percentile"),
-            of("js_gzip_kb_without_map", "scripts of Life without MapLibre, kB", 160),
-            of("long_tasks_over_100ms", "own scripts that take more than 100 ms", 0),
-            of("longest_own_ms", "  the longest own script"),
-            of("longest_map_ms", "  the longest script of MapLibre"),
+            of("js_gzip_kb_without_map", "Life page scripts without MapLibre, kB", 160),
+            of("long_tasks_over_100ms", "application tasks longer than 100 ms", 0),
+            of("longest_own_ms", "  longest application task"),
+            of("longest_map_ms", "  longest MapLibre task"),
             of("off_origin", "requests to other origins", 0),
-            of("axe_serious", "serious violations of accessibility", 0));
+            of("axe_serious", "serious accessibility violations", 0));
 
     private static Goal of(String field, String meaning, double most) {
         return new Goal(field, meaning, OptionalDouble.of(most));

@@ -50,7 +50,7 @@ final class ServerPart {
             times.add(lake.seconds(path) * 1000);
         }
         if (loads() - before < TIMES) {
-            throw new IOException("answers to " + path + " came from the cache, so they say nothing about the lake");
+            throw new IOException("responses to " + path + " came from the cache, so the measurement is invalid");
         }
         lake.changeCache("queries", new JsonObject().put("ttlSeconds", 0).put("redis", true));
         return times;

@@ -21,15 +21,15 @@ import picocli.CommandLine.Option;
 /** Measures the page in a real Chromium, each time with a freshly filled lake. */
 @Command(
         name = "web",
-        description = "Measure the page in a real Chromium, with eleven years and with 33 years of a life.",
+        description = "Measure the web interface in Chromium with 11 and 33 years of data.",
         mixinStandardHelpOptions = true)
 public final class WebBench implements Callable<Integer> {
     private static final int LOOK_MILLIS = 1000;
 
-    @Option(names = "--quick", description = "Measure only the eleven years.")
+    @Option(names = "--quick", description = "Measure only the 11 years.")
     private boolean quick;
 
-    @Option(names = "--json", description = "End with one line of JSON.")
+    @Option(names = "--json", description = "Print the result as JSON on the last line.")
     private boolean json;
 
     /** Writes a file. */
@@ -49,8 +49,8 @@ public final class WebBench implements Callable<Integer> {
         } finally {
             FileTree.delete(folder);
         }
-        System.err.println("This browser draws the map in software, which a graphics card would do much faster. Other"
-                + " programs on this machine make every value of the browser larger.");
+        System.err.println("This browser renders the map in software, which is much slower than a GPU. Other programs"
+                + " running on this machine increase all browser timings.");
         if (json) {
             System.out.println(result.encode());
         }
@@ -67,7 +67,7 @@ public final class WebBench implements Callable<Integer> {
 
     private static JsonObject measure(String name, Path folder, Content content)
             throws IOException, InterruptedException {
-        System.err.println("filling a lake with " + name);
+        System.err.println("importing " + name);
         Path file = Files.createDirectories(folder).resolve("takeout.zip");
         content.to(file);
         try (var lake = LakeProcess.start(
@@ -86,7 +86,7 @@ public final class WebBench implements Callable<Integer> {
     private static JsonObject fill(LakeProcess lake, Path file) throws IOException, InterruptedException {
         JsonObject ledger = lake.awaitEnd(lake.importFile(file));
         if (!"done".equals(ledger.getString("status"))) {
-            throw new IOException("the import did not end well: " + ledger.encode());
+            throw new IOException("the import failed: " + ledger.encode());
         }
         JsonObject answer;
         do {
@@ -104,8 +104,8 @@ public final class WebBench implements Callable<Integer> {
                 .start();
         String said = new String(node.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (node.waitFor() != 0) {
-            throw new IOException("the page could not be measured; the reason stands above. It needs Chromium"
-                    + " (LAKE_CHROMIUM names one elsewhere) and the packages that `npm ci` in webroot brings.");
+            throw new IOException("Could not measure the web interface; see the error above. It needs Chromium (set"
+                    + " LAKE_CHROMIUM to its path) and `npm ci` in webroot.");
         }
         return new JsonObject(said);
     }

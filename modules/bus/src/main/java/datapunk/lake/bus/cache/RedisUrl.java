@@ -49,7 +49,7 @@ public final class RedisUrl {
         }
         if (!files.isEmpty() && !isTls()) {
             throw new IllegalArgumentException(
-                    "Certificates for Redis need a lake.redis.url that begins with rediss://");
+                    "Redis certificates require a lake.redis.url that starts with rediss://");
         }
         if (files.containsKey(CERTIFICATE) != files.containsKey(KEY)) {
             throw new IllegalArgumentException("Set both lake.redis.certificate and lake.redis.key, or neither");
@@ -61,12 +61,13 @@ public final class RedisUrl {
             throw unreadable();
         } else if (Set.of(CA, CERTIFICATE, KEY).contains(name)) {
             if (files.put(name, URLDecoder.decode(value.replace("+", "%2B"), StandardCharsets.UTF_8)) != null) {
-                throw new IllegalArgumentException(name + " for Redis is given twice, in the URL or as a setting");
+                throw new IllegalArgumentException(
+                        name + " for Redis is set twice. Set it either in the URL or as a setting");
             }
         } else if (!READ_BY_CLIENT.contains(name)) {
             if (SECURITY.matcher(name.toLowerCase(Locale.ROOT)).find()) {
-                throw new IllegalArgumentException("lake.redis.url has the security option \"" + name
-                        + "\", which the lake does not support. For TLS use rediss:// and lake.redis.ca");
+                throw new IllegalArgumentException("lake.redis.url has the unsupported security option \"" + name
+                        + "\". For TLS, use rediss:// and lake.redis.ca");
             }
             notices.add("The option \"" + name + "\" in lake.redis.url is not supported and has no effect.");
         }

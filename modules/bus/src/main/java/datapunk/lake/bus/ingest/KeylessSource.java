@@ -73,7 +73,7 @@ public final class KeylessSource {
                         },
                         error -> {
                             notKept++;
-                            trouble = Optional.of("The last message is not kept yet: " + error.getMessage());
+                            trouble = Optional.of("The last message has not been stored yet: " + error.getMessage());
                         });
     }
 

@@ -65,7 +65,7 @@ public interface Question extends BusMessage {
 
         @Override
         public String words() {
-            return "ways " + z + "/" + x + "/" + y + ", " + period.words();
+            return "routes " + z + "/" + x + "/" + y + ", " + period.words();
         }
 
         @Override

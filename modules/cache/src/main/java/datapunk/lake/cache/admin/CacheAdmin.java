@@ -79,13 +79,12 @@ public final class CacheAdmin {
         RegionConfig now = memory.config(asked.region())
                 .orElseThrow(() -> Fault.missing(
                                 "region-unknown",
-                                "There is no region \"" + asked.region() + "\" in the cache; there are "
+                                "Unknown cache region \"" + asked.region() + "\". Use one of: "
                                         + String.join(
                                                 ", ",
                                                 memory.configs().stream()
                                                         .map(RegionConfig::name)
-                                                        .toList())
-                                        + ".")
+                                                        .toList()) + ".")
                         .exception());
         memory.configure(orFault(() -> requireMemory(merge(now, asked))));
         return memory.status(asked.region());
@@ -116,9 +115,9 @@ public final class CacheAdmin {
                 .sum();
         long maxBytes = CacheSettings.maxBytes(Runtime.getRuntime().maxMemory()) - others;
         if (config.bytes() > maxBytes) {
-            throw new IllegalArgumentException("lake.cache." + config.name() + ".bytes must be at most " + maxBytes
-                    + ", so that all regions stay within three quarters of the memory of this process, not "
-                    + config.bytes() + ".");
+            throw new IllegalArgumentException(
+                    "lake.cache." + config.name() + ".bytes must be at most " + maxBytes + ", not " + config.bytes()
+                            + ". All regions together can use at most three quarters of the process's memory.");
         }
         return config;
     }
@@ -149,15 +148,15 @@ public final class CacheAdmin {
     private static String explainResident(RemovalListener.EntryStats stats) {
         String since = DisplayText.time(Duration.ofMillis(stats.ageMillis()));
         return stats.unread()
-                ? "It was loaded ahead " + since + " ago and waits for its first reader, "
-                        + DisplayText.bytes(stats.bytes()) + "."
-                : "It is in memory: " + DisplayText.bytes(stats.bytes()) + ", " + DisplayText.millis(stats.costMillis())
-                        + " to load, read " + DisplayText.times(stats.reads()) + " since it came " + since + " ago.";
+                ? "Prefetched " + since + " ago and not read yet, " + DisplayText.bytes(stats.bytes()) + "."
+                : "In memory: " + DisplayText.bytes(stats.bytes()) + ", " + DisplayText.millis(stats.costMillis())
+                        + " to load, read " + DisplayText.times(stats.reads()) + " since it was cached " + since
+                        + " ago.";
     }
 
     private static String explainMissing(List<Explanation.Event> events) {
         return events.isEmpty()
-                ? "It is not in memory: nobody asked for it lately, or what became of it is no longer remembered."
-                : "It is not in memory. " + events.getFirst().sentence();
+                ? "Not in memory: it was not requested recently, or its history is no longer available."
+                : "Not in memory. " + events.getFirst().sentence();
     }
 }

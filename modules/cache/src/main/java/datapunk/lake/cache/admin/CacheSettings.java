@@ -38,9 +38,9 @@ public final class CacheSettings {
         new TreeMap<>(settings).forEach((key, value) -> apply(key, value.strip()));
         long wanted = regions.values().stream().mapToLong(RegionConfig::bytes).sum();
         if (wanted > maxBytes(memory)) {
-            notices.add("lake.cache.tiles.bytes and lake.cache.queries.bytes must together stay below three quarters of"
-                    + " the memory of this process (" + maxBytes(memory) + " bytes), not " + wanted
-                    + "; the defaults are used.");
+            notices.add("lake.cache.tiles.bytes and lake.cache.queries.bytes must total less than three quarters of"
+                    + " the process's memory (" + maxBytes(memory) + " bytes), not " + wanted
+                    + ". The defaults are used.");
             defaults()
                     .forEach(region -> regions.computeIfPresent(
                             region.name(),
@@ -92,8 +92,9 @@ public final class CacheSettings {
                 requestLog = RequestLogMode.of(value)
                         .orElseThrow(() -> invalid(key, "must be one of " + RequestLogMode.names(), value));
             } else if (key.equals(ALL_BYTES)) {
-                notices.add(ALL_BYTES + " is no longer a setting; set lake.cache.tiles.bytes and"
-                        + " lake.cache.queries.bytes instead. Their defaults are used.");
+                notices.add(ALL_BYTES
+                        + " is no longer a setting. Set lake.cache.tiles.bytes and lake.cache.queries.bytes instead."
+                        + " Their defaults are used.");
             } else {
                 region(key, value);
             }
@@ -105,13 +106,11 @@ public final class CacheSettings {
     private void region(String key, String value) {
         String[] parts = key.substring(PREFIX.length()).split("\\.", -1);
         if (!regions.containsKey(parts[0])) {
-            notices.add(key + " names a region that does not exist; there are " + String.join(", ", regions.keySet())
-                    + ". It is passed over.");
+            notices.add(key + " is ignored: unknown region. Use one of: " + String.join(", ", regions.keySet()) + ".");
             return;
         }
         if (parts.length != 2 || !FIELDS.contains(parts[1])) {
-            notices.add(key + " is no setting of a region; there are " + String.join(", ", FIELDS)
-                    + ". It is passed over.");
+            notices.add(key + " is ignored: unknown region setting. Use one of: " + String.join(", ", FIELDS) + ".");
             return;
         }
         UnaryOperator<RegionConfig> change = change(key, parts[1], value);
@@ -182,7 +181,7 @@ public final class CacheSettings {
     private static Duration time(String key, String value) {
         Matcher time = TIME.matcher(value);
         if (!time.matches()) {
-            throw invalid(key, "must be a time such as 90s, 10m, 6h or 1d, or 0 for no limit", value);
+            throw invalid(key, "must be a duration such as 90s, 10m, 6h or 1d, or 0 for no limit", value);
         }
         long n = Long.parseLong(time.group(1));
         return switch (time.group(2)) {
@@ -197,7 +196,7 @@ public final class CacheSettings {
         try {
             return Double.parseDouble(value);
         } catch (NumberFormatException e) {
-            throw invalid(key, "must be a share such as 0.1", value);
+            throw invalid(key, "must be a fraction such as 0.1", value);
         }
     }
 }

@@ -15,14 +15,14 @@ final class CacheVerdict {
     private CacheVerdict() {}
 
     static String of(RequestHistory.HourTotals hour, List<RegionStatus> regions, WarmerStatus warmer) {
-        return cache(hour, regions) + "; " + warming(warmer) + ".";
+        return cache(hour, regions) + ". " + warming(warmer) + ".";
     }
 
     private static String cache(RequestHistory.HourTotals hour, List<RegionStatus> regions) {
         if (hour.requests() >= MIN_REQUESTS) {
             return String.format(
                     Locale.ROOT,
-                    "The cache answered %.0f %% of %,d requests in the last hour and saved %s of database time",
+                    "The cache served %.0f%% of %,d requests in the last hour and saved %s of database time",
                     100.0 * hour.hits() / hour.requests(),
                     hour.requests(),
                     DisplayText.seconds(hour.savedMillis() / 1_000));
@@ -33,11 +33,11 @@ final class CacheVerdict {
                 .mapToDouble(r -> r.loads().databaseSecondsSaved())
                 .sum();
         return requests < MIN_REQUESTS
-                ? "The cache has had too few requests to be judged"
+                ? "Not enough requests yet to evaluate the cache"
                 : String.format(
                         Locale.ROOT,
-                        "Nothing much was asked in the last hour; since the start the cache answered %.0f %% of %,d"
-                                + " requests and saved %s of database time",
+                        "Few requests in the last hour. Since startup, the cache has served %.0f%% of %,d requests"
+                                + " and saved %s of database time",
                         100.0 * (requests - misses) / requests,
                         requests,
                         DisplayText.seconds(saved));
@@ -45,19 +45,21 @@ final class CacheVerdict {
 
     private static String warming(WarmerStatus warmer) {
         return switch (warmer.state()) {
-            case OFF -> "warming is off";
-            case PAUSED -> "warming pauses";
-            case RESTING -> "warming rests, because it did not pay";
+            case OFF -> "Cache warming is off";
+            case PAUSED -> "Cache warming is paused";
+            case RESTING -> "Cache warming is suspended because it did not help";
             case ON -> gain(warmer.control());
         };
     }
 
     private static String gain(WarmerStatus.Control control) {
         if (control.gainPp().isEmpty()) {
-            return "whether warming is worth it cannot be told yet";
+            return "Not enough data yet to evaluate cache warming";
         }
         double points = control.gainPp().getAsDouble();
-        String figure = String.format(Locale.ROOT, "%+.1f points", points);
-        return points >= 2 ? "warming is worth it: " + figure : "warming gains little: " + figure;
+        String figure = String.format(Locale.ROOT, "%+.1f percentage points", points);
+        return points >= 2
+                ? "Cache warming improves the hit ratio: " + figure
+                : "Cache warming has little effect: " + figure;
     }
 }

@@ -28,7 +28,7 @@ public final class Pseudonymizer {
     public Pseudonymizer(byte[] secret) {
         if (secret.length < MIN_SECRET_BYTES) {
             throw new IllegalArgumentException(
-                    "the secret of the request log must have at least " + MIN_SECRET_BYTES + " bytes");
+                    "the request log secret must be at least " + MIN_SECRET_BYTES + " bytes");
         }
         try {
             mac = Mac.getInstance("HmacSHA256");

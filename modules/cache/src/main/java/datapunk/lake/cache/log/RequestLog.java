@@ -58,10 +58,10 @@ public final class RequestLog implements AutoCloseable {
             }
         } catch (OverlappingFileLockException e) {
             lock.close();
-            throw new IOException("this process writes " + file + " already", e);
+            throw new IOException("this process is already writing " + file, e);
         }
         lock.close();
-        throw new IOException("another process of this lake writes " + file);
+        throw new IOException("another process of this lake is writing " + file);
     }
 
     /**

@@ -54,22 +54,22 @@ final class EventRecorder implements RemovalListener<Question> {
                         now,
                         key,
                         AnswerEventKind.EXPIRED,
-                        () -> "It was " + age(stats) + " old and may live for " + DisplayText.time(current.ttl())
-                                + " here.");
+                        () -> "Expired at the age of " + age(stats) + " (TTL: " + DisplayText.time(current.ttl())
+                                + ").");
             case INVALIDATED ->
                 events.add(
                         now,
                         key,
                         AnswerEventKind.INVALIDATED,
-                        () -> "The commit of generation " + commit + " reached it; it was " + age(stats)
+                        () -> "Invalidated by the commit of generation " + commit + ". It was " + age(stats)
                                 + " old and had been read " + DisplayText.times(stats.reads()) + ".");
             case UNREAD ->
                 events.add(
                         now,
                         key,
                         AnswerEventKind.EVICTED,
-                        () -> "It was loaded ahead " + age(stats)
-                                + " before, nobody read it, and the staging area was needed for others.");
+                        () -> "Evicted from the staging area to make space. It was prefetched " + age(stats)
+                                + " earlier and never read.");
         }
     }
 
@@ -82,8 +82,8 @@ final class EventRecorder implements RemovalListener<Question> {
     }
 
     private static String notAdmitted(RegionConfig config, EntryStats stats) {
-        return "Not let in by " + config.policy() + ": what would have had to leave for it is worth more; it takes "
-                + cost(stats) + ".";
+        return "Not admitted by " + config.policy() + ": the entries it would evict are more valuable (" + cost(stats)
+                + ").";
     }
 
     private static String readRate(EntryStats stats) {
@@ -102,7 +102,7 @@ final class EventRecorder implements RemovalListener<Question> {
                 clock.now(),
                 key,
                 AnswerEventKind.LOADED,
-                () -> "Loaded from the database for a user in " + DisplayText.millis(millis) + ", "
+                () -> "Loaded from the database on request in " + DisplayText.millis(millis) + ", "
                         + DisplayText.bytes(bytes) + ".");
     }
 
@@ -111,7 +111,7 @@ final class EventRecorder implements RemovalListener<Question> {
                 clock.now(),
                 key,
                 AnswerEventKind.LOADED,
-                () -> "Fetched from Redis for a user, " + DisplayText.bytes(bytes) + ".");
+                () -> "Fetched from Redis on request, " + DisplayText.bytes(bytes) + ".");
     }
 
     void prefetched(Question key, long bytes, double millis, String why) {
@@ -119,18 +119,18 @@ final class EventRecorder implements RemovalListener<Question> {
                 clock.now(),
                 key,
                 AnswerEventKind.WARMED,
-                () -> "Loaded ahead in " + DisplayText.millis(millis) + ", " + DisplayText.bytes(bytes) + ": " + why);
+                () -> "Prefetched in " + DisplayText.millis(millis) + ", " + DisplayText.bytes(bytes) + ": " + why);
     }
 
     void tooLarge(Question key, long bytes, boolean prefetched) {
         long most = prefetched ? Math.min(config.maxEntryBytes(), config.stagingBytes()) : config.maxEntryBytes();
-        String what = prefetched ? "what may be loaded ahead" : "an eighth of the region";
+        String what = prefetched ? "the prefetch limit" : "an eighth of the region";
         events.add(
                 clock.now(),
                 key,
                 AnswerEventKind.NOT_KEPT,
-                () -> "Served and not kept: " + DisplayText.bytes(bytes) + " is larger than " + what + ", "
-                        + DisplayText.bytes(most) + ".");
+                () -> "Served but not cached: " + DisplayText.bytes(bytes) + " is larger than " + what + " ("
+                        + DisplayText.bytes(most) + ").");
     }
 
     void outdated(Question key) {
@@ -138,6 +138,6 @@ final class EventRecorder implements RemovalListener<Question> {
                 clock.now(),
                 key,
                 AnswerEventKind.NOT_KEPT,
-                () -> "Served and not kept: a commit changed it while it was" + " loaded.");
+                () -> "Served but not cached: a commit changed it while it was loading.");
     }
 }

@@ -48,6 +48,6 @@ public final class Policies {
             }
         }
         throw new IllegalArgumentException(
-                "there is no policy \"" + name + "\"; there are " + String.join(", ", names()));
+                "unknown policy \"" + name + "\"; use one of: " + String.join(", ", names()));
     }
 }

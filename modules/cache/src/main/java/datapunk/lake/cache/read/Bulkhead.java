@@ -38,7 +38,7 @@ final class Bulkhead {
                     .fail(new Fault(
                                     Fault.Category.CAPACITY,
                                     "too-many-loads",
-                                    "Too many questions at once; ask again in two seconds.")
+                                    "Too many concurrent queries. Retry in two seconds.")
                             .exception());
         }
         return promise.future();

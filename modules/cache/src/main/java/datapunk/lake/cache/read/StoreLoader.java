@@ -74,7 +74,7 @@ final class StoreLoader {
         return new Fault(
                         Fault.Category.CAPACITY,
                         "load-timeout",
-                        "The database did not answer in time; try again, or ask for less.")
+                        "The query timed out. Try again, or request less data.")
                 .exception();
     }
 

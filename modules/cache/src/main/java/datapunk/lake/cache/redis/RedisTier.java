@@ -133,13 +133,13 @@ public final class RedisTier {
 
     private LookupResult parseResult(@Nullable Response response) {
         if (response == null || response.size() != 3) {
-            markAway("an answer of another shape");
+            markAway("unexpected response format");
             return LookupResult.AWAY;
         }
         Response value = response.get(1);
         Optional<CachedAnswer> cached = value == null ? Optional.empty() : CachedAnswer.decode(value.toBuffer());
         if (value != null && cached.isEmpty()) {
-            markAway("a value that this lake did not write");
+            markAway("a value that was not written by this lake");
             return LookupResult.AWAY;
         }
         long leaseReply = number(response.get(2));

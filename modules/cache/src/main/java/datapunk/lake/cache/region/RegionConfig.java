@@ -39,15 +39,15 @@ public record RegionConfig(
                     key + "policy must be one of " + String.join(", ", Policies.names()) + ", not \"" + policy + "\".");
         }
         if (bytes < MIN_BYTES || bytes > MAX_BYTES) {
-            throw new IllegalArgumentException(key + "bytes must lie between " + MIN_BYTES + " (64k) and " + MAX_BYTES
+            throw new IllegalArgumentException(key + "bytes must be between " + MIN_BYTES + " (64k) and " + MAX_BYTES
                     + " (64g), not " + bytes + ".");
         }
         if (ttl.isNegative() || ttl.compareTo(MAX_TTL) > 0) {
-            throw new IllegalArgumentException(key + "ttl must lie between 0 (no limit) and " + MAX_TTL.toDays()
+            throw new IllegalArgumentException(key + "ttl must be between 0 (no limit) and " + MAX_TTL.toDays()
                     + " days, not " + ttl.toSeconds() + " seconds.");
         }
         if (!(staging >= 0 && staging <= 0.5)) {
-            throw new IllegalArgumentException(key + "staging must lie between 0 and 0.5, not " + staging + ".");
+            throw new IllegalArgumentException(key + "staging must be between 0 and 0.5, not " + staging + ".");
         }
     }
 

@@ -55,8 +55,8 @@ public final class PolicyAdvice {
         double time = time(now, best);
         return String.format(
                 Locale.ROOT,
-                "%s would answer %.1f %% of requests from memory instead of %.1f %% and need %.0f %% %s database time;"
-                        + " seen on %,d requests for a sample of keys.",
+                "%s would serve %.1f%% of requests from memory instead of %.1f%% and need %.0f%% %s database"
+                        + " time (based on %,d requests for a sample of keys).",
                 best.policy(),
                 ratio(best) * 100,
                 ratio(now) * 100,

@@ -93,21 +93,21 @@ class CacheAdminTest {
 
     @Test
     void theVerdictContainsTheFiguresThatMatter() {
-        assertTrue(admin.status().verdict().startsWith("The cache has had too few requests to be judged; "));
+        assertTrue(admin.status().verdict().startsWith("Not enough requests yet to evaluate the cache. "));
         load(TILE, 1_000, 500);
         for (int i = 0; i < 99; i++) {
             memory.get(TILE);
         }
         node.gainPp = OptionalDouble.of(6.04);
         assertEquals(
-                "The cache answered 99 % of 100 requests in the last hour and saved 50 s of database time;"
-                        + " warming is worth it: +6.0 points.",
+                "The cache served 99% of 100 requests in the last hour and saved 50 s of database time."
+                        + " Cache warming improves the hit ratio: +6.0 percentage points.",
                 admin.status().verdict());
         now += Duration.ofHours(2).toMillis();
         node.on = false;
         assertEquals(
-                "Nothing much was asked in the last hour; since the start the cache answered 99 % of 100 requests and"
-                        + " saved 50 s of database time; warming is off.",
+                "Few requests in the last hour. Since startup, the cache has served 99% of 100 requests and"
+                        + " saved 50 s of database time. Cache warming is off.",
                 admin.status().verdict());
         assertEquals(List.of("lake.cache.x is odd."), admin.status().notices());
     }
@@ -115,7 +115,7 @@ class CacheAdminTest {
     @Test
     void anExplanationSaysWhatHappenedWithTheFiguresThatDecided() {
         assertEquals(
-                "It is not in memory: nobody asked for it lately, or what became of it is no longer remembered.",
+                "Not in memory: it was not requested recently, or its history is no longer available.",
                 admin.explain(TILE).sentence());
         load(TILE, 48_000, 12);
         Explanation resident = admin.explain(TILE);
@@ -128,7 +128,7 @@ class CacheAdminTest {
         memory.get(TILE);
         memory.get(TILE);
         assertEquals(
-                "It is in memory: 48 KB, 12 ms to load, read 3 times since it came 10 h ago.",
+                "In memory: 48 KB, 12 ms to load, read 3 times since it was cached 10 h ago.",
                 admin.explain(TILE).sentence());
         for (int x = 0; x < 9; x++) {
             load(new Question.Tile(OWNER, 6, x, 0, Period.ALWAYS), 99_500, 12);
@@ -136,13 +136,13 @@ class CacheAdminTest {
         Explanation evicted = admin.explain(TILE);
         assertFalse(evicted.resident());
         assertEquals(
-                "It is not in memory. Evicted by lru: read 0.3 times an hour for 10 h, 12 ms to load, 48 KB.",
+                "Not in memory. Evicted by lru: read 0.3 times an hour for 10 h, 12 ms to load, 48 KB.",
                 evicted.sentence());
         assertEquals(
                 List.of(AnswerEventKind.EVICTED, AnswerEventKind.LOADED),
                 evicted.events().stream().map(Explanation.Event::kind).toList());
         assertEquals(
-                "Loaded from the database for a user in 12 ms, 48 KB.",
+                "Loaded from the database on request in 12 ms, 48 KB.",
                 evicted.events().getLast().sentence());
     }
 
@@ -151,31 +151,31 @@ class CacheAdminTest {
         Question day = new Question.Day(OWNER, 19_844);
         load(day, 500, 1.5);
         memory.invalidate(question -> question.equals(day), 4_711);
-        assertTrue(first(day, AnswerEventKind.INVALIDATED).startsWith("The commit of generation 4711 reached it;"));
+        assertTrue(first(day, AnswerEventKind.INVALIDATED).startsWith("Invalidated by the commit of generation 4711."));
         assertTrue(admin.explain(day).sentence().endsWith(" 15 % are needed."), "what the warmer says comes last");
         assertEquals("day 2024-05-01", admin.explain(day).question());
 
         memory.putPrefetched(day, answer(2_000), 30, "p = 0.41 over threshold 0.15.");
-        assertEquals("Loaded ahead in 30 ms, 2 KB: p = 0.41 over threshold 0.15.", first(day, AnswerEventKind.WARMED));
+        assertEquals("Prefetched in 30 ms, 2 KB: p = 0.41 over threshold 0.15.", first(day, AnswerEventKind.WARMED));
         for (int i = 0; i < 60; i++) {
             memory.putPrefetched(new Question.Day(OWNER, i), answer(2_000), 30, "likely.");
         }
-        assertTrue(first(day, AnswerEventKind.EVICTED).contains("nobody read it"));
+        assertTrue(first(day, AnswerEventKind.EVICTED).contains("never read"));
 
         Question large = new Question.Summary(OWNER);
         load(large, 200_000, 9);
         assertEquals(
-                "Served and not kept: 200 KB is larger than an eighth of the region, 125 KB.",
+                "Served but not cached: 200 KB is larger than an eighth of the region (125 KB).",
                 first(large, AnswerEventKind.NOT_KEPT));
         memory.putLoaded(large, answer(100), 9, false);
         assertEquals(
-                "Served and not kept: a commit changed it while it was loaded.",
+                "Served but not cached: a commit changed it while it was loading.",
                 first(large, AnswerEventKind.NOT_KEPT));
 
         admin.configure(change("queries", Optional.empty(), OptionalLong.empty(), Optional.of(Duration.ofMinutes(10))));
         load(large, 100, 9);
         now += Duration.ofMinutes(11).toMillis();
-        assertEquals("It was 11 min old and may live for 10 min here.", first(large, AnswerEventKind.EXPIRED));
+        assertEquals("Expired at the age of 11 min (TTL: 10 min).", first(large, AnswerEventKind.EXPIRED));
     }
 
     private String first(Question question, AnswerEventKind kind) {
@@ -214,7 +214,7 @@ class CacheAdminTest {
         assertTrue(negative.detail().startsWith("lake.cache.tiles.bytes must"), negative::detail);
         assertEquals("lru", tiles().settings().policy());
         Fault huge = fault(change("tiles", Optional.empty(), OptionalLong.of(1L << 36), Optional.empty()));
-        assertTrue(huge.detail().contains("memory of this process"), huge::detail);
+        assertTrue(huge.detail().contains("the process's memory"), huge::detail);
     }
 
     private Fault fault(ConfigureRegion change) {

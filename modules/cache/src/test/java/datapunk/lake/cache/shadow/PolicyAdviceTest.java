@@ -27,8 +27,8 @@ class PolicyAdviceTest {
     @Test
     void aClearGainIsAdvisedWithItsFigures() {
         assertEquals(
-                "cost would answer 66.6 % of requests from memory instead of 61.4 % and need 15 % less database time;"
-                        + " seen on 20,000 requests for a sample of keys.",
+                "cost would serve 66.6% of requests from memory instead of 61.4% and need 15% less database time"
+                        + " (based on 20,000 requests for a sample of keys).",
                 advice(
                                 stats("lru", 20_000, 0.614, 0.40),
                                 stats("sieve", 20_000, 0.650, 0.44),

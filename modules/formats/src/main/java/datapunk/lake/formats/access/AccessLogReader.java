@@ -43,7 +43,7 @@ public final class AccessLogReader implements FormatReader {
         return new FormatDescription(
                 "Google access log",
                 "Google Takeout, “Access Log Activity”",
-                "who used the account when, with which device and product and from which network, and the devices",
+                "account access with time, device, product and network; the list of devices",
                 "");
     }
 

@@ -53,12 +53,12 @@ final class HtmlActivities {
             activities.read(cell, html, cells.position());
             count++;
             if (cells.isLast() && !cell.isClosed()) {
-                sink.partial("The page ends in the middle of an entry; the " + (count - 1)
-                        + " entries before it are kept. Export it again to get the rest.");
+                sink.partial("The page is truncated. The complete records before the cut (" + (count - 1)
+                        + ") were kept. Export it again to get the rest.");
             }
         }
         if (count == 0) {
-            sink.partial("This page of Google has no entries.");
+            sink.partial("This Google page contains no records.");
         }
     }
 

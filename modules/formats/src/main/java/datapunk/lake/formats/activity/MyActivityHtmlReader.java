@@ -19,10 +19,10 @@ public final class MyActivityHtmlReader implements FormatReader {
     @Override
     public FormatDescription description() {
         return new FormatDescription(
-                "Google My Activity (web page)",
-                "Google Takeout, “My Activity”, with the format HTML, which is the usual one",
-                "the same as in the form of JSON; times have no milliseconds there",
-                "the sentences that say why Google keeps an entry");
+                "Google My Activity (HTML)",
+                "Google Takeout, “My Activity”, in HTML format (the default)",
+                "the same as the JSON format, but times have no milliseconds",
+                "Google's explanations of why a record was saved");
     }
 
     /** Version 2 does not take the season of an entry as a hint to its time zone. */

@@ -18,8 +18,8 @@ public final class MyActivityJsonReader implements FormatReader {
     public FormatDescription description() {
         return new FormatDescription(
                 "Google My Activity (JSON)",
-                "Google Takeout, “My Activity”, with the format JSON",
-                "searches, visits to web pages, films and music, and what else was done in apps",
+                "Google Takeout, “My Activity”, in JSON format",
+                "searches, web visits, videos, music and other app activity",
                 "");
     }
 

@@ -180,7 +180,7 @@ public final class TimeZones {
                         .filter(m -> bySeason && m.isValid(m.zone(), Instant.ofEpochMilli(export.getAsLong())))
                         .findFirst())
                 .orElse(meanings.getFirst());
-        sink.assumed("The time zone " + name + " has several meanings; assumed UTC"
+        sink.assumed("The time zone " + name + " is ambiguous; assumed UTC"
                 + ZoneOffset.ofTotalSeconds(meaning.minutes() * 60) + ", as in " + meaning.zone()
                 + ". Use --zone to change this.");
         return meaning;

@@ -25,8 +25,8 @@ public final class YoutubeHistoryReader implements FormatReader {
         return new FormatDescription(
                 "YouTube history",
                 "Google Takeout, “YouTube and YouTube Music”, as JSON or HTML",
-                "films and music that were played, with their channels, and searches",
-                "the sentences that say why Google keeps an entry");
+                "played videos and music with their channels; searches",
+                "Google's explanations of why a record was saved");
     }
 
     /** Version 2 does not take the season of an entry as a hint to its time zone. */

@@ -31,11 +31,10 @@ public final class AppleHealthReader implements FormatReader {
     public FormatDescription description() {
         return new FormatDescription(
                 "Apple Health",
-                "Health on an iPhone: your picture, “Export All Health Data”",
-                "all numbers with the device that measured them, sleep, workouts with their routes, and the rings of each"
-                        + " day",
-                "the version of the app, the notes and the single heartbeats behind numbers of common kinds such as steps"
-                        + " and heart rate; and export_cda.xml, which repeats the same data");
+                "the Health app on iPhone: profile picture, “Export All Health Data”",
+                "all measurements with their device, sleep, workouts with routes, and daily activity rings",
+                "for common types such as steps and heart rate, the app version, notes and individual"
+                        + " heartbeats; export_cda.xml, which duplicates the data");
     }
 
     @Override

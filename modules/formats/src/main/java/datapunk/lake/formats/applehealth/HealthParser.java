@@ -65,7 +65,7 @@ final class HealthParser {
         finish();
         counts.forEach((name, count) -> sink.count(name, count[0]));
         if (!complete) {
-            sink.partial("The file ends before the end of its data. Everything before it was kept; export it again.");
+            sink.partial("The file is truncated. Everything before the cut was kept. Export it again.");
         }
     }
 

@@ -16,7 +16,7 @@ final class EntryNameCheck {
                         && Character.isLetter(path.charAt(0));
         boolean climbs = ("/" + path + "/").contains("/../");
         if (absolute || climbs || path.indexOf('\0') >= 0) {
-            return Optional.of("Its name points outside of the archive, which no export does; it was not opened.");
+            return Optional.of("Skipped because its path points outside the archive.");
         }
         return Optional.empty();
     }

@@ -21,7 +21,7 @@ final class RawInflaterInputStream extends InflaterInputStream {
         len = in.read(buf, 0, buf.length);
         if (len <= 0) {
             if (padded) {
-                throw new java.io.EOFException("the packed bytes end too early");
+                throw new java.io.EOFException("the compressed data is truncated");
             }
             padded = true;
             buf[0] = 0;

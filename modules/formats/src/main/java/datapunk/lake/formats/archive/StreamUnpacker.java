@@ -15,8 +15,8 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
  * truncated ones.
  */
 public final class StreamUnpacker {
-    static final String EMPTY = "This begins like a zip archive but holds no entry. Download it again, and hand in"
-            + " the Takeout as it was downloaded.";
+    static final String EMPTY =
+            "This looks like a zip archive but contains no files. Download it again and import it unmodified.";
 
     private StreamUnpacker() {}
 
@@ -56,8 +56,8 @@ public final class StreamUnpacker {
     }
 
     private static String broken(long complete) {
-        return "The archive is cut or damaged after " + complete + (complete == 1 ? " entry" : " entries")
-                + "; what came before was kept. Download it again to get the rest.";
+        return "The archive is truncated or damaged after " + complete + (complete == 1 ? " entry" : " entries")
+                + ". Everything before that was kept. Download it again to get the rest.";
     }
 
     private static void visit(
@@ -92,23 +92,23 @@ public final class StreamUnpacker {
 
     private static Optional<String> tarRefusal(TarArchiveEntry entry) {
         if (entry.isSymbolicLink() || entry.isLink()) {
-            return Optional.of("It is a link to another file and was not followed.");
+            return Optional.of("This is a link to another file and was not followed.");
         }
         boolean device = entry.isCharacterDevice() || entry.isBlockDevice() || entry.isFIFO();
-        return device ? Optional.of("It is a device, not a file, and was not opened.") : Optional.empty();
+        return device ? Optional.of("This is a device file and was not opened.") : Optional.empty();
     }
 
     /** Why an entry of a zip is refused, if it is. @param readable whether its compression is known */
     static Optional<String> zipRefusal(boolean link, boolean encrypted, boolean readable) {
         if (link) {
-            return Optional.of("It is a link to another file and was not followed.");
+            return Optional.of("This is a link to another file and was not followed.");
         }
         if (encrypted) {
-            return Optional.of("It is encrypted. Unpack the archive with its password and hand in the files.");
+            return Optional.of("This file is encrypted. Extract the archive with its password and import the files.");
         }
         return readable
                 ? Optional.empty()
                 : Optional.of(
-                        "It is packed in a way that is not known here. Unpack the archive and hand in the files.");
+                        "This file uses an unsupported compression method. Extract the archive and import the files.");
     }
 }

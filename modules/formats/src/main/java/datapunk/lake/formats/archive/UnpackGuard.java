@@ -40,7 +40,7 @@ public final class UnpackGuard {
         if (++entries > limits.entries()) {
             throw trip(String.format(
                     Locale.ROOT,
-                    "It holds more than %,d entries, which no export does; reading stopped there.",
+                    "The archive exceeds the limit of %,d entries. Reading stopped there.",
                     limits.entries()));
         }
     }
@@ -82,7 +82,9 @@ public final class UnpackGuard {
             }
             if (bytes > limits.bytes()) {
                 throw trip(String.format(
-                        Locale.ROOT, "It unpacks to more than %,d bytes; reading stopped there.", limits.bytes()));
+                        Locale.ROOT,
+                        "The archive expands to more than the limit of %,d bytes. Reading stopped there.",
+                        limits.bytes()));
             }
             if (isBomb(bytes, fileSize)) {
                 throw trip(bombText());
@@ -95,7 +97,8 @@ public final class UnpackGuard {
         private String bombText() {
             return String.format(
                     Locale.ROOT,
-                    "It unpacks to more than %,d times its size, which is how a decompression bomb looks; reading stopped there.",
+                    "The archive expands to more than %,d times its size and may be a decompression bomb."
+                            + " Reading stopped there.",
                     limits.ratio());
         }
 
@@ -147,7 +150,7 @@ public final class UnpackGuard {
         try {
             return step.run();
         } catch (RuntimeException e) {
-            throw new IOException("the packed bytes make no sense", e);
+            throw new IOException("the compressed data is invalid", e);
         }
     }
 }

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Zip {
     private static final String APPENDED =
-            "Something else stands before this archive in the same file, as if two files had"
-                    + " been joined. Only the last archive was read; hand in the others as files of their own.";
+            "There is other data before this archive, as if two files were concatenated. Only the last"
+                    + " archive was read. Import the others as separate files.";
     private static final int BUFFER = 128 * 1024;
     private static final int MIN_BUFFER = 512;
     private static final Set<ZipMethod> METHODS =
@@ -96,7 +96,7 @@ public final class Zip {
         } catch (ArchiveLimitException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            return Optional.of("Its directory cannot be read any more; what came before was kept.");
+            return Optional.of("The rest of the archive's directory is unreadable. Everything before it was kept.");
         } finally {
             inflater.end();
             aheadInflater.end();
@@ -140,7 +140,7 @@ public final class Zip {
                     : UnpackGuard.wrapFailures(
                             () -> new ChecksumInputStream(plain(entry, inflater, progress), entry.crc(), entry.size()));
         } catch (IOException e) {
-            visitor.visitRefused(entry.name(), entry.size(), "Its bytes are damaged. Download the archive again.");
+            visitor.visitRefused(entry.name(), entry.size(), "This file is damaged. Download the archive again.");
             return;
         }
         try (content) {
@@ -165,7 +165,7 @@ public final class Zip {
                 new RawInflaterInputStream(packed, inflater, Math.clamp(entry.packedSize(), MIN_BUFFER, BUFFER));
             case ENHANCED_DEFLATED -> new Deflate64CompressorInputStream(packed);
             case BZIP2 -> new BZip2CompressorInputStream(packed);
-            default -> throw new ZipException("an unknown method");
+            default -> throw new ZipException("unknown compression method");
         };
     }
 
@@ -198,9 +198,9 @@ public final class Zip {
             } else if (skipped) {
                 return n;
             } else if (n < 0 && size >= 0 && count < size) {
-                throw new EOFException("the entry is shorter than stated");
+                throw new EOFException("the entry is shorter than its declared size");
             } else if (n < 0 && expectedCrc >= 0 && crc.getValue() != expectedCrc) {
-                throw new ZipException("the checksum of the entry is wrong");
+                throw new ZipException("the entry has an invalid checksum");
             }
             return n;
         }

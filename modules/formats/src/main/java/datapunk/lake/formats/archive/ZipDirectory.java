@@ -86,7 +86,7 @@ final class ZipDirectory {
         boolean asStated = isAt(file, offset, HEADER);
         long start = asStated ? offset : end - size;
         if (start < 0 || start > end || start < end && !isAt(file, start, HEADER)) {
-            throw new ZipException("the directory is not where it should be");
+            throw new ZipException("the directory offset is invalid");
         }
         long shift = asStated || start == end ? 0 : start - offset;
         if (shift != 0) {
@@ -105,12 +105,12 @@ final class ZipDirectory {
     /** Reads bytes at a position. @throws IOException when they are not there */
     static ByteBuffer read(SteadyFile file, long position, int length) throws IOException {
         if (position < 0) {
-            throw new ZipException("a position lies before the file");
+            throw new ZipException("an offset is negative");
         }
         var bytes = ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
         while (bytes.hasRemaining()) {
             if (file.read(bytes, position + bytes.position()) < 0) {
-                throw new EOFException("the file ends too early");
+                throw new EOFException("the file is truncated");
             }
         }
         return bytes;
@@ -193,7 +193,7 @@ final class ZipDirectory {
         private byte[] bytes(int length) throws IOException {
             byte[] bytes = in.readNBytes(length);
             if (bytes.length < length) {
-                throw new EOFException("an entry goes beyond the end of the directory");
+                throw new EOFException("an entry extends past the end of the directory");
             }
             return bytes;
         }

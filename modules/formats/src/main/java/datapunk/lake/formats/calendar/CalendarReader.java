@@ -22,10 +22,9 @@ public final class CalendarReader implements FormatReader {
     public FormatDescription description() {
         return new FormatDescription(
                 "Calendar (iCalendar)",
-                "Google Takeout, “Calendar”; the calendars of Apple, Outlook, Nextcloud and most others",
-                "appointments with their place, people and the rule by which they repeat, tasks, and journals",
-                "when somebody is free or busy, files within the calendar, of which the size is kept, and the time of"
-                        + " the export");
+                "Google Takeout, “Calendar”; Apple, Outlook, Nextcloud and most other calendars",
+                "appointments with location, attendees and recurrence rule; tasks; journal entries",
+                "free/busy information, embedded files (only their size is kept), the export time");
     }
 
     @Override

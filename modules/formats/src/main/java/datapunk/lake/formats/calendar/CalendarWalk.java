@@ -58,10 +58,10 @@ final class CalendarWalk {
         }
         Component last = open.peek();
         if (!found) {
-            sink.partial("It begins like a calendar, but there is none in it.");
+            sink.partial("This looks like an iCalendar file but contains no calendar.");
         } else if (!ended && last != null) {
-            sink.partial("The calendar ends in the middle of a line, in the " + last.name() + " at byte "
-                    + last.position() + ". Everything before that was read.");
+            sink.partial("The calendar is truncated in the " + last.name() + " at byte " + last.position()
+                    + ". Everything before it was kept.");
         }
         while (!open.isEmpty()) {
             close();

@@ -44,8 +44,8 @@ public final class ChromeHistoryReader implements FormatReader {
         return new FormatDescription(
                 "Chrome history",
                 "Google Takeout, “Chrome”",
-                "every visit to a web page, and the pages in open tabs",
-                "groups of tabs, which are counted");
+                "all page visits and open tabs",
+                "tab groups (only counted)");
     }
 
     @Override

@@ -37,9 +37,9 @@ public final class ContactsCsvReader implements FormatReader {
     @Override
     public FormatDescription description() {
         return new FormatDescription(
-                "Contacts as a table",
+                "Contacts (CSV)",
                 "the CSV export of Outlook, Thunderbird and similar programs",
-                "people with their phone numbers, email addresses, addresses, birthdays and notes",
+                "contacts with phone numbers, email addresses, postal addresses, birthdays and notes",
                 "");
     }
 

@@ -24,9 +24,9 @@ public final class GoogleContactsReader implements FormatReader {
     @Override
     public FormatDescription description() {
         return new FormatDescription(
-                "Google Contacts as a table",
+                "Google Contacts (CSV)",
                 "contacts.google.com, “Export”, “Google CSV”",
-                "people with their phone numbers, e-mail addresses, addresses, birthdays and notes",
+                "contacts with phone numbers, email addresses, postal addresses, birthdays and notes",
                 "");
     }
 

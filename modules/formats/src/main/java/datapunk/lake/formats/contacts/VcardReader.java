@@ -33,9 +33,9 @@ public final class VcardReader implements FormatReader {
     public FormatDescription description() {
         return new FormatDescription(
                 "Contacts (vCard)",
-                "Google Takeout, “Contacts”; the address books of phones, Apple, Outlook and most others",
-                "people with their phone numbers, e-mail addresses, addresses, birthdays and notes",
-                "their pictures, of which the size is kept, and the name of the program that wrote the file");
+                "Google Takeout, “Contacts”; phones, Apple, Outlook and most other address books",
+                "contacts with phone numbers, email addresses, postal addresses, birthdays and notes",
+                "contact photos (only their size is kept), the name of the exporting program");
     }
 
     @Override
@@ -88,10 +88,10 @@ public final class VcardReader implements FormatReader {
             ended = properties.isLineEnded();
         }
         if (!found) {
-            sink.partial("It begins like an address book, but there is nobody in it.");
+            sink.partial("This looks like a vCard file but contains no contacts.");
         } else if (!ended && !open.isEmpty()) {
-            sink.partial("The address book ends in the middle of a line, in the contact at byte "
-                    + open.element().position() + ". Everything before that was read.");
+            sink.partial("The address book is truncated in the contact at byte "
+                    + open.element().position() + ". Everything before it was kept.");
         }
         closeAll(open, keys, sink);
     }

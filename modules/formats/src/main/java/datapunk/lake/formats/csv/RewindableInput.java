@@ -85,7 +85,7 @@ public final class RewindableInput extends InputStream {
             }
         } catch (IOException e) {
             // Unchecked, because an IOException would mean that the content is damaged.
-            throw new UncheckedIOException(new IOException("A temporary file cannot be written: " + e.getMessage(), e));
+            throw new UncheckedIOException(new IOException("Cannot write a temporary file: " + e.getMessage(), e));
         }
     }
 

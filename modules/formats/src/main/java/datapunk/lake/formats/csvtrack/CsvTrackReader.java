@@ -36,10 +36,10 @@ public final class CsvTrackReader implements FormatReader {
     @Override
     public FormatDescription description() {
         return new FormatDescription(
-                "Tables of positions (CSV)",
+                "Location tables (CSV)",
                 "GPSLogger, Traccar, Columbus and other loggers, and many apps",
-                "positions with accuracy, altitude, speed and device; battery, heart rate and other measurements; stays,"
-                        + " moves, paths and places; all other columns as they are",
+                "points with accuracy, altitude, speed and device; battery, heart rate and other"
+                        + " measurements; stays, moves, paths and places; all other columns unchanged",
                 "");
     }
 
@@ -95,17 +95,16 @@ public final class CsvTrackReader implements FormatReader {
 
     private static String missing(TrackColumns columns) {
         if (columns.has(Role.LATITUDE) && columns.has(Role.LONGITUDE)) {
-            return "Its latitude and longitude columns hold no valid coordinates in degrees.";
+            return "The latitude and longitude columns contain no valid coordinates in degrees.";
         }
         if (columns.hasOnlyXy()) {
-            return "It has no latitude and longitude columns, and X and Y are not a track in degrees with a time."
-                    + " If they are degrees, rename them to \"longitude\" and \"latitude\".";
+            return "Found no latitude and longitude columns, and X and Y do not look like a timed track in"
+                    + " degrees. If they are degrees, rename them to \"longitude\" and \"latitude\".";
         }
         String missing = columns.has(Role.LATITUDE)
                 ? "longitude column"
                 : columns.has(Role.LONGITUDE) ? "latitude column" : "latitude and longitude columns";
-        return "Found no " + missing
-                + ". To import positions, name the columns \"latitude\", \"longitude\" and \"time\".";
+        return "Found no " + missing + ". To import points, name the columns \"latitude\", \"longitude\" and \"time\".";
     }
 
     @Override

@@ -113,8 +113,8 @@ final class RowNumbers {
     /** A sentence for each column in which a value was no number. */
     List<String> problems() {
         return unreadable.entrySet().stream()
-                .map(found -> "Values of the column \"" + columns.name(found.getKey())
-                        + "\" that are not numbers, such as \"" + found.getValue() + "\", were not stored.")
+                .map(found -> "Non-numeric values in the column \"" + columns.name(found.getKey()) + "\", such as \""
+                        + found.getValue() + "\", were not stored.")
                 .toList();
     }
 }

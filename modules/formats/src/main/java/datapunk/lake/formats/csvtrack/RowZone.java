@@ -24,7 +24,7 @@ final class RowZone {
     private static final int LONGEST_NAME = 60;
     private static final String CHANGE = " Use --zone to change it.";
     private static final String UTC = "The times have no time zone; assumed UTC." + CHANGE;
-    private static final String LOCAL = "The times are local; assumed the time zone of each position." + CHANGE;
+    private static final String LOCAL = "The times are local; assumed the time zone at each point." + CHANGE;
 
     private final Rules rules;
     private final List<ZoneId> named;
@@ -70,7 +70,7 @@ final class RowZone {
         /** Reports a zone of the user that no row needed. */
         void finish() {
             if (chosen.isPresent() && !chosenUsed) {
-                sink.assumed("--zone had no effect: the table has no times without a time zone.");
+                sink.assumed("--zone had no effect: all times in the table have a time zone.");
             }
         }
 
@@ -150,9 +150,9 @@ final class RowZone {
         }
         ZoneId near = rules.fallback("The time zone \"" + name + "\" is "
                 + (meanings.isEmpty()
-                        ? "unknown; assumed the time zone of"
-                        : "ambiguous; assumed the meaning closest to")
-                + " each position." + CHANGE);
+                        ? "unknown; assumed the time zone at"
+                        : "ambiguous; assumed the closest match for")
+                + " each point." + CHANGE);
         long instant = WallClock.toInstant(wallClock, near);
         return meanings.stream()
                 .min(Comparator.comparingLong(zone -> Math.abs(WallClock.toInstant(wallClock, zone) - instant)))

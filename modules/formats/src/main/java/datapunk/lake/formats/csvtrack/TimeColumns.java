@@ -124,9 +124,9 @@ final class TimeColumns {
         }
         columns.set(role, found.getFirst());
         if (found.size() > 1) {
-            assumptions.add("Several columns hold dates or times; assumed that \"" + columns.name(role)
-                    + "\" is that of the position. Rename the right one to \"" + (role == Role.DATE ? "date" : "time")
-                    + "\" to change it.");
+            assumptions.add("Several columns contain dates or times; assumed that \"" + columns.name(role)
+                    + "\" applies to the point. To use another, rename it to \"" + (role == Role.DATE ? "date" : "time")
+                    + "\".");
         }
         return true;
     }

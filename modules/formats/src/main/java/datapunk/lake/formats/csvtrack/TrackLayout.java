@@ -83,7 +83,7 @@ record TrackLayout(
         var times = new TimeColumns(columns, rows, assumptions);
         times.resolve();
         if (times.hasSerialDays()) {
-            assumptions.add("Assumed that the dates are spreadsheet day numbers.");
+            assumptions.add("Assumed that the dates are spreadsheet serial numbers.");
         }
         var dates = new Dates(CsvTimestamp.Order.DAY_MONTH_YEAR, times.hasSerialDays(), times.hasTimesOfDay(), 0);
         var layout = new TrackLayout(columns, rows, notation, dates, origin.orElse(new Origin(0, 0)), assumptions);

@@ -36,9 +36,9 @@ public final class DocumentReader implements FormatReader {
         return new FormatDescription(
                 "Other files",
                 "any archive or folder",
-                "name, size and type of each file that nothing else here understands, and the text of web pages, office"
-                        + " documents, JSON and plain text, up to 100,000 characters",
-                "PDF and other files without plain text; lists of passwords, cookies and keys");
+                "name, size and type of every unrecognised file; up to 100,000 characters of text from web"
+                        + " pages, office documents, JSON and plain text",
+                "the contents of PDFs and other files without plain text; password, cookie and key files");
     }
 
     @Override

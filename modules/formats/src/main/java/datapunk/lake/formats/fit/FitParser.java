@@ -67,7 +67,7 @@ final class FitParser {
                 beginFile();
             } else {
                 in.mark();
-                going = resume("something else follows");
+                going = resume("unexpected data follows");
             }
             if (going) {
                 readMessages();
@@ -124,11 +124,11 @@ final class FitParser {
             int header = in.at(0);
             Step step = isDefinition(header) ? define() : data(header);
             if (step == Step.DAMAGED || step == Step.CUT && damaged) {
-                if (!resume("messages cannot be told apart")) {
+                if (!resume("message boundaries are invalid")) {
                     return;
                 }
             } else if (step == Step.CUT) {
-                report("The file ends in the middle, at byte %,d. Everything before it was kept.", in.offset());
+                report("The file is truncated at byte %,d. Everything before it was kept.", in.offset());
                 in.skipAll();
                 return;
             }
@@ -228,8 +228,9 @@ final class FitParser {
         boolean absent = in.at(0) == 0 && in.at(1) == 0;
         if (!damaged && !absent && !in.isChecksumNext()) {
             report(
-                    "The checksum of the FIT file that ends at byte %,d is wrong, as some devices write it. All of its"
-                            + " messages could be read; if it is damaged, single values may be wrong.",
+                    "The FIT file that ends at byte %,d has an invalid checksum, which is normal for some"
+                            + " devices. All messages were read, but if the file is damaged, individual values may be"
+                            + " wrong.",
                     in.offset());
         }
         in.skip(2);
@@ -239,7 +240,7 @@ final class FitParser {
     /** Looks for the place where messages go on. @return whether there is one */
     private boolean resume(String why) throws IOException {
         long at = in.offset();
-        report("The file is damaged at byte %,d: " + why + ". What could be read before and after it was kept.", at);
+        report("The file is damaged at byte %,d: " + why + ". Everything readable before and after it was kept.", at);
         sink.reject("message-damaged", "", at, in.fragment());
         messages.damaged();
         counts.afterDamage();

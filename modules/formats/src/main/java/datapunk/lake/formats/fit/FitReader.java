@@ -29,11 +29,10 @@ public final class FitReader implements FormatReader {
         return new FormatDescription(
                 "FIT",
                 "Garmin, Wahoo, Coros, Suunto, Zwift, Strava and other sports devices and services",
-                "workouts with laps, positions, heart rate, cadence, power and temperature; steps and heart rate of whole"
-                        + " days; weight and blood pressure; courses as paths",
-                "settings and sensors of the device, single lengths of a pool, phases of sleep, times between two"
-                        + " heartbeats, numbers that only the maker understands, and of records without position those"
-                        + " that are no measurement of the lake");
+                "workouts with laps, points, heart rate, cadence, power and temperature; all-day steps and"
+                        + " heart rate; weight and blood pressure; courses as paths",
+                "device settings and sensors, individual pool lengths, sleep stages, beat-to-beat intervals,"
+                        + " proprietary values, and unsupported measurements in records without a location");
     }
 
     @Override

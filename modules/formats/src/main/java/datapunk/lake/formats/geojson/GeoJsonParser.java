@@ -73,7 +73,7 @@ final class GeoJsonParser {
                 readDocuments(json);
                 going = false;
             } catch (JsonEOFException e) {
-                report("The file ends in the middle, at byte %,d. Everything before it was kept.", offset(json));
+                report("The file is truncated at byte %,d. Everything before it was kept.", offset(json));
                 endCut();
                 going = false;
             } catch (StreamConstraintsException e) {
@@ -126,7 +126,7 @@ final class GeoJsonParser {
         long next = in.skipLevels(at, depth - feature.depth() + 1, isText, prefix.toString());
         if (next < 0) {
             report(
-                    "The file ends in the middle of the feature at byte %,d. Everything before it was kept.",
+                    "The file is truncated in the feature at byte %,d. Everything before it was kept.",
                     feature.offset());
         }
         start = next - prefix.length();
@@ -142,7 +142,7 @@ final class GeoJsonParser {
         if (next < 0 && damaged && !open) {
             return false;
         }
-        report("The file is damaged at byte %,d. What could be read before and after it was kept.", at);
+        report("The file is damaged at byte %,d. Everything readable before and after it was kept.", at);
         sink.reject("json-malformed", "", current.position(), in.fragment(current.position()));
         start = next - (inCollection ? 1 : 0);
         return next >= 0 && ++damages < MOST_DAMAGES;

@@ -37,9 +37,9 @@ public final class GeoJsonReader implements FormatReader {
     public FormatDescription description() {
         return new FormatDescription(
                 "GeoJSON",
-                "Dawarich, GPSLogger, QGIS, converters of tracks and most programs for maps",
-                "positions with times, speed, battery and device, places, lines and areas, with all their properties",
-                "the frame and the coordinate system that a file states; degrees of WGS 84 are expected");
+                "Dawarich, GPSLogger, QGIS, track converters and most mapping software",
+                "points with time, speed, battery and device; places, lines and areas; all their properties",
+                "the declared bounding box and coordinate system (WGS 84 degrees are assumed)");
     }
 
     /** Version 2 converts local times, and rejects only the feature that has a value that is too deep or too long. */

@@ -44,11 +44,10 @@ public final class FitDailyReader implements FormatReader {
     @Override
     public FormatDescription description() {
         return new FormatDescription(
-                "Google Fit, days",
+                "Google Fit daily metrics",
                 "Google Takeout, “Fit”, “Daily activity metrics”",
-                "everything that is stated of a day; steps, distance, energy, heart rate, speed and weight of each quarter"
-                        + " of an hour",
-                "of quarters of an hour: heart points, the least and greatest values, and the time of each activity");
+                "all daily values; steps, distance, energy, heart rate, speed and weight per 15 minutes",
+                "in the 15-minute rows: heart points, minimum and maximum values, and activity durations");
     }
 
     @Override
@@ -120,8 +119,8 @@ public final class FitDailyReader implements FormatReader {
         sink.count("days", days);
         sink.count("quarter_hours", quarters);
         if (!dated) {
-            sink.partial("The table states times of day, but no date. Its name in the Takeout is its date, such as"
-                    + " 2024-02-29.csv; give it that name again.");
+            sink.partial("The table has times but no date. Restore its original Takeout file name, which contains the"
+                    + " date, such as 2024-02-29.csv.");
         }
     }
 

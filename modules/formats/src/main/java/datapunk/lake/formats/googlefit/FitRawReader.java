@@ -31,11 +31,11 @@ public final class FitRawReader implements FormatReader {
     @Override
     public FormatDescription description() {
         return new FormatDescription(
-                "Google Fit, data points",
+                "Google Fit data points",
                 "Google Takeout, “Fit”, “All Data”",
-                "steps, heart rate and everything else that was measured, with its device; phases of sleep, activities and"
-                        + " positions",
-                "the same data before Google merged it, which is counted");
+                "steps, heart rate and all other measurements with their device; sleep stages, activities"
+                        + " and location points",
+                "the same data from before Google merged it (only counted)");
     }
 
     @Override

@@ -38,9 +38,9 @@ public final class FitSessionReader implements FormatReader {
     @Override
     public FormatDescription description() {
         return new FormatDescription(
-                "Google Fit, sessions",
+                "Google Fit sessions",
                 "Google Takeout, “Fit”, “All Sessions”",
-                "workouts and nights with their distance, energy and heart rate",
+                "workouts and sleep with distance, energy and heart rate",
                 "");
     }
 

@@ -38,7 +38,7 @@ public final class GpxReader implements FormatReader {
                 "GPX",
                 "GPS devices, sports watches and most apps for walking, riding and running",
                 "tracks, routes and waypoints, with heart rate, cadence, power and temperature",
-                "the looks of the map");
+                "map styling");
     }
 
     /** Version 5 gives tracks the activity in the metadata of their file. */

@@ -36,9 +36,9 @@ public final class HomeAssistantReader implements FormatReader {
     public FormatDescription description() {
         return new FormatDescription(
                 "Home Assistant",
-                "the page “History”, or the interface “/api/history/period”",
-                "positions of phones and people; numbers of sensors; all other states",
-                "states that are unknown or unavailable");
+                "the “History” page or the “/api/history/period” API",
+                "locations of phones and people; numeric sensor values; all other states",
+                "unknown and unavailable states");
     }
 
     @Override

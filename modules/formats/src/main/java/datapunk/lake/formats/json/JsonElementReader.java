@@ -110,7 +110,7 @@ public final class JsonElementReader {
         } else if (b == JsonByteScanner.END) {
             return endDamaged("The file is empty.");
         } else {
-            return endDamaged("The file does not begin like JSON of this kind; export it again.");
+            return endDamaged("The file does not start with the expected JSON. Export it again.");
         }
         bytes.read();
         return Optional.empty();
@@ -270,13 +270,13 @@ public final class JsonElementReader {
     }
 
     private Optional<JsonElement> cut() {
-        return endDamaged("The file ends in the middle, at byte " + bytes.offset() + "; the " + count
-                + " elements before it are kept. Export it again to get the rest.");
+        return endDamaged("The file is truncated at byte " + bytes.offset() + ". The " + count
+                + " elements before it were kept. Export it again to get the rest.");
     }
 
     private Optional<JsonElement> unexpected() {
-        return endDamaged("The file is damaged at byte " + bytes.offset() + "; the " + count
-                + " elements before it are kept. Export it again to get the rest.");
+        return endDamaged("The file is damaged at byte " + bytes.offset() + ". The " + count
+                + " elements before it were kept. Export it again to get the rest.");
     }
 
     private Optional<JsonElement> endDamaged(String why) {

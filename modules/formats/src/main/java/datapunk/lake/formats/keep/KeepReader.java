@@ -59,8 +59,8 @@ public final class KeepReader implements FormatReader {
         return new FormatDescription(
                 "Google Keep",
                 "Google Takeout, “Keep”",
-                "notes with their lists, labels, links and people, and the names of their pictures",
-                "the same notes as web pages");
+                "notes with checklists, labels, links, collaborators and image file names",
+                "the HTML copies of the notes");
     }
 
     @Override

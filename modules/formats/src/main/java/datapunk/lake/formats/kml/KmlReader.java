@@ -34,9 +34,9 @@ public final class KmlReader implements FormatReader {
     public FormatDescription description() {
         return new FormatDescription(
                 "KML and KMZ",
-                "Google Earth, My Maps and many other maps",
+                "Google Earth, My Maps and many other mapping apps",
                 "tracks, places, lines and areas with their names",
-                "the looks of the map, what is linked from it, and values of a track that are no measurement of the lake");
+                "map styling, linked content, and unsupported measurements in tracks");
     }
 
     /** Version 2 reads on after a value that is too deep or too long, and guesses undeclared encodings. */

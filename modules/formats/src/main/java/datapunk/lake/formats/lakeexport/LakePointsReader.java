@@ -64,8 +64,8 @@ public final class LakePointsReader implements FormatReader {
     public FormatDescription description() {
         return new FormatDescription(
                 "Datapunk Lake points",
-                "Settings of a lake, export of “Every point”",
-                "positions with their original source and device, so that known ones are not added again",
+                "the export of all points in a lake's settings",
+                "points with their original source and device, so existing points are not duplicated",
                 "");
     }
 
@@ -83,7 +83,7 @@ public final class LakePointsReader implements FormatReader {
     public void read(Content content, Sink sink) throws IOException {
         CsvTable table = CsvTable.of(content, sink);
         if (!table.nextAsColumns() || !table.columns().containsAll(COLUMNS)) {
-            sink.partial("This table does not have the columns of the lake's export.");
+            sink.partial("This table does not have the columns of a Datapunk Lake export.");
             return;
         }
         var position = new StatedPosition();

@@ -20,7 +20,7 @@ final class FoundRecords implements Sink {
         try {
             reader.read(Content.of(new ByteArrayInputStream(bytes)), sink);
         } catch (IOException e) {
-            sink.partial("The content cannot be read to its end.");
+            sink.partial("The content could not be read completely.");
         }
     }
 

@@ -116,8 +116,8 @@ final class JsonBody {
         if (list.damage().isPresent()
                 && last.isPresent()
                 && last.get().rejectReason().isEmpty()) {
-            elements.partial("The JSON cannot be read beyond the record at byte "
-                    + last.get().position() + ".");
+            elements.partial(
+                    "Cannot read the JSON past the record at byte " + last.get().position() + ".");
         }
         return last.isPresent();
     }

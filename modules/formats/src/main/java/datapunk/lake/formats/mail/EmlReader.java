@@ -20,10 +20,10 @@ public final class EmlReader implements FormatReader {
     @Override
     public FormatDescription description() {
         return new FormatDescription(
-                "Single mails (eml, emlx)",
+                "Individual emails (eml, emlx)",
                 "saved from Thunderbird, Apple Mail, Outlook or Gmail",
-                "the mail with its people and text, and the names of its files",
-                "the files themselves, and what servers write for each other");
+                "the email with sender, recipients, text and attachment names",
+                "attachment contents and transport headers");
     }
 
     @Override
@@ -77,8 +77,8 @@ public final class EmlReader implements FormatReader {
         }
         mails.finish();
         if (!file.hasDeclaredLength()) {
-            sink.partial("This Apple Mail file does not have the length that its first line declares."
-                    + " The end of the mail may be missing.");
+            sink.partial("This Apple Mail file does not match the length declared in its first line. The email may be"
+                    + " truncated.");
         }
     }
 }

@@ -32,8 +32,8 @@ final class Mails {
         found++;
         within += message.mailsWithin();
         if (message.isCut()) {
-            sink.partial("The content ends in the middle of the mail at byte " + message.position()
-                    + ". What there is of it was read.");
+            sink.partial("The file is truncated in the email at byte " + message.position()
+                    + ". The remaining part of that email was kept.");
         }
     }
 
@@ -41,10 +41,11 @@ final class Mails {
     void finish() {
         sink.count("mails_within_mails", within);
         if (found == 0) {
-            sink.partial("It begins like a mailbox, but there is no mail in it.");
+            sink.partial("This looks like a mailbox but contains no emails.");
         } else if (within > found) {
-            sink.partial("No lines “From …” separate most of its mails. So " + within
-                    + " of them could not be told from quotations, and stand in the text of the mail before them.");
+            sink.partial("Most emails in this mailbox have no “From …” separator line. " + within
+                    + " of them could not be distinguished from quoted text and were stored as part of the"
+                    + " preceding email.");
         }
     }
 }

@@ -24,8 +24,9 @@ public final class MboxReader implements FormatReader {
         return new FormatDescription(
                 "Mail (mbox)",
                 "Google Takeout, “Mail”; Thunderbird, Apple Mail and most other mail programs",
-                "every mail with its people, labels and text up to 100,000 characters, and the names of its files",
-                "the files themselves, and what servers write for each other");
+                "all emails with sender, recipients, labels, up to 100,000 characters of text, and"
+                        + " attachment names",
+                "attachment contents and transport headers");
     }
 
     /** Version 3 reads charset labels as browsers do, file names in any encoding, and more time zones. */

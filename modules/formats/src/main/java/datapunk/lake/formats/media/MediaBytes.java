@@ -45,7 +45,7 @@ final class MediaBytes {
         int kept = (int) Math.clamp(head.length - position, 0, length);
         byte[] rest = in.readNBytes((int) length - kept);
         if (kept + rest.length < length) {
-            throw new EOFException("the file ends too early");
+            throw new EOFException("the file is truncated");
         }
         byte[] taken = rest;
         if (kept > 0) {
@@ -69,7 +69,7 @@ final class MediaBytes {
                 skipped = in.readNBytes((int) Math.min(left, SKIP_STEP)).length;
             }
             if (skipped <= 0) {
-                throw new EOFException("the file ends too early");
+                throw new EOFException("the file is truncated");
             }
             left -= skipped;
         }

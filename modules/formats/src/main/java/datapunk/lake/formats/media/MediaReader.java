@@ -81,8 +81,8 @@ abstract sealed class MediaReader implements FormatReader permits PhotoReader, S
         facts.finish(new ZonelessTimes(content.options(), sink));
         long size = content.size() < 0 ? bytes.length() : content.size();
         if (content.isAlone() && facts.time().isEmpty() && facts.position().isEmpty()) {
-            sink.partial("This file says neither when nor where it was taken, as is usual with screenshots."
-                    + " Hand in the whole folder or archive if it should be kept all the same.");
+            sink.partial("This file has no date or location, which is typical of screenshots. To keep it anyway,"
+                    + " import the folder or archive that contains it.");
             return;
         }
         sink.count("files");

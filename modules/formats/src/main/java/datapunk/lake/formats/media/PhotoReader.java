@@ -18,8 +18,9 @@ public final class PhotoReader extends MediaReader {
     public FormatDescription description() {
         return new FormatDescription(
                 "Photos",
-                "cameras, phones, and any archive or folder with pictures",
-                "time, position, camera and size of JPEG, HEIC, PNG, WebP, TIFF and raw files, from Exif, XMP and IPTC",
-                "the pictures themselves, exposure, and the notes of camera makers");
+                "cameras, phones, and any archive or folder with photos",
+                "time, location, camera and size of JPEG, HEIC, PNG, WebP, TIFF and raw files, from Exif,"
+                        + " XMP and IPTC",
+                "the images themselves, exposure settings and maker notes");
     }
 }

@@ -17,9 +17,9 @@ public final class SoundReader extends MediaReader {
     @Override
     public FormatDescription description() {
         return new FormatDescription(
-                "Sounds",
-                "any archive or folder with sound files",
-                "their names, and the time of voice recordings",
-                "the sounds themselves, and what a player knows of music");
+                "Audio",
+                "any archive or folder with audio files",
+                "file names, and the time of voice recordings",
+                "the audio itself and music tags");
     }
 }

@@ -17,9 +17,10 @@ public final class VideoReader extends MediaReader {
     @Override
     public FormatDescription description() {
         return new FormatDescription(
-                "Films",
-                "phones, cameras, and any archive or folder with films",
-                "time, position, device, length and size of MP4, QuickTime and 3GP files; of others only their names",
-                "the films themselves");
+                "Videos",
+                "phones, cameras, and any archive or folder with videos",
+                "time, location, device, duration and size of MP4, QuickTime and 3GP files; only the names"
+                        + " of other formats",
+                "the videos themselves");
     }
 }

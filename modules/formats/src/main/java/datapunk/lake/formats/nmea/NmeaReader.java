@@ -30,8 +30,8 @@ public final class NmeaReader implements FormatReader {
         return new FormatDescription(
                 "NMEA 0183",
                 "GPS receivers and loggers, ships, apps such as GPSLogger",
-                "positions with altitude, speed and course, named waypoints, and the memory of MTK loggers",
-                "satellites in view, depth, wind and other sensors of ships, and positions of other ships (AIS)");
+                "points with altitude, speed and course; named waypoints; MTK logger memory dumps",
+                "satellites in view; depth, wind and other marine sensors; positions of other ships (AIS)");
     }
 
     @Override

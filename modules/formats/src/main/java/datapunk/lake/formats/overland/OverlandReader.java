@@ -31,9 +31,9 @@ public final class OverlandReader implements FormatReader {
     public FormatDescription description() {
         return new FormatDescription(
                 "Overland",
-                "the app Overland for iPhone, and servers that store what it sends",
-                "positions with accuracy, altitude, speed and motion; battery; visits as stays; events of the app",
-                "the summary of a trip that is still under way");
+                "the Overland app for iPhone, and servers that store its messages",
+                "points with accuracy, altitude, speed and motion; battery; visits as stays; app events",
+                "the summary of a trip in progress");
     }
 
     @Override

@@ -23,8 +23,8 @@ import java.util.Set;
  */
 public final class OwnTracksJsonReader implements FormatReader {
     static final String READ =
-            "positions with accuracy, altitude and speed; battery; steps; places, and when they were entered and left";
-    static final String UNREAD = "encrypted messages, which need their key; settings and commands; pictures";
+            "points with accuracy, altitude and speed; battery; steps; places with enter and leave events";
+    static final String UNREAD = "encrypted messages, which need their key; settings and commands; images";
 
     private static final String DATA = "data";
 

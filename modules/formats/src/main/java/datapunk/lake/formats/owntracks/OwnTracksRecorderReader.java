@@ -21,7 +21,7 @@ public final class OwnTracksRecorderReader implements FormatReader {
     public FormatDescription description() {
         return new FormatDescription(
                 "OwnTracks Recorder",
-                "the folder “store/rec” of the Recorder",
+                "the Recorder's “store/rec” folder",
                 OwnTracksJsonReader.READ,
                 OwnTracksJsonReader.UNREAD);
     }

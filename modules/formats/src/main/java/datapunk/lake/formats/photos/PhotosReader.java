@@ -51,9 +51,9 @@ public final class PhotosReader implements FormatReader {
         return new FormatDescription(
                 "Google Photos",
                 "Google Takeout, “Google Photos”",
-                "of each photo and film the time, place, description, people and address, and the names of its files;"
-                        + " of each album title, description and date",
-                "how often a photo was looked at");
+                "time, location, description, people, URL and file names of photos and videos; title,"
+                        + " description and date of albums",
+                "view counts");
     }
 
     @Override

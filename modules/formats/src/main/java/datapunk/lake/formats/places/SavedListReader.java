@@ -34,7 +34,7 @@ public final class SavedListReader implements FormatReader {
         return new FormatDescription(
                 "Google saved lists",
                 "Google Takeout, “Saved”",
-                "places and web pages in lists, with notes; most places have no position there",
+                "saved places and web pages with notes (most places have no coordinates in this export)",
                 "");
     }
 
@@ -87,7 +87,7 @@ public final class SavedListReader implements FormatReader {
             }
         }
         if (!found) {
-            sink.partial("This list has no names of columns, so nothing in it could be read.");
+            sink.partial("This list has no column headers and could not be read.");
             return;
         }
         sink.count("columns", table.columns().size());

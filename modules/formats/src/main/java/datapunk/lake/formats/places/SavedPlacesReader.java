@@ -47,7 +47,7 @@ public final class SavedPlacesReader implements FormatReader {
         return new FormatDescription(
                 "Google saved places and reviews",
                 "Google Takeout, “Maps (your places)” and “Maps”",
-                "starred and labelled places, and reviews with their stars",
+                "starred and labelled places; reviews with ratings",
                 "");
     }
 

@@ -18,10 +18,7 @@ public final class PlayInstallsReader implements FormatReader {
     @Override
     public FormatDescription description() {
         return new FormatDescription(
-                "Google Play installs",
-                "Google Takeout, “Google Play Store”",
-                "apps that were installed, with their devices",
-                "");
+                "Google Play installs", "Google Takeout, “Google Play Store”", "installed apps with their devices", "");
     }
 
     @Override

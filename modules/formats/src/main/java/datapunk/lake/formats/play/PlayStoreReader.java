@@ -20,7 +20,8 @@ public final class PlayStoreReader implements FormatReader {
         return new FormatDescription(
                 "Google Play purchases and library",
                 "Google Takeout, “Google Play Store”",
-                "purchases, orders, subscriptions, redeemed codes, reviews, devices, and the apps, films and books of the library",
+                "purchases, orders, subscriptions, redeemed codes, reviews, devices, and the apps, films and"
+                        + " books in your library",
                 "");
     }
 

@@ -33,9 +33,9 @@ public final class PolarstepsReader implements FormatReader {
     public FormatDescription description() {
         return new FormatDescription(
                 "Polarsteps",
-                "the copy of your data from Polarsteps",
-                "positions; trips; steps with their texts, places and weather",
-                "the profile, and comments of others");
+                "the Polarsteps data export",
+                "points; trips; steps with text, place and weather",
+                "the profile and other people's comments");
     }
 
     @Override

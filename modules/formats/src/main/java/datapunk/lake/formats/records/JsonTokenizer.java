@@ -69,14 +69,12 @@ final class JsonTokenizer extends InputBuffer {
     }
 
     DamagedJsonException unexpectedEnd() {
-        return new DamagedJsonException("it ends in the middle", position());
+        return new DamagedJsonException("unexpected end of file", position());
     }
 
     DamagedJsonException unexpected(int c) {
         return new DamagedJsonException(
-                "there is " + (c > ' ' && c < 127 ? "'" + (char) c + "'" : "a byte " + c)
-                        + " where JSON does not allow it",
-                position());
+                "unexpected " + (c > ' ' && c < 127 ? "'" + (char) c + "'" : "byte " + c), position());
     }
 
     /** Reads a string, whose opening quote is next. */
@@ -165,7 +163,7 @@ final class JsonTokenizer extends InputBuffer {
         } else {
             real = AsciiNumbers.parseDouble(text, from, to);
             if (Double.isNaN(real)) {
-                throw new DamagedJsonException("there is a number that is none", position());
+                throw new DamagedJsonException("invalid number", position());
             }
         }
     }
@@ -179,7 +177,7 @@ final class JsonTokenizer extends InputBuffer {
                 break;
             }
             if (n == 250) {
-                throw new DamagedJsonException("there is a word without end", position());
+                throw new DamagedJsonException("unterminated token", position());
             }
             scratch[n++] = c;
             pos++;

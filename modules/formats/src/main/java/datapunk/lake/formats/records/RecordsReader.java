@@ -36,8 +36,8 @@ public final class RecordsReader implements FormatReader {
         return new FormatDescription(
                 "Google location records",
                 "Google Takeout until 2024, “Location History”",
-                "every position with accuracy, altitude, speed, device and detected activities",
-                "scans of Wi-Fi networks");
+                "all points with accuracy, altitude, speed, device and detected activities",
+                "Wi-Fi scans");
     }
 
     @Override
@@ -75,7 +75,7 @@ public final class RecordsReader implements FormatReader {
         } catch (DamagedJsonException e) {
             sink.partial(String.format(
                     Locale.ROOT,
-                    "The JSON cannot be read beyond byte %,d: %s. Everything before it was kept.",
+                    "Cannot read the JSON past byte %,d: %s. Everything before it was kept.",
                     e.offset(),
                     e.getMessage()));
         } finally {

@@ -33,10 +33,10 @@ public final class SamsungHealthReader implements FormatReader {
         return new FormatDescription(
                 "Samsung Health",
                 "Samsung Health: Settings, “Download personal data”",
-                "everything that was measured, with its device; workouts, nights and their phases, days, and the names of"
-                        + " the devices",
-                "the steps of single devices in sums of a day, the least and greatest values behind a measured number, and"
-                        + " tables without any time, such as settings and friends");
+                "all measurements with their device; workouts, sleep and sleep stages, daily summaries,"
+                        + " device names",
+                "per-device steps in daily totals, minimum and maximum values of a measurement, and tables"
+                        + " without timestamps, such as settings and friends");
     }
 
     @Override

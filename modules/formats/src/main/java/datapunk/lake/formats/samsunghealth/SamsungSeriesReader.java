@@ -38,11 +38,11 @@ public final class SamsungSeriesReader implements FormatReader {
     @Override
     public FormatDescription description() {
         return new FormatDescription(
-                "Samsung Health, series",
-                "the folder “jsons” in the personal data of Samsung Health",
-                "heart rate, oxygen, breathing, speed, cadence and power by the minute or second, and the positions of"
-                        + " workouts",
-                "series of other numbers, and steps by ten minutes, which do not say of what day they are");
+                "Samsung Health time series",
+                "the “jsons” folder of the Samsung Health export",
+                "heart rate, blood oxygen, respiratory rate, speed, cadence and power per minute or second;"
+                        + " workout locations",
+                "other time series, and ten-minute step counts, which have no date");
     }
 
     @Override

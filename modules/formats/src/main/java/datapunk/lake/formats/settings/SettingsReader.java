@@ -62,8 +62,8 @@ public final class SettingsReader implements FormatReader {
         return new FormatDescription(
                 "Google location settings",
                 "Google Takeout, “Location History (Timeline)”",
-                "the names and models of the devices",
-                "nothing that says where somebody was");
+                "device names and models",
+                "nothing that contains a location");
     }
 
     @Override
@@ -106,8 +106,8 @@ public final class SettingsReader implements FormatReader {
     }
 
     private static String damage(@Nullable JsonLocation location) {
-        return "The settings cannot be read beyond byte " + (location == null ? 0 : location.getByteOffset())
-                + ": they are cut, malformed or far too large. Everything before it was kept.";
+        return "Cannot read the settings past byte " + (location == null ? 0 : location.getByteOffset())
+                + ": the file is truncated, malformed or too large. Everything before it was kept.";
     }
 
     /** A sentence about data after the end: in what the parser has read ahead, and in the stream after that. */

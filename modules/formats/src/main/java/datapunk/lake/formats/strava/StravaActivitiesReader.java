@@ -28,7 +28,7 @@ public final class StravaActivitiesReader implements FormatReader {
         return new FormatDescription(
                 "Strava",
                 "Strava, “Download or delete your account”, “Request your archive”",
-                "every activity with its texts, numbers and gear, and the name of its recording",
+                "all activities with text, statistics, gear and the name of the recording file",
                 "");
     }
 

@@ -35,9 +35,9 @@ public final class SwarmReader implements FormatReader {
     public FormatDescription description() {
         return new FormatDescription(
                 "Foursquare and Swarm",
-                "the export of your data from Foursquare, or its interface for developers",
+                "the Foursquare data export or developer API",
                 "check-ins with venue, text and friends; visits as stays; tips as notes",
-                "lists of venues, ratings and photos");
+                "venue lists, ratings and photos");
     }
 
     @Override

@@ -41,7 +41,7 @@ public final class TasksReader implements FormatReader {
     @Override
     public FormatDescription description() {
         return new FormatDescription(
-                "Google Tasks", "Google Takeout, “Tasks”", "tasks with their lists, notes and states", "");
+                "Google Tasks", "Google Takeout, “Tasks”", "tasks with their lists, notes and status", "");
     }
 
     @Override

@@ -31,7 +31,7 @@ public final class TcxReader implements FormatReader {
         return new FormatDescription(
                 "TCX",
                 "Garmin Connect, Google Fit and other sports services",
-                "activities with laps, positions, heart rate, cadence and power; courses as paths",
+                "activities with laps, points, heart rate, cadence and power; courses as paths",
                 "");
     }
 

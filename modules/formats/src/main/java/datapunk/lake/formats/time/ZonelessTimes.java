@@ -22,9 +22,11 @@ public final class ZonelessTimes {
 
     private static final String OPTION = " Use --zone to change this.";
     private static final String UTC = READ_AS_UTC + OPTION;
-    private static final String BY_POSITION = "Local times were converted by the time zone of their position." + OPTION;
-    private static final String BY_DAY = "Local times without a position are shown in the time zone you were in that"
-            + " day, or else in the zone you view them in." + OPTION;
+    private static final String BY_POSITION =
+            "Local times were converted using the time zone at their location." + OPTION;
+    private static final String BY_DAY =
+            "Local times without a location are shown in the time zone you were in that day or, if that"
+                    + " is unknown, in your current time zone." + OPTION;
 
     private final Optional<ZoneId> requested;
     private final Sink sink;

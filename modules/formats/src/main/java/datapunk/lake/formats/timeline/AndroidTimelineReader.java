@@ -32,10 +32,10 @@ public final class AndroidTimelineReader implements FormatReader {
     @Override
     public FormatDescription description() {
         return new FormatDescription(
-                "Google Timeline of an Android phone",
+                "Google Timeline (Android)",
                 "on the phone: Settings, Location, Timeline, Export Timeline data",
-                "stays, moves, paths, raw positions, frequent places and trips",
-                "scans of Wi-Fi networks");
+                "stays, moves, paths, raw points, frequent places and trips",
+                "Wi-Fi scans");
     }
 
     @Override

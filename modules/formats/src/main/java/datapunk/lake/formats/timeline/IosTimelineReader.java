@@ -27,7 +27,7 @@ public final class IosTimelineReader implements FormatReader {
     @Override
     public FormatDescription description() {
         return new FormatDescription(
-                "Google Timeline of an iPhone",
+                "Google Timeline (iPhone)",
                 "on the phone: Google Maps, Settings, Personal content, Export Timeline data",
                 "stays, moves, paths and trips",
                 "");

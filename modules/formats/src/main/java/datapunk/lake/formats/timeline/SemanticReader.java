@@ -28,8 +28,8 @@ public final class SemanticReader implements FormatReader {
     public FormatDescription description() {
         return new FormatDescription(
                 "Google Semantic Location History",
-                "Google Takeout until 2024, one file for each month",
-                "stays, moves, their paths and the places that were possible too",
+                "Google Takeout until 2024, one file per month",
+                "stays, moves, their paths and alternative candidate places",
                 "");
     }
 

@@ -37,8 +37,8 @@ public final class TimelineEditsReader implements FormatReader {
         return new FormatDescription(
                 "Google Timeline Edits",
                 "Google Takeout since 2024, “Timeline”",
-                "positions and the places that were visited often",
-                "scans of Wi-Fi networks");
+                "points and frequently visited places",
+                "Wi-Fi scans");
     }
 
     @Override

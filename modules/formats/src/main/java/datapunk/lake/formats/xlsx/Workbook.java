@@ -95,7 +95,7 @@ final class Workbook implements Closeable {
             return read;
         });
         if (size > limit) {
-            throw new IOException("a part of it unpacks to more than 32 MB");
+            throw new IOException("a part of it expands to more than 32 MB");
         }
     }
 

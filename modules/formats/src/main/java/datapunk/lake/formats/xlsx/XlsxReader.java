@@ -30,9 +30,9 @@ public final class XlsxReader implements FormatReader {
     @Override
     public FormatDescription description() {
         return new FormatDescription(
-                "Tables of positions (Excel)",
+                "Location tables (Excel)",
                 "Excel, LibreOffice, Numbers and Google Sheets, saved as .xlsx",
-                "every sheet with positions, like a CSV table",
+                "every sheet with coordinates, read like a CSV table",
                 "other sheets; .xls and .ods files");
     }
 
@@ -72,7 +72,7 @@ public final class XlsxReader implements FormatReader {
             for (Sheet sheet : workbook.sheets()) {
                 missing = missing.isPresent() ? missing : tables.whatIsMissing(workbook.head(sheet));
             }
-            return Optional.of("This Excel workbook has no sheet with positions. "
+            return Optional.of("This Excel workbook has no sheet with coordinates. "
                     + missing.orElse("Found no latitude and longitude columns."));
         } catch (Workbook.NoWorkbookException e) {
             return Optional.empty();
@@ -106,6 +106,6 @@ public final class XlsxReader implements FormatReader {
 
     private static String unreadable(IOException e) {
         return "This office document cannot be read as an Excel workbook: " + e.getMessage()
-                + ". If it is a table of positions, save it as CSV and import that.";
+                + ". If it is a table of coordinates, save it as CSV and import that.";
     }
 }

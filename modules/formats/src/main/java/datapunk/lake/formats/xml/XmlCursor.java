@@ -67,7 +67,7 @@ public final class XmlCursor {
         try {
             reader = factory.createXMLStreamReader(chars);
         } catch (XMLStreamException e) {
-            throw new DamagedXmlException("it does not begin like XML");
+            throw new DamagedXmlException("it does not start with XML");
         }
     }
 
@@ -151,8 +151,8 @@ public final class XmlCursor {
             }
             throw damage(
                     chars.tagTooLong()
-                            ? "there is a tag, comment or section without end"
-                            : "it is cut or not well-formed");
+                            ? "a tag, comment or section is unterminated"
+                            : "it is truncated or not well-formed");
         } catch (RuntimeException e) {
             throw damage("it is not well-formed");
         }

@@ -40,7 +40,7 @@ public final class XmlDocument {
                 read(new XmlCursor(whole, encoding(head), decoder), sink, parser);
             }
         } catch (XmlCursor.DamagedXmlException e) {
-            sink.partial("The XML cannot be read on: " + e.getMessage() + ". Everything before it was kept.");
+            sink.partial("Cannot read the rest of the XML: " + e.getMessage() + ". Everything before it was kept.");
         }
     }
 

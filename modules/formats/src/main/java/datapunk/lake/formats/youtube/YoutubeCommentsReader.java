@@ -38,7 +38,7 @@ public final class YoutubeCommentsReader implements FormatReader {
         return new FormatDescription(
                 "YouTube comments",
                 "Google Takeout, “YouTube and YouTube Music”, “comments” and “live chats”",
-                "comments and messages in live chats",
+                "comments and live chat messages",
                 "");
     }
 

@@ -38,7 +38,7 @@ public final class YoutubeLikesReader implements FormatReader {
         return new FormatDescription(
                 "YouTube likes (until 2021)",
                 "Google Takeout, “YouTube and YouTube Music”",
-                "films that somebody liked, put on a playlist or uploaded, and subscribed channels",
+                "videos that you liked, added to a playlist or uploaded; subscribed channels",
                 "");
     }
 

@@ -60,7 +60,7 @@ public final class YoutubeListsReader implements FormatReader {
         return new FormatDescription(
                 "YouTube playlists and subscriptions",
                 "Google Takeout, “YouTube and YouTube Music”, “playlists” and “subscriptions”",
-                "playlists with their films, and subscribed channels",
+                "playlists with their videos; subscribed channels",
                 "");
     }
 

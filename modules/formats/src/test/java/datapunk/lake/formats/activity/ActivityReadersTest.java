@@ -251,7 +251,7 @@ final class ActivityReadersTest {
         CollectingSink sink = CollectingSink.of(
                 HTML, whole.substring(0, whole.indexOf("Used Y") + 12).getBytes(StandardCharsets.UTF_8));
         assertEquals(1, sink.items().size());
-        assertTrue(sink.partial.getFirst().contains("1 entries before it are kept"));
+        assertTrue(sink.partial.getFirst().contains("records before the cut (1) were kept"));
     }
 
     @Test

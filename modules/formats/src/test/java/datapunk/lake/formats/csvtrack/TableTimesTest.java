@@ -70,10 +70,10 @@ final class TableTimesTest {
     @CsvSource(delimiter = '|', textBlock = """
         time                | 2021-07-03 23:30:00                        | Munich   | 2021-07-03T23:30 | assumed UTC
         time UTC            | 2021-07-03 23:30:00                        | Munich   | 2021-07-03T23:30 | -
-        Local Time          | 2021-07-03 23:30:00                        | Munich   | 2021-07-03T21:30 | zone of each position
-        Zeit (lokal)        | 2021-01-03 23:30:00                        | Munich   | 2021-01-03T22:30 | zone of each position
-        timestamp_local     | 2021-07-03 23:30:00                        | New York | 2021-07-04T03:30 | zone of each position
-        Local Date;Time     | 2021-07-03;23:30                           | Delhi    | 2021-07-03T18:00 | zone of each position
+        Local Time          | 2021-07-03 23:30:00                        | Munich   | 2021-07-03T21:30 | zone at each point
+        Zeit (lokal)        | 2021-01-03 23:30:00                        | Munich   | 2021-01-03T22:30 | zone at each point
+        timestamp_local     | 2021-07-03 23:30:00                        | New York | 2021-07-04T03:30 | zone at each point
+        Local Date;Time     | 2021-07-03;23:30                           | Delhi    | 2021-07-03T18:00 | zone at each point
         Local Time          | 2021-07-03T23:30:00+01:00                  | Munich   | 2021-07-03T22:30 | -
         Local Time;Time (UTC) | 2021-07-03 01:00;2021-07-03 23:30        | Munich   | 2021-07-03T23:30 | -
         Time (CEST)         | 2021-07-03 23:30                           | New York | 2021-07-03T21:30 | -
@@ -101,7 +101,7 @@ final class TableTimesTest {
         time;timezone       | 2021-07-03T23:30:00Z;Europe/Berlin         | Munich   | 2021-07-03T23:30 | -
         time UTC;timezone   | 2021-07-03 23:30:00;Europe/Berlin          | Munich   | 2021-07-03T23:30 | -
         time;zone           | 2021-07-03 23:30:00;3                      | Munich   | 2021-07-03T23:30 | assumed UTC
-        Local Time          | 2021-07-04 & 2021-07-04 00:01              | Munich   | 2021-07-03T22:00 | zone of each position
+        Local Time          | 2021-07-04 & 2021-07-04 00:01              | Munich   | 2021-07-03T22:00 | zone at each point
         time UTC            | 44289.5                                    | Munich   | 2021-04-03T12:00 | spreadsheet
         time UTC            | 44289 & 44289,25                           | Munich   | 2021-04-03T00:00 | spreadsheet
         Local Time          | 44289.41667                                | Munich   | 2021-04-03T08:00 | spreadsheet

@@ -219,7 +219,7 @@ final class TableVariantsTest {
         time,lat,x1           | 48.1,11.5       | Found no longitude column
         time,north,east       | 48.1,11.5       | Found no latitude and longitude columns
         time,lat (rad),lon (rad) | 0.84,0.2     | Found no latitude and longitude columns
-        time,x,y              | 691607,5334760  | X and Y are not a track in degrees
+        time,x,y              | 691607,5334760  | X and Y do not look like a timed track
         time,lat,lon          | here,there      | no valid coordinates
         """)
     void aRefusalSaysWhatIsMissing(String names, String values, String expected) {

@@ -128,7 +128,8 @@ final class DocumentReaderTest {
         String why = assertInstanceOf(Outcome.Failed.class, visitor.outcome("in.bin"))
                 .why();
         assertTrue(
-                why.startsWith("This is text of a kind that is not read. To keep it as a document, put it into a"),
+                why.startsWith(
+                        "This is a text file in an unsupported format. To store it as a document, import it inside a"),
                 why);
         assertEquals(0, visitor.all().records.size());
     }

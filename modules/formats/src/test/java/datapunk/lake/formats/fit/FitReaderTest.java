@@ -303,7 +303,7 @@ final class FitReaderTest {
         CollectingSink read = read(file, ride(9, 2).file());
         assertEquals(11, read.positions().size());
         assertEquals(1, read.partial.size());
-        assertTrue(read.partial.getFirst().startsWith("The checksum"), read.partial::toString);
+        assertTrue(read.partial.getFirst().contains("has an invalid checksum"), read.partial::toString);
     }
 
     @Test
@@ -311,7 +311,7 @@ final class FitReaderTest {
         byte[] file = ride(0, 9).file();
         CollectingSink read = read(Arrays.copyOf(file, file.length - 5));
         assertEquals(8, read.positions().size());
-        assertTrue(read.partial.getFirst().startsWith("The file ends in the middle"), read.partial::toString);
+        assertTrue(read.partial.getFirst().startsWith("The file is truncated at byte"), read.partial::toString);
         assertEquals(9, read(Arrays.copyOf(file, file.length - 1)).positions().size());
     }
 

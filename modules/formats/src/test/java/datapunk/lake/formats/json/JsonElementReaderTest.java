@@ -121,20 +121,20 @@ class JsonElementReaderTest {
         JsonElementReader elements = read("{\"a\":[{\"n\":1},{\"n\":\"tw", "a");
         assertEquals("{\"n\":1}", texts().getFirst());
         assertEquals(List.of("cut-off"), rejectReasons());
-        assertTrue(elements.damage().orElseThrow().startsWith("The file ends in the middle, at byte 22;"));
+        assertTrue(elements.damage().orElseThrow().startsWith("The file is truncated at byte 22."));
     }
 
     @Test
     void unmatchedBracketsEndTheReadingWithAReason() throws IOException {
         JsonElementReader elements = read("{\"a\":[{\"n\":1},{\"n\":[2},{\"n\":3}]}", "a");
         assertEquals(List.of("json-malformed"), rejectReasons());
-        assertTrue(elements.damage().orElseThrow().startsWith("The file is damaged at byte 21;"));
+        assertTrue(elements.damage().orElseThrow().startsWith("The file is damaged at byte 21."));
     }
 
     @Test
     void bytesAfterTheEndAreReported() throws IOException {
         assertTrue(read("[1]\n", "").damage().isEmpty());
-        assertTrue(read("[1][2]", "").damage().orElseThrow().contains("goes on after its end, at byte 3"));
+        assertTrue(read("[1][2]", "").damage().orElseThrow().contains("after the end of the document at byte 3"));
     }
 
     @Test

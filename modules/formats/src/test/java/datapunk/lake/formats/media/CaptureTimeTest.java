@@ -66,7 +66,7 @@ final class CaptureTimeTest {
         CollectingSink sink = CollectingSink.of(new PhotoReader(), file);
         assertEquals(INSTANT, sink.only(ObservationKind.MEDIA).span());
         assertFalse(sink.only(ObservationKind.MEDIA).attributes().contains("utcAssumed"));
-        assertTrue(sink.assumptions.getFirst().contains("position"));
+        assertTrue(sink.assumptions.getFirst().contains("at their location"));
         CollectingSink asked =
                 CollectingSink.of(new PhotoReader(), file, ReadOptions.NONE.withZone(ZoneId.of("Asia/Tokyo")));
         assertEquals(

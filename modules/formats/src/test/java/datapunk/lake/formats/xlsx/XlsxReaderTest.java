@@ -132,7 +132,7 @@ final class XlsxReaderTest {
     @Test
     void aWorkbookThatCannotBeReadSaysToSaveItAsCsv() throws IOException {
         byte[] bomb = withSheet(sheet -> sheet.replace("<sheetData>", "<sheetData>" + " ".repeat(33_000_000)));
-        assertTrue(refusal(bomb).contains("more than 32 MB. If it is a table of positions, save it as CSV"));
+        assertTrue(refusal(bomb).contains("more than 32 MB. If it is a table of coordinates, save it as CSV"));
         byte[] broken = withSheet(sheet -> sheet.replace("</row>", "</r>"));
         assertTrue(refusal(broken).contains("save it as CSV"));
     }

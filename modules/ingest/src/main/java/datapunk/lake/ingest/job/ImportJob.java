@@ -39,7 +39,7 @@ final class ImportJob {
      */
     private static final Set<String> SUSPENDING_FAULTS = Set.of("not-running", StoreWriteApi.CLAIM_LOST);
 
-    private static final String CANCELLED = "Cancelled; what was committed before is kept.";
+    private static final String CANCELLED = "Cancelled. Records imported so far are kept.";
 
     private final ImportContext context;
     private final OpenImport request;
@@ -163,7 +163,7 @@ final class ImportJob {
             failOrSuspend(e, startNanos);
         } catch (RuntimeException e) {
             LOG.log(Level.SEVERE, "event=import-broken import=" + request.id(), e);
-            fail("The lake made a mistake while importing; the log of the server names it.", startNanos);
+            fail("Internal error during the import. See the server log for details.", startNanos);
         }
     }
 
@@ -194,7 +194,7 @@ final class ImportJob {
             abandon(visitor, Status.FAILED, e.fault().detail());
         } catch (RuntimeException | StackOverflowError e) {
             LOG.log(Level.SEVERE, "event=reading-failed import=" + request.id(), e);
-            abandon(visitor, Status.FAILED, "The lake made a mistake while reading; the log of the server names it.");
+            abandon(visitor, Status.FAILED, "Internal error while reading the file. See the server log for details.");
         }
         estimator.finishFile(file.size());
         visitor.failure().ifPresent(failedFiles::add);
@@ -209,7 +209,7 @@ final class ImportJob {
 
     private void unreadable(InputFile file, ImportVisitor visitor, Exception e) {
         Throwable cause = e instanceof UncheckedIOException && e.getCause() != null ? e.getCause() : e;
-        String why = "The file cannot be read: " + cause.getMessage();
+        String why = "Cannot read the file: " + cause.getMessage();
         if (visitor.nothingEntered()) {
             visitor.refuse(new ContentInfo(file.name(), "unknown", -1, Optional.of(why)), why);
             return;
@@ -219,15 +219,16 @@ final class ImportJob {
 
     /** A failing drive is no damaged file: the next import of it goes on where this one stood. */
     private void driveFailed(InputFile file, ImportVisitor visitor, IOError e) {
-        String cause = "The drive or the network share failed: "
+        String cause = "The drive or network share failed: "
                 + Objects.requireNonNull(e.getCause()).getMessage() + ". ";
-        String why = cause + "Import the file again when it can be read.";
+        String why = cause + "Import the file again once it is readable.";
         LongFunction<String> message = kept -> cause
                 + (kept == 0
-                        ? "None of its records were stored. Import the file again when it can be read."
+                        ? "None of its records were stored. Import the file again once it is readable."
                         : String.format(
                                 Locale.ROOT,
-                                "The first %,d records were kept. Import the file again when it can be read to resume from there.",
+                                "The first %,d records were kept. Import the file again once it is readable to resume from"
+                                        + " there.",
                                 kept));
         LOG.warning(() -> "event=drive-failed import=" + request.id());
         failedFiles.driveFailed();

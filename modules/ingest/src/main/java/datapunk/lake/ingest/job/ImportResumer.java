@@ -36,9 +36,10 @@ public final class ImportResumer {
 
     private static final Duration LONGEST_REST = Duration.ofSeconds(3);
 
-    private static final String SET_ASIDE = "The lake ended twice while it read these files, without getting further."
-            + " The import was set aside, so that the lake can go on without it; what was read before is kept."
-            + " Handing in the files again goes on from there; one by one, they show which one it cannot bear.";
+    private static final String SET_ASIDE =
+            "The server stopped twice while reading these files without making progress, so the import"
+                    + " was abandoned. Records imported so far are kept. Import the files again to resume, one at"
+                    + " a time to find the one that causes the problem.";
 
     private final ImportContext context;
     private final ImportJobs jobs;

@@ -156,8 +156,8 @@ final class LineOpener implements ImportVisitor.LedgerLines {
 
         @Override
         public String getMessage() {
-            return path + " is another file now than when its import was interrupted."
-                    + " What had been read before is kept; hand in the earlier file again to get the rest.";
+            return path + " has changed since its import was interrupted. Records imported so far are kept. Import the"
+                    + " earlier file again to get the rest.";
         }
     }
 

@@ -16,7 +16,7 @@ final class WaitReason {
     private WaitReason() {}
 
     /**
-     * The reason, such as "the disk is full, about 2.1 GB more are needed".
+     * The reason, such as "the disk is full; about 2.1 GB more is needed".
      *
      * @param fault why the last call failed
      * @param freeBytes what is free on the disk of the database, {@link Long#MAX_VALUE} when unknown
@@ -28,7 +28,7 @@ final class WaitReason {
             return "the database";
         }
         long needed = RESERVE + recordsLeft * BYTES_PER_RECORD - (known ? freeBytes : 0);
-        return "the disk is full, about " + size(Math.max(needed, MEGABYTE)) + " more are needed";
+        return "the disk is full; about " + size(Math.max(needed, MEGABYTE)) + " more is needed";
     }
 
     private static String size(long bytes) {

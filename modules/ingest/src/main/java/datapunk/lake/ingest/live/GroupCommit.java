@@ -46,7 +46,7 @@ final class GroupCommit {
             return Future.failedFuture(new Fault(
                             Fault.Category.CAPACITY,
                             "too-many-messages",
-                            "More has come than the lake can keep at once; send it again.")
+                            "The server is receiving more than it can store. Send the message again.")
                     .exception());
         }
         long own = message.deliveries().stream().mapToLong(Delivery::weight).sum();
@@ -59,7 +59,7 @@ final class GroupCommit {
                             throw new Fault(
                                             Fault.Category.CAPACITY,
                                             "device-removed",
-                                            "This device has just been removed from the lake.")
+                                            "This device has just been removed.")
                                     .exception();
                         }
                     }

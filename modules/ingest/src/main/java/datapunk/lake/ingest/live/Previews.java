@@ -28,8 +28,7 @@ final class Previews {
     static MappingPreview of(PreviewMapping asked, Clock clock) {
         var example = new WebhookExample(asked.example());
         if (example.fields().isEmpty()) {
-            throw Fault.user(
-                            "example-malformed", "No values were found; paste one whole message, in JSON or as a form.")
+            throw Fault.user("example-malformed", "No values found. Paste one complete message, as JSON or form data.")
                     .exception();
         }
         Map<String, String> mapping = asked.mapping().orElseGet(example::suggestion);

@@ -13,7 +13,9 @@ import java.util.function.Supplier;
 final class Turns {
     static final long PATIENCE_NANOS = 10_000_000_000L;
     private static final Fault LATE = new Fault(
-            Fault.Category.CAPACITY, "too-many-messages", "Other large messages came first; send this one again.");
+            Fault.Category.CAPACITY,
+            "too-many-messages",
+            "The server is busy with other large messages. Send this one again.");
 
     private final LongSupplier nanos;
     private Future<?> last = Future.succeededFuture(Done.DONE);

@@ -30,8 +30,8 @@ public final class FolderExpander {
             throw Fault.user(
                             "file-missing",
                             inputs.isEmpty()
-                                    ? "There is no file to import; name at least one file or folder."
-                                    : "There is no file in " + inputs.getFirst().path() + ", so nothing was imported.")
+                                    ? "Nothing to import. Specify at least one file or folder."
+                                    : "Nothing to import: " + inputs.getFirst().path() + " contains no files.")
                     .exception();
         }
         return files;
@@ -42,11 +42,12 @@ public final class FolderExpander {
         try {
             path = inputPath.path().toRealPath();
         } catch (IOException e) {
-            throw Fault.user("file-missing", "There is no readable file or folder " + inputPath.path() + ".")
+            throw Fault.user("file-missing", inputPath.path() + " does not exist or is not readable.")
                     .exception();
         }
         if (!Files.isReadable(path)) {
-            throw Fault.user("file-missing", inputPath.path() + " may not be read; give the lake the right to read it.")
+            throw Fault.user(
+                            "file-missing", "Permission denied: " + inputPath.path() + ". Give the server read access.")
                     .exception();
         }
         if (!Files.isDirectory(path)) {
@@ -59,7 +60,7 @@ public final class FolderExpander {
                     .forEach(p -> files.add(new StoreWriteApi.InputPath(
                             p.toString(), inputPath.name() + "/" + path.relativize(p), false)));
         } catch (IOException | UncheckedIOException e) {
-            throw Fault.user("file-missing", "A folder in " + inputPath.path() + " cannot be opened: " + e.getMessage())
+            throw Fault.user("file-missing", "Cannot open a folder in " + inputPath.path() + ": " + e.getMessage())
                     .exception();
         }
     }

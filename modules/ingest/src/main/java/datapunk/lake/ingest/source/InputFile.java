@@ -31,13 +31,13 @@ public final class InputFile {
     /** Reads the file and everything in it into the visitor. @throws IOException when it cannot be opened or read */
     public void accept(ContentVisitor visitor) throws IOException {
         if (Files.isSymbolicLink(path)) {
-            throw new IOException("It is a link to another file and was not followed. Hand in the file itself.");
+            throw new IOException("This is a symbolic link and was not followed. Import the file it points to.");
         }
         if (!Files.isRegularFile(path)) {
             throw new IOException(
                     Files.exists(path)
-                            ? "It is neither a file nor a folder."
-                            : "It is not there any more. Hand it in again.");
+                            ? "This is not a regular file or folder."
+                            : "This file no longer exists. Import it again.");
         }
         walkFunction.walk(path, name, visitor);
     }
@@ -68,7 +68,7 @@ public final class InputFile {
         }
         Path folder = path.getParent();
         if (kept && folder != null && !folder.endsWith(HexFormat.of().formatHex(hash))) {
-            throw new IOException("The copy that the lake keeps of it is damaged. Hand in the file again.");
+            throw new IOException("The stored copy of this file is damaged. Import the file again.");
         }
         return hash;
     }

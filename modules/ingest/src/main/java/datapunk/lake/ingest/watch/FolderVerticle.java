@@ -15,6 +15,7 @@ import datapunk.lake.bus.store.FolderStoreApi.StoredFolders;
 import datapunk.lake.formats.FormatReaders;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.io.IOException;
@@ -86,13 +87,15 @@ public final class FolderVerticle extends VerticleBase {
         try {
             Path path = watch.path().toRealPath();
             if (!Files.isDirectory(path)) {
-                throw Fault.user("file-missing", path + " is no folder; to import a file, use: ./lake import")
+                throw Fault.user(
+                                "file-missing",
+                                path + " is not a folder. To import a file, use: " + CommandName.with("import FILE"))
                         .exception();
             }
             var folder = new StoredFolder(watch.owner(), path.toString(), KindGroup.kinds(watch.without()));
             return new AddFolder(folder, FolderListing.of(path).files());
         } catch (IOException e) {
-            throw Fault.user("file-missing", "There is no readable folder " + watch.path() + ".")
+            throw Fault.user("file-missing", "The folder " + watch.path() + " does not exist or is not readable.")
                     .exception();
         }
     }

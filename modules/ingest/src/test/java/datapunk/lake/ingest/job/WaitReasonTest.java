@@ -11,13 +11,13 @@ class WaitReasonTest {
 
     @Test
     void aFullDiskIsNamedWithWhatIsMissing() {
-        assertEquals("the disk is full, about 2.1 GB more are needed", WaitReason.of(FULL, Long.MAX_VALUE, 34_000_000));
-        assertEquals("the disk is full, about 114 MB more are needed", WaitReason.of(FULL, 10_000_000, 1_000_000));
+        assertEquals("the disk is full; about 2.1 GB more is needed", WaitReason.of(FULL, Long.MAX_VALUE, 34_000_000));
+        assertEquals("the disk is full; about 114 MB more is needed", WaitReason.of(FULL, 10_000_000, 1_000_000));
     }
 
     @Test
     void aDatabaseThatStoppedBecauseOfAFullDiskIsNotJustAway() {
-        assertEquals("the disk is full, about 56 MB more are needed", WaitReason.of(AWAY, 8_000_000, 0));
+        assertEquals("the disk is full; about 56 MB more is needed", WaitReason.of(AWAY, 8_000_000, 0));
         assertEquals("the database", WaitReason.of(AWAY, 50_000_000_000L, 1_000));
         assertEquals("the database", WaitReason.of(AWAY, Long.MAX_VALUE, 1_000));
     }

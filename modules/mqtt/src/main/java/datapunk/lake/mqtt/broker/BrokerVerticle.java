@@ -104,15 +104,19 @@ public final class BrokerVerticle extends VerticleBase {
 
     private Report listening(Broker broker) {
         return new Report(
-                "mqtt", Status.UP, "The broker listens on " + addresses(Future::succeeded) + ".", broker.metrics());
+                "mqtt",
+                Status.UP,
+                "The broker is listening on " + addresses(Future::succeeded) + ".",
+                broker.metrics());
     }
 
     private Report waiting(Broker broker, Throwable why, boolean only) {
         String ports = addresses(server -> !server.succeeded());
         String detail = only
-                ? "The broker cannot listen on " + ports + " (" + why.getMessage() + "). Choose another port;"
-                        + " if your own broker has this one, set lake.mqtt.client.url instead."
-                : "Another process listens on " + ports + "; this one steps in when it ends.";
+                ? "The broker cannot listen on " + ports + " (" + why.getMessage()
+                        + "). Choose another port or, if your own broker uses this one, set lake.mqtt.client.url"
+                        + " instead."
+                : "Another process is listening on " + ports + ". This process takes over when it exits.";
         return new Report("mqtt", only ? Status.DOWN : Status.UP, detail, broker.metrics());
     }
 }

@@ -33,14 +33,15 @@ public record ClientConfig(URI url, String id, List<TopicFilter> topics, Optiona
         var config = new ClientConfig(parseUrl(url), id, filters, authority);
         if (authority.isPresent() && !config.tls()) {
             throw new IllegalArgumentException(
-                    "With lake.mqtt.client.ca, lake.mqtt.client.url must begin with mqtts://.");
+                    "lake.mqtt.client.ca requires a lake.mqtt.client.url that starts with mqtts://.");
         }
         return config;
     }
 
     private static URI parseUrl(String text) {
-        var wrong = new IllegalArgumentException("lake.mqtt.client.url must look like mqtt://user:password@host:1883,"
-                + " or mqtts:// for TLS. In a password write @ as %40, / as %2F, # as %23 and % as %25.");
+        var wrong = new IllegalArgumentException(
+                "lake.mqtt.client.url must look like mqtt://user:password@host:1883, or mqtts:// for TLS. In"
+                        + " the password, encode @ as %40, / as %2F, # as %23 and % as %25.");
         try {
             URI url = new URI(text).parseServerAuthority();
             if (!text.matches("mqtts?://[^/?#]+/?") || url.getPort() > HIGHEST_PORT) {

@@ -35,7 +35,7 @@ public final class ClientVerticle extends VerticleBase {
     private final Announcer.Progress progress = new Announcer.Progress();
     private Optional<Uplink> uplink = Optional.empty();
     private Future<?> asking = Future.succeededFuture(Done.DONE);
-    private String trouble = "The lake is connecting.";
+    private String trouble = "Connecting.";
     private boolean standingBy;
     private boolean stopped;
     private int pause;
@@ -113,7 +113,8 @@ public final class ClientVerticle extends VerticleBase {
         metrics.add(Metric.of("lake_mqtt_client_connected", connected ? 1 : 0));
         metrics.addAll(progress.metrics());
         if (standingBy) {
-            return new Report("mqtt-link", Status.UP, "Another process of this lake talks to " + config + ".", metrics);
+            return new Report(
+                    "mqtt-link", Status.UP, "Another process of this lake is connected to " + config + ".", metrics);
         }
         return connected
                 ? source.report("mqtt-link", "Connected to " + config + ".", metrics)

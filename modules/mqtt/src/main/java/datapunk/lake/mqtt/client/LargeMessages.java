@@ -92,8 +92,8 @@ final class LargeMessages extends ByteToMessageDecoder {
 
     /** @param head topic and packet id */
     private static ByteBuf notice(int first, ByteBuf head, int bytes) {
-        byte[] sentence = ("A message of " + bytes + " bytes was not kept; send at most 4 MiB at once.")
-                .getBytes(StandardCharsets.UTF_8);
+        byte[] sentence =
+                ("A message of " + bytes + " bytes was dropped. The limit is 4 MiB.").getBytes(StandardCharsets.UTF_8);
         ByteBuf packet = Unpooled.buffer().writeByte(first);
         for (int length = head.readableBytes() + sentence.length; length > 0; length >>= 7) {
             packet.writeByte(length > 127 ? length | 128 : length);

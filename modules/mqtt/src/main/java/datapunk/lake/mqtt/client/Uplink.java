@@ -88,12 +88,13 @@ final class Uplink {
      * @param retained gets all retained messages
      */
     Future<?> open(List<String> own, Consumer<MqttPublishMessage> retained) {
-        client.closeHandler(_ -> close("The broker has closed the connection. If that goes on, another lake may use"
-                + " the same lake.mqtt.client.id."));
+        client.closeHandler(
+                _ -> close("The broker closed the connection. If this keeps happening, another lake may be using the"
+                        + " same lake.mqtt.client.id."));
         client.exceptionHandler(error -> close(explain(error)));
         client.subscribeCompletionHandler(answer -> subscribed.tryComplete(answer.grantedQoSLevels()));
         client.publishCompletionHandler(this::acknowledged);
-        client.publishCompletionExpirationHandler(_ -> close("The broker acknowledges nothing."));
+        client.publishCompletionExpirationHandler(_ -> close("The broker is not acknowledging messages."));
         client.publishHandler(packet -> {
             if (packet.isRetain()) {
                 retained.accept(packet);
@@ -115,7 +116,7 @@ final class Uplink {
                     int refused = granted.indexOf(MqttQoS.FAILURE.value());
                     return refused < 0
                             ? Future.succeededFuture(Done.DONE)
-                            : Future.<Done>failedFuture("this user may not subscribe to "
+                            : Future.<Done>failedFuture("this user is not allowed to subscribe to "
                                     + List.copyOf(topics.keySet()).get(refused));
                 })
                 .onFailure(error -> close(explain(error)));
@@ -124,15 +125,15 @@ final class Uplink {
     private static String explain(Throwable error) {
         return switch (error) {
             case MqttConnectionException refusal ->
-                "The broker refuses the lake (" + refusal.code()
-                        + "); check user and password in lake.mqtt.client.url.";
+                "The broker refused the connection (" + refusal.code()
+                        + "). Check the user name and password in lake.mqtt.client.url.";
             case ConnectException _, UnknownHostException _ ->
-                "No broker answers there; start it, or correct lake.mqtt.client.url.";
+                "The broker is unreachable. Start it, or correct lake.mqtt.client.url.";
             case SSLException _ ->
-                "TLS has failed. The certificate of the broker must be made for this host,"
-                        + " and lake.mqtt.client.ca must name who has signed it.";
+                "TLS failed. The broker's certificate must be valid for this host, and lake.mqtt.client.ca"
+                        + " must be the CA that signed it.";
 
-            default -> "The connection has failed: " + error.getMessage() + ".";
+            default -> "Connection failed: " + error.getMessage() + ".";
         };
     }
 

@@ -28,9 +28,8 @@ public record OutTopics(String prefix, Optional<String> discovery, String node) 
     private static void check(String setting, String prefix, String example) {
         if (!prefix.matches("[\\w-]{1,40}(/[\\w-]{1,40}){0,4}")
                 || prefix.matches("(owntracks|devices|true|false|on|off)(/.*)?")) {
-            throw new IllegalArgumentException(
-                    setting + " must be empty, or the beginning of topics that no device uses," + " such as " + example
-                            + "; not \"" + prefix + "\".");
+            throw new IllegalArgumentException("Invalid " + setting + " \"" + prefix
+                    + "\". Leave it empty, or use a topic prefix that no device uses, such as " + example + ".");
         }
     }
 

@@ -38,9 +38,7 @@ class LargeMessagesTest {
                 MqttPublishMessage read = lake.readInbound();
                 assertEquals(topic, read.variableHeader().topicName());
                 assertEquals(
-                        size > 900
-                                ? "A message of 5000000 bytes was not kept; send at most 4 MiB at once."
-                                : "\0".repeat(size),
+                        size > 900 ? "A message of 5000000 bytes was dropped. The limit is 4 MiB." : "\0".repeat(size),
                         read.payload().toString(StandardCharsets.UTF_8));
                 read.release();
             }

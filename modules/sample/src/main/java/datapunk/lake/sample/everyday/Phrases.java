@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The words of the everyday life, which were written by hand. They stand in files with a line for each text, under the
+ * The words of the everyday life, which were written by a language model. They stand in files with a line for each text, under the
  * name of its section in brackets. A text may have several parts between bars, and words in braces that are taken from
  * the occasion or from the section of that name. A text may begin with the days on which it fits, see {@link Fitting}.
  */

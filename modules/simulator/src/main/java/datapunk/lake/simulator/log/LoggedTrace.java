@@ -53,34 +53,35 @@ public final class LoggedTrace implements Trace {
         entries.sort(Comparator.comparingLong(LogEntry::millis));
         trace.addEvents(entries);
         if (trace.events.stream().noneMatch(e -> e.kind() == EventKind.REQUEST)) {
-            throw new RequestLogException(file + " holds no request yet; let the lake be used for some days first.");
+            throw new RequestLogException(file + " contains no requests yet. Use the lake for a few days first.");
         }
         return trace;
     }
 
     private void read(Path file, List<LogEntry> entries) throws IOException, RequestLogException {
         if (!Files.isRegularFile(file)) {
-            throw new RequestLogException("There is no request log at " + file + ".");
+            throw new RequestLogException("No request log at " + file + ".");
         }
         ByteBuffer in = ByteBuffer.wrap(Files.readAllBytes(file));
         if (in.remaining() < RequestLog.HEADER_BYTES || in.getLong() != RequestLog.MAGIC) {
             throw new RequestLogException(
-                    file + " is not a request log of this version of the lake; name another file, or remove it.");
+                    file + " is not a request log of this version. Specify another file, or remove it.");
         }
         int mode = in.getInt();
         int entryBytes = in.getInt();
         in.getLong();
         if (mode != RequestLog.HIDDEN && mode != RequestLog.PLAIN || entryBytes != LogEntry.BYTES) {
             throw new RequestLogException(
-                    file + " was written by another version of the lake; remove it, a new one is begun at the start.");
+                    file + " was written by another version of the lake. Remove it; a new one is created at the next"
+                            + " start.");
         }
         hidden |= mode == RequestLog.HIDDEN;
         while (in.remaining() >= LogEntry.BYTES && LogEntry.isEntry(in)) {
             entries.add(LogEntry.readFrom(in));
         }
         if (in.hasRemaining()) {
-            notices.add(file.getFileName() + " breaks off: its last " + in.remaining()
-                    + " bytes are no whole lines and were left out.");
+            notices.add(file.getFileName() + " is truncated: its last " + in.remaining()
+                    + " bytes are incomplete and were ignored.");
         }
     }
 

@@ -139,20 +139,20 @@ class LoggedTraceTest {
         LoggedTrace trace = LoggedTrace.of(file());
         assertEquals(1, events(trace).size());
         assertEquals(
-                List.of("requests.log breaks off: its last 33 bytes are no whole lines and were left out."),
+                List.of("requests.log is truncated: its last 33 bytes are incomplete and were ignored."),
                 trace.notices());
     }
 
     @Test
     void otherFilesAreRefusedWithASentence() throws IOException {
-        assertEquals("There is no request log at " + file() + ".", refusal());
+        assertEquals("No request log at " + file() + ".", refusal());
         Files.writeString(file(), "latitude,longitude\n52.5,13.4\n");
         assertTrue(refusal().contains("is not a request log"), this::refusal);
         Files.write(file(), new byte[5]);
         assertTrue(refusal().contains("is not a request log"), this::refusal);
         Files.delete(file());
         RequestLog.plain(file(), 1 << 20).close();
-        assertTrue(refusal().contains("holds no request yet"), this::refusal);
+        assertTrue(refusal().contains("contains no requests yet"), this::refusal);
         byte[] head = Files.readAllBytes(file());
         head[15] = 41;
         Files.write(file(), head);

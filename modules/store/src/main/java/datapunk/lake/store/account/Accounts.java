@@ -36,10 +36,9 @@ public final class Accounts {
         return run("account_find", Tuple.of(question.tokenHash()))
                 .recover(e -> Future.failedFuture(SqlFaults.of(e)))
                 .compose(rows -> rows.size() == 0
-                        ? Future.failedFuture(Fault.user(
-                                        "token-unknown",
-                                        "That token belongs to no account, or its session has ended; sign in again.")
-                                .exception())
+                        ? Future.failedFuture(
+                                Fault.user("token-unknown", "Invalid token or expired session. Sign in again.")
+                                        .exception())
                         : Future.succeededFuture(rows.iterator().next()))
                 .onSuccess(row -> noteUse(row, question.tokenHash()))
                 .map(Accounts::account);
@@ -58,7 +57,7 @@ public final class Accounts {
         return run("account_renew", Tuple.of(question.owner().shard(), question.tokenHash()))
                 .recover(e -> Future.failedFuture(SqlFaults.of(e)))
                 .compose(rows -> rows.size() == 0
-                        ? Future.failedFuture(Fault.user("account-unknown", "There is no such account.")
+                        ? Future.failedFuture(Fault.user("account-unknown", "Account not found.")
                                 .exception())
                         : Future.succeededFuture(account(rows.iterator().next())));
     }
@@ -77,9 +76,9 @@ public final class Accounts {
                         return create(question, attempts - 1);
                     }
                     if (taken.equals("account_name_key")) {
-                        return Future.failedFuture(
-                                Fault.user("name-taken", "There is an account of that name already; choose another.")
-                                        .exception());
+                        return Future.failedFuture(Fault.user(
+                                        "name-taken", "An account with that name already exists. Choose another name.")
+                                .exception());
                     }
                     return Future.failedFuture(SqlFaults.of(error));
                 });

@@ -8,6 +8,7 @@ import datapunk.lake.bus.store.SessionApi.ListSessions;
 import datapunk.lake.bus.store.SessionApi.OpenSession;
 import datapunk.lake.bus.store.SessionApi.Session;
 import datapunk.lake.bus.store.SessionApi.Sessions;
+import datapunk.lake.model.program.CommandName;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.SqlFaults;
 import io.vertx.core.Future;
@@ -32,8 +33,8 @@ public final class BrowserSessions {
                 .compose(rows -> rows.size() == 0
                         ? Future.failedFuture(Fault.user(
                                         "token-unknown",
-                                        "This token or link opens nothing. A link works once and for a short time; get a"
-                                                + " fresh one with: ./lake link")
+                                        "Invalid token or link. A link works only once and expires after a short time. Get a new one"
+                                                + " with: " + CommandName.withoutDirectories() + " link")
                                 .exception())
                         : Future.succeededFuture(Done.DONE));
     }

@@ -61,7 +61,7 @@ public final class Ledgers {
     /** A page of rejects in the order of files and records, at most 1000; fault {@code import-unknown}. */
     public Future<Rejects> rejects(ReadRejects question) {
         if (question.offset() < 0 || question.limit() < 0) {
-            return Future.failedFuture(Fault.user("limit-out-of-range", "Offset and limit have to be 0 or more.")
+            return Future.failedFuture(Fault.user("limit-out-of-range", "offset and limit must be 0 or more.")
                     .exception());
         }
         return run(
@@ -91,9 +91,8 @@ public final class Ledgers {
     }
 
     private static <T> Future<T> unknown() {
-        return Future.failedFuture(
-                Fault.missing("import-unknown", "There is no such import; the list of imports shows them all.")
-                        .exception());
+        return Future.failedFuture(Fault.missing("import-unknown", "Import not found. Check the ID in the import list.")
+                .exception());
     }
 
     private Future<List<Ledger>> ledgers(int shard, @Nullable UUID id) {

@@ -38,11 +38,11 @@ final class LiveDay {
         if (bytes > MAX_BYTES) {
             throw Fault.user(
                             "day-too-dense",
-                            "One device states more "
+                            "One device sent more records "
                                     + (day.day() == DayTable.TIMELESS
-                                            ? "without a time"
-                                            : "about " + LocalDate.ofEpochDay(day.day()))
-                                    + " than a day can hold; give each sender a device of its own.")
+                                            ? "without a timestamp"
+                                            : "for " + LocalDate.ofEpochDay(day.day()))
+                                    + " than a day can hold. Use a separate device for each sender.")
                     .exception();
         }
     }

@@ -76,10 +76,10 @@ public final class AffectedFiles {
                 line -> lines.getOrDefault(line, OriginalsPolicy.KEEP),
                 RedactedMedia.read(connection, shard, deleted));
         List<AffectedFile> files = drop();
-        notice(importId, "Removed because of positions that you have deleted: ", files, Set.of(Action.REMOVE));
+        notice(importId, "Removed because they contained points that you deleted: ", files, Set.of(Action.REMOVE));
         notice(
                 importId,
-                "Kept, but with positions that you have deleted: ",
+                "Kept, but still containing points that you deleted: ",
                 files,
                 Set.of(Action.KEEP, Action.KEEP_FOLDER));
     }

@@ -40,7 +40,7 @@ final class WebhookRows {
     Future<WebhookStatus> add(Webhook hook) {
         EventFilter filter = hook.filter();
         Fault full = Fault.user(
-                "too-many-webhooks", "An account can have " + MOST_WEBHOOKS + " webhooks; remove one first.");
+                "too-many-webhooks", "An account can have at most " + MOST_WEBHOOKS + " webhooks. Remove one first.");
         return queries.list(
                         "webhook_add",
                         WebhookRows::status,
@@ -109,7 +109,7 @@ final class WebhookRows {
 
     private static <T> T only(List<T> found) {
         if (found.isEmpty()) {
-            throw Fault.missing("webhook-unknown", "There is no such webhook; GET /api/webhooks lists them.")
+            throw Fault.missing("webhook-unknown", "Webhook not found. List webhooks with GET /api/webhooks.")
                     .exception();
         }
         return found.getFirst();

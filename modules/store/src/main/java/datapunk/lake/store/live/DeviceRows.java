@@ -55,7 +55,7 @@ public final class DeviceRows {
     }
 
     static FaultException unknown() {
-        return Fault.missing("device-unknown", "There is no such device; the list of devices shows them all.")
+        return Fault.missing("device-unknown", "Device not found. Check the ID in the device list.")
                 .exception();
     }
 
@@ -99,7 +99,9 @@ public final class DeviceRows {
     private static Future<Device> persistently(int attempts, Supplier<Future<List<Device>>> attempt) {
         if (attempts == 0) {
             return Future.failedFuture(new Fault(
-                            Fault.Category.CAPACITY, "database-busy", "Too many devices are added at once; try again.")
+                            Fault.Category.CAPACITY,
+                            "database-busy",
+                            "Too many devices are being added at once. Try again.")
                     .exception());
         }
         return attempt.get()
@@ -116,7 +118,7 @@ public final class DeviceRows {
                     if (known.stream().filter(Map.Entry::getValue).count() >= MOST_DEVICES) {
                         throw Fault.user(
                                         DeviceApi.TOO_MANY,
-                                        "An account can have " + MOST_DEVICES + " devices; remove some first.")
+                                        "An account can have at most " + MOST_DEVICES + " devices. Remove some first.")
                                 .exception();
                     }
                     Set<String> taken = known.stream().map(Map.Entry::getKey).collect(Collectors.toSet());
@@ -161,13 +163,14 @@ public final class DeviceRows {
                         .findAny()
                         .orElseThrow(() -> Fault.user(
                                         DeviceApi.KEY_UNKNOWN,
-                                        "No device has this key; make a new one on the page Devices.")
+                                        "Invalid device key. Create a new one on the Devices page.")
                                 .exception()));
     }
 
     private static Device unexpired(Row row) {
         if (Columns.optional(row, "key_expires").orElse(Long.MAX_VALUE) <= System.currentTimeMillis()) {
-            throw Fault.user(DeviceApi.KEY_EXPIRED, "This key has expired; make a new one on the page Devices.")
+            throw Fault.user(
+                            DeviceApi.KEY_EXPIRED, "This device key has expired. Create a new one on the Devices page.")
                     .exception();
         }
         return device(row);
@@ -237,7 +240,9 @@ public final class DeviceRows {
 
     private static FaultException fault(Throwable error) {
         return error instanceof PgException pg && "live_device_key_hash_key".equals(pg.getConstraint())
-                ? Fault.user("key-taken", "Another device has this key; choose another one, or let the lake make one.")
+                ? Fault.user(
+                                "key-taken",
+                                "Another device already uses this key. Choose another, or omit it to generate one.")
                         .exception()
                 : SqlFaults.of(error);
     }

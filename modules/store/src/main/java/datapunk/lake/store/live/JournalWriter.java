@@ -95,8 +95,7 @@ public final class JournalWriter {
             Set<UUID> journals = takeJournals(c, shard, asked.device(), Optional.of(asked.day()));
             change.events().forgetJournals(asked.device(), Optional.of(asked.day()));
             if (journals.isEmpty()) {
-                throw Fault.missing(
-                                "journal-unknown", "This device sent nothing on that day; its journals list the days.")
+                throw Fault.missing("journal-unknown", "This device sent nothing on that day. Check its daily log.")
                         .exception();
             }
             return new Undone(removeObservations(c, shard, change, journals));

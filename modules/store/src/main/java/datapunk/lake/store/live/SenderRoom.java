@@ -41,7 +41,8 @@ final class SenderRoom {
                         > room) {
             throw Fault.user(
                             "too-many-senders",
-                            "One device names more than 2,000 senders; let each keep its name from message to message.")
+                            "One device reported more than 2,000 senders. Each sender must use the same name in every"
+                                    + " message.")
                     .exception();
         }
     }

@@ -57,7 +57,8 @@ public final class Tail {
         if (row.getBoolean(2)) {
             throw Fault.user(
                             "idempotency-key-reused",
-                            "This idempotency key came with another message before; use a new key for each message.")
+                            "This idempotency key was already used for a different message. Use a new key for each"
+                                    + " message.")
                     .exception();
         }
         return new TailAppended(row.getBoolean(1), Set.of(row.getArrayOfStrings(0)));

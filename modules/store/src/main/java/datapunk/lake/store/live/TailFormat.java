@@ -103,12 +103,13 @@ final class TailFormat {
     private static <T> T decode(byte[] bytes, Reader<T> reader) {
         try (var in = new DataInputStream(new ByteArrayInputStream(bytes))) {
             if (in.readUnsignedByte() > VERSION) {
-                throw Fault.user("tail-newer", "A newer version of the lake has received it; update this process.")
+                throw Fault.user("tail-newer", "It was received by a newer version of the lake. Update this process.")
                         .exception();
             }
             return reader.read(in);
         } catch (IOException e) {
-            throw new Fault(Fault.Category.LAKE, "tail-damaged", "A row of the table tail ends too early.").exception();
+            throw new Fault(Fault.Category.LAKE, "tail-damaged", "A row in the staging log (table tail) is truncated.")
+                    .exception();
         }
     }
 

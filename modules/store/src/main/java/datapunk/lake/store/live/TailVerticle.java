@@ -92,7 +92,7 @@ public final class TailVerticle extends VerticleBase {
     private void noteIfFull(Throwable error) {
         if (error instanceof FaultException e && e.fault().code().equals(SqlFaults.FULL)) {
             full = Optional.of(
-                    "The last message of a device was refused. " + e.fault().detail());
+                    "The last message from a device was refused. " + e.fault().detail());
         }
     }
 
@@ -148,9 +148,9 @@ public final class TailVerticle extends VerticleBase {
                 "live",
                 why.isEmpty() && full.isEmpty() ? MonitorApi.Status.UP : MonitorApi.Status.DEGRADED,
                 full.or(() -> why.map(sentence ->
-                                "Some of what devices have sent is kept but not shown, and tried again every hour. "
+                                "Some live data is stored but cannot be shown yet. It is retried every hour. "
                                         + sentence))
-                        .orElse("Devices can send."),
+                        .orElse("Ready to receive live data."),
                 List.of(
                         Metric.of("lake_tail_commits_total", commits),
                         Metric.of(

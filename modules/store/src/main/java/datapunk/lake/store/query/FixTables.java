@@ -21,7 +21,7 @@ public final class FixTables {
     /** The fixes of the days asked for, by feed. */
     public static FixesByFeed of(LakeSnapshot snapshot, ReadFixes question) {
         if ((long) question.endDay() - question.firstDay() > MAX_DAYS) {
-            throw Fault.user("too-many-days", "Ask for the fixes of at most 31 days at a time.")
+            throw Fault.user("too-many-days", "Request at most 31 days of points at a time.")
                     .exception();
         }
         var days = new TreeMap<String, List<FixTable>>();

@@ -46,7 +46,7 @@ final class NearestAnswer {
 
     private NearestAnswer(LakeSnapshot snapshot, Question.Nearest question) {
         if (question.limit() < 1 || question.limit() > MAX_LIMIT) {
-            throw Fault.user("limit-out-of-range", "Ask for 1 to 1000 nearest points.")
+            throw Fault.user("limit-out-of-range", "Request 1 to 1000 nearest points.")
                     .exception();
         }
         this.snapshot = snapshot;

@@ -53,7 +53,7 @@ final class PointsAnswer {
 
     static Answer of(LakeSnapshot snapshot, Question.Points question) {
         if (question.limit() < 1 || question.limit() > MAX_LIMIT) {
-            throw Fault.user("limit-out-of-range", "Ask for 1 to 50000 points at a time.")
+            throw Fault.user("limit-out-of-range", "Request 1 to 50000 points at a time.")
                     .exception();
         }
         var points = new PointsAnswer(snapshot, question);
@@ -62,7 +62,7 @@ final class PointsAnswer {
 
     private static long deviceId(String hex) {
         if (!hex.matches("[0-9a-fA-F]{1,16}")) {
-            throw Fault.user("device-unknown", "Give the device by its id as the list of devices shows it.")
+            throw Fault.user("device-unknown", "Invalid device. Use an ID from the device list.")
                     .exception();
         }
         return Long.parseUnsignedLong(hex, 16);

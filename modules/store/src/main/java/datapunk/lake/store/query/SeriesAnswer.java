@@ -63,14 +63,15 @@ final class SeriesAnswer {
         if ((step == Step.NONE || step == Step.MINUTE) && to - from > MAX_DETAILED_DAYS) {
             throw Fault.user(
                             "period-too-long",
-                            "Ask for at most 31 days at once, or for sums by the quarter of an hour, hour or day.")
+                            "Request at most 31 days at a time, or aggregate by quarter, hour or day.")
                     .exception();
         }
         if ((step == Step.NONE || step == Step.MINUTE)
                 && SeriesScan.liveValues(snapshot, question.kind(), from, to) > MAX_LIVE_VALUES) {
             throw Fault.user(
                             "period-too-long",
-                            "Your devices have measured too much for one answer; ask for fewer days, or for sums by the quarter of an hour, hour or day.")
+                            "Too many measurements for one response. Request fewer days, or aggregate by quarter, hour"
+                                    + " or day.")
                     .exception();
         }
         return JsonAnswer.of(snapshot, 1 << 14, out -> {

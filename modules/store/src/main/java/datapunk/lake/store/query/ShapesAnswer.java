@@ -34,7 +34,7 @@ final class ShapesAnswer {
 
     static Answer of(LakeSnapshot snapshot, Question.Shapes question) {
         if (question.limit() < 1 || question.limit() > MAX_LIMIT) {
-            throw Fault.user("limit-out-of-range", "Ask for 1 to 10000 shapes at a time.")
+            throw Fault.user("limit-out-of-range", "Request 1 to 10000 shapes at a time.")
                     .exception();
         }
         var wanted = new Wanted(

@@ -72,8 +72,8 @@ public final class Schema {
                 if (!isInstalled(s)) { // unless another process has just done it
                     throw Fault.outside(
                                     "postgis-not-enabled",
-                                    "PostGIS is not enabled in this database and this role may not enable it. As a"
-                                            + " superuser run: create extension postgis;")
+                                    "PostGIS is not enabled in this database, and this role is not allowed to enable it. As a"
+                                            + " superuser, run: create extension postgis;")
                             .exception();
                 }
             }
@@ -86,8 +86,8 @@ public final class Schema {
             if (!rows.next()) {
                 throw Fault.outside(
                                 "postgis-missing",
-                                "This PostgreSQL has no PostGIS. Install it on the database server (Debian:"
-                                        + " apt-get install postgresql-15-postgis-3), then start the lake again.")
+                                "PostGIS is not installed on this PostgreSQL server. Install it (Debian: apt-get install"
+                                        + " postgresql-15-postgis-3), then start the lake again.")
                         .exception();
             }
             return rows.getBoolean(1);

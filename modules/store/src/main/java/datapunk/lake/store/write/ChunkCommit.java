@@ -133,7 +133,7 @@ final class ChunkCommit {
 
     /** The fault for writing to an import that has ended. */
     static FaultException importEnded() {
-        return Fault.user("import-ended", "That import has ended; import the file once more.")
+        return Fault.user("import-ended", "This import has already finished. Import the file again.")
                 .exception();
     }
 
@@ -141,7 +141,7 @@ final class ChunkCommit {
         try (var s = statements.prepare("line_lock", shard, append.id(), append.file());
                 var found = s.executeQuery()) {
             if (!found.next()) {
-                throw Fault.missing("file-unknown", "That file was not begun in this import.")
+                throw Fault.missing("file-unknown", "This file is not part of the import.")
                         .exception();
             }
             return new Line(

@@ -155,7 +155,7 @@ final class ImportClaims implements AutoCloseable {
         }
         closeSession();
         if (closed) {
-            throw new SQLException("This process has let go of its imports.", "57P01");
+            throw new SQLException("This process has released its imports.", "57P01");
         }
         Connection fresh = writeConnections.open();
         session = fresh;

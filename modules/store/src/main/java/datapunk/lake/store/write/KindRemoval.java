@@ -85,7 +85,7 @@ final class KindRemoval {
                 if (found.getBoolean(2)) {
                     throw Fault.user(
                                     "import-running",
-                                    "An import has not ended yet; wait for it or cancel it, then remove this.")
+                                    "An import is still running. Wait for it to finish or cancel it, then try again.")
                             .exception();
                 }
                 imports.add(found.getObject(1, UUID.class));
@@ -94,7 +94,7 @@ final class KindRemoval {
         if (imports.isEmpty()
                 && asked.id().isPresent()
                 && !statements.returnsRow("import_known", shard, asked.id().get())) {
-            throw Fault.missing("import-unknown", "There is no such import; the list of imports shows them all.")
+            throw Fault.missing("import-unknown", "Import not found. Check the ID in the import list.")
                     .exception();
         }
         return imports;

@@ -31,14 +31,14 @@ import java.util.UUID;
 
 /** Writes the beginning and the end of imports and of their files, within the caller's transaction. */
 final class LedgerWriter {
-    private static final String GONE = "This file was taken away while its import was interrupted.";
-    private static final String REPLACED = "Another file took the place of this one while its import was interrupted.";
-    private static final String KEPT = " What had been read before is kept; hand in this file again to get the rest.";
+    private static final String GONE = "This file was removed while its import was interrupted.";
+    private static final String REPLACED = "This file was replaced while its import was interrupted.";
+    private static final String KEPT = " Records imported so far are kept. Import the file again to get the rest.";
     private static final String NO_ORIGINALS =
-            "Where the files of that import are is not known any more; hand them in again.";
+            "The location of this import's files is no longer known. Import them again.";
 
     private static final String DROPPED =
-            "The uploaded files of that import were removed when you deleted a period. Upload them again.";
+            "The uploaded files of this import were removed when you deleted a period. Upload them again.";
 
     private final Connection connection;
     private final Statements statements;
@@ -77,12 +77,12 @@ final class LedgerWriter {
         try (var s = statements.prepare("import_reread", open.owner().shard(), reread.replaced());
                 var found = s.executeQuery()) {
             if (!found.next()) {
-                throw Fault.missing("import-unknown", "There is no such import; the list of imports shows them all.")
+                throw Fault.missing("import-unknown", "Import not found. Check the ID in the import list.")
                         .exception();
             }
             String status = found.getString(4);
             if (found.getBoolean(5) || Set.of("queued", "running", "waiting").contains(status)) {
-                throw Fault.user("import-running", "These files are being read now; wait until that has ended.")
+                throw Fault.user("import-running", "These files are being imported. Wait for that import to finish.")
                         .exception();
             }
             List<InputPath> inputs = StoredJson.inputs(found.getString(2));
@@ -220,7 +220,7 @@ final class LedgerWriter {
                 throw new Fault(
                                 Fault.Category.LAKE,
                                 StoreWriteApi.CLAIM_LOST,
-                                "Another process of the lake goes on with that import.")
+                                "Another process has taken over this import.")
                         .exception();
             }
             return Optional.of(new Running(
@@ -249,9 +249,8 @@ final class LedgerWriter {
             throw (statements.returnsRow("import_known", shard, id)
                             ? Fault.user(
                                     "import-not-running",
-                                    "That import has ended already; undo it if you do not want it.")
-                            : Fault.missing(
-                                    "import-unknown", "There is no such import; the list of imports shows them all."))
+                                    "This import has already finished. Undo it to remove its data.")
+                            : Fault.missing("import-unknown", "Import not found. Check the ID in the import list."))
                     .exception();
         }
     }

@@ -192,7 +192,7 @@ public final class StoreWriter implements AutoCloseable {
             return delete(correct, new DeletedTime(start, end));
         }
         if (corrections.stream().anyMatch(Delete.class::isInstance)) {
-            throw Fault.user("deletion-not-alone", "Send a deletion alone, without other corrections.")
+            throw Fault.user("deletion-not-alone", "Send a deletion on its own, without other corrections.")
                     .exception();
         }
         return writeConnections.transaction(c -> {
@@ -236,7 +236,7 @@ public final class StoreWriter implements AutoCloseable {
             Correction gone = timeline.remove(c, shard, takeBack.id())
                     .orElseThrow(() -> Fault.user(
                                     "correction-unknown",
-                                    "There is no such correction; GET /api/corrections lists them.")
+                                    "Correction not found. List corrections with GET /api/corrections.")
                             .exception());
             if (gone instanceof Delete) {
                 new Statements(c).update("deletion_taken_back", shard);

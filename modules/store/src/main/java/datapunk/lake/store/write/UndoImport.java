@@ -50,12 +50,14 @@ final class UndoImport {
         try (var s = statements.prepare("undo_lock", shard, undo.id());
                 var found = s.executeQuery()) {
             if (!found.next()) {
-                throw Fault.missing("import-unknown", "There is no such import; the list of imports shows them all.")
+                throw Fault.missing("import-unknown", "Import not found. Check the ID in the import list.")
                         .exception();
             }
             String status = found.getString(1);
             if (status.equals("running") || status.equals("queued") || status.equals("waiting")) {
-                throw Fault.user("import-running", "That import has not ended; cancel it or wait, then undo it.")
+                throw Fault.user(
+                                "import-running",
+                                "This import is still running. Cancel it or wait for it to finish, then undo it.")
                         .exception();
             }
             return status;

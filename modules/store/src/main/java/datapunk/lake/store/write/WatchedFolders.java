@@ -11,6 +11,7 @@ import datapunk.lake.bus.store.FolderStoreApi.RemoveFolder;
 import datapunk.lake.bus.store.FolderStoreApi.StoredFolder;
 import datapunk.lake.bus.store.FolderStoreApi.StoredFolders;
 import datapunk.lake.model.Owner;
+import datapunk.lake.model.program.CommandName;
 import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.store.day.KindCodes;
 import java.sql.Connection;
@@ -64,7 +65,10 @@ final class WatchedFolders {
         return writeConnections.transaction(c -> {
             var statements = new Statements(c);
             if (statements.update("folder_remove", shard, dataFolderId, remove.path()) == 0) {
-                throw Fault.missing("folder-unknown", "No such folder is watched; see them with: ./lake watch")
+                throw Fault.missing(
+                                "folder-unknown",
+                                "This folder is not being watched. List watched folders with: "
+                                        + CommandName.with("watch"))
                         .exception();
             }
             statements.update("folder_forget", shard, dataFolderId, remove.path());

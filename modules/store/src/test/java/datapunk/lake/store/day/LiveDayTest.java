@@ -19,6 +19,6 @@ class LiveDayTest {
         }
         LiveDay.requireRoom(new DaySlice<>(items, 0, 100_000));
         var refused = assertThrows(FaultException.class, () -> LiveDay.requireRoom(DaySlice.whole(items)));
-        assertTrue(refused.fault().detail().contains("without a time"));
+        assertTrue(refused.fault().detail().contains("without a timestamp"));
     }
 }

@@ -201,10 +201,10 @@ class LifeAnswerIT {
     @Test
     void everyStaySaysWhyItIsShown() {
         JsonObject stated = ask(LifePart.STAYS, day("2019-05-06", "2019-05-07")).getJsonObject(1);
-        assertTrue(stated.getString("why").matches("worked out from \\d+ points, stated by Google Timeline"));
+        assertTrue(stated.getString("why").matches("derived from \\d+ points, reported by Google Timeline"));
         assertEquals(new JsonArray(List.of("google.records", "google.semantic")), stated.getJsonArray("sources"));
         JsonObject other = ask(LifePart.STAYS, day("2019-05-09", "2019-05-10")).getJsonObject(1);
-        assertTrue(other.getString("why").matches("worked out from \\d+ points"));
+        assertTrue(other.getString("why").matches("derived from \\d+ points"));
     }
 
     @Test

@@ -41,7 +41,7 @@ public final class TestSummary {
         failures.addAll(log.failures());
         classes.forEach(c -> failures.addAll(c.failures()));
         if (failures.isEmpty() && classes.isEmpty()) {
-            failures.add("no test has run");
+            failures.add("no tests ran");
         }
         return failures;
     }
@@ -64,15 +64,15 @@ public final class TestSummary {
         var text = new StringBuilder();
         List<String> times = new ArrayList<>();
         log.times().forEach((module, time) -> times.add("%-10s %s".formatted(module, time)));
-        section(text, "Time of each module", times);
+        section(text, "Time per module", times);
         List<String> slowest = classes.stream()
                 .sorted(Comparator.comparingDouble(TestClass::seconds).reversed())
                 .limit(SLOWEST)
                 .map(c -> String.format(Locale.ROOT, "%6.1f s  %s", c.seconds(), c.name()))
                 .toList();
         section(text, "Slowest test classes", slowest);
-        section(text, "Not tried, because they use a module that failed", log.untried());
-        section(text, "Failed (more in target/test.log and modules/*/target/surefire-reports)", failures);
+        section(text, "Skipped because they depend on a failed module", log.untried());
+        section(text, "Failed (details in target/test.log and modules/*/target/surefire-reports)", failures);
         int passed = classes.stream().mapToInt(TestClass::passed).sum();
         int skipped = classes.stream().mapToInt(TestClass::skipped).sum();
         text.append("\n%d passed, %d failed, %d skipped\n".formatted(passed, failures.size(), skipped));

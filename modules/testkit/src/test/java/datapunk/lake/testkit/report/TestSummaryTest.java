@@ -39,17 +39,17 @@ class TestSummaryTest {
                 """.lines().toList());
         assertEquals("""
 
-                Time of each module
+                Time per module
                   geo        01:02 min
                   bus        3.580 s
 
                 Slowest test classes
                      1.3 s  geo.ZOrderTest
 
-                Not tried, because they use a module that failed
+                Skipped because they depend on a failed module
                   monitor
 
-                Failed (more in target/test.log and modules/*/target/surefire-reports)
+                Failed (details in target/test.log and modules/*/target/surefire-reports)
                   formatting
                   module bus: Compilation failure
                     bus/src/main/java/Broken.java:[1,24] incompatible types
@@ -77,6 +77,6 @@ class TestSummaryTest {
                 BuildLog.read(List.of("[ERROR] Unknown lifecycle phase")).failures());
         BuildLog built = BuildLog.read(List.of("[INFO] BUILD SUCCESS"));
         assertEquals(List.of(), built.failures());
-        assertEquals(List.of("no test has run"), TestSummary.failures(List.of(), built, List.of()));
+        assertEquals(List.of("no tests ran"), TestSummary.failures(List.of(), built, List.of()));
     }
 }

@@ -14,8 +14,8 @@ import java.util.Locale;
 public record Outlier(long start, long end, int lon, int lat, int fixes, Reason reason) {
     /** Why points are ignored. */
     public enum Reason {
-        JUMP("Too far from the points before and after to be reached in time."),
-        STALE("The device repeated an old position while it was moving."),
+        JUMP("Too far from the neighbouring points to be reached in time."),
+        STALE("The device repeated an old location while moving."),
         EXCLUDED("Excluded by you.");
 
         private final String text;

@@ -61,18 +61,17 @@ public final class AddedMoves {
         Position from = move.from()
                 .or(() -> neighbour(stays, moves, move.start(), true))
                 .orElseThrow(() -> new Refused(
-                        "move-without-start",
-                        "No stay or move in the 24 hours before the move. Give its start point."));
+                        "move-without-start", "No stay or move in the previous 24 hours. Specify a start point."));
         Position to = move.to()
                 .or(() -> neighbour(stays, moves, move.end(), false))
                 .orElseThrow(() -> new Refused(
-                        "move-without-end", "No stay or move in the 24 hours after the move. Give its end point."));
+                        "move-without-end", "No stay or move in the following 24 hours. Specify an end point."));
         int straight = (int) Math.round(MoveSlices.length(line(from, to)));
         int metres = move.metres().orElse(straight);
         if (metres == 0) {
             throw new Refused(
                     "move-without-distance",
-                    "The move starts and ends at the same place. Give its distance or another end point.");
+                    "The move starts and ends at the same place. Specify a distance or a different end point.");
         }
         if (metres < ROUNDING * straight) {
             throw new Refused(

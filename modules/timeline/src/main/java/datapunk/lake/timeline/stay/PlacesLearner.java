@@ -49,8 +49,8 @@ public final class PlacesLearner {
             runs.clear();
         }
         if (spots.spots().size() > mostSpots) {
-            throw new IllegalStateException("Found " + spots.spots().size() + " different places, but"
-                    + " the heap holds " + mostSpots + ". Raise LAKE_HEAP, or undo the import that added them.");
+            throw new IllegalStateException("Found " + spots.spots().size() + " distinct places, but only " + mostSpots
+                    + " fit in memory. Raise LAKE_HEAP, or undo the import that added them.");
         }
         return spots;
     }

@@ -25,7 +25,7 @@ public final class AreaParser {
         Optional<String> box = params.text("bbox");
         Optional<String> polygon = params.text("polygon");
         if (box.isPresent() && polygon.isPresent()) {
-            throw Params.malformed("polygon", "cannot be combined with bbox; send one of them.");
+            throw Params.malformed("polygon", "cannot be combined with bbox. Use one or the other.");
         }
         return box.<Area>map(AreaParser::box).or(() -> polygon.map(AreaParser::polygon));
     }
@@ -34,13 +34,13 @@ public final class AreaParser {
         double[] n = numbers("bbox", text);
         if (n.length != 4) {
             throw Params.malformed(
-                    "bbox", "must be west,south,east,north in degrees, but holds " + n.length + " numbers.");
+                    "bbox", "must be west,south,east,north in degrees, but has " + n.length + " numbers.");
         }
         for (int i = 0; i < 4; i += 2) {
             position("bbox", n[i], n[i + 1]);
         }
         if (n[1] > n[3]) {
-            throw Params.malformed("bbox", "has its south above its north; the order is west,south,east,north.");
+            throw Params.malformed("bbox", "has south greater than north. The order is west,south,east,north.");
         }
         checkWidth("bbox", n[2] - n[0]);
         return new Area.Box(n[0], n[1], n[2], n[3]);
@@ -51,10 +51,10 @@ public final class AreaParser {
         if (n.length % 2 != 0 || n.length < 6) {
             throw Params.malformed(
                     "polygon",
-                    "must be lon,lat,lon,lat,… of at least three corners, but holds " + n.length + " numbers.");
+                    "must be lon,lat,lon,lat,… with at least three vertices, but has " + n.length + " numbers.");
         }
         if (n.length > 2 * MAX_CORNERS) {
-            throw Params.malformed("polygon", "has more than " + MAX_CORNERS + " corners; simplify it.");
+            throw Params.malformed("polygon", "has more than " + MAX_CORNERS + " vertices. Simplify it.");
         }
         Polygon shape = FACTORY.createPolygon(ring(n));
         checkWidth("polygon", shape.getEnvelopeInternal().getWidth());
@@ -62,7 +62,7 @@ public final class AreaParser {
         if (!check.isValid()) {
             Coordinate at = check.getValidationError().getCoordinate();
             throw Params.malformed(
-                    "polygon", "must not cross or touch itself, as it does near " + at.x + "," + at.y + ".");
+                    "polygon", "must not cross or touch itself, but does near " + at.x + "," + at.y + ".");
         }
         return new Area.Polygon(Shape.of(shape));
     }
@@ -77,7 +77,7 @@ public final class AreaParser {
         }
         ring[ring.length - 1] = new Coordinate(ring[0]);
         if (ring.length < 4) {
-            throw Params.malformed("polygon", "needs at least three different corners.");
+            throw Params.malformed("polygon", "needs at least three distinct vertices.");
         }
         return ring;
     }
@@ -92,15 +92,15 @@ public final class AreaParser {
         if (Math.abs(lon) > MAX_LONGITUDE || Math.abs(lat) > 90) {
             throw Params.malformed(
                     name,
-                    "holds " + lon + "," + lat
-                            + ": longitudes come first and go from -180 to 180, or on to 360 across the antimeridian;"
-                            + " latitudes go from -90 to 90.");
+                    "has the invalid coordinate " + lon + "," + lat
+                            + ". Longitude comes first and ranges from -180 to 180 (up to 360 across the antimeridian)."
+                            + " Latitude ranges from -90 to 90.");
         }
     }
 
     private static void checkWidth(String name, double degrees) {
         if (degrees > 360) {
-            throw Params.malformed(name, "goes more than once around the earth; 360 degrees are enough.");
+            throw Params.malformed(name, "spans more than 360 degrees of longitude.");
         }
     }
 }

@@ -69,7 +69,7 @@ public final class CorrectionRoutes {
         throw Fault.user(
                         "correction-malformed",
                         "Send {\"corrections\": [...]} with 1 to " + MOST
-                                + " corrections; /api/openapi.yaml describes them.")
+                                + " corrections. See /api/openapi.yaml for the format.")
                 .exception();
     }
 
@@ -82,7 +82,7 @@ public final class CorrectionRoutes {
         try {
             id = UUID.fromString(ctx.pathParam("id"));
         } catch (IllegalArgumentException e) {
-            throw Fault.user("correction-unknown", "There is no such correction; GET /api/corrections lists them.")
+            throw Fault.user("correction-unknown", "Correction not found. List corrections with GET /api/corrections.")
                     .exception();
         }
         bus.ask(StoreApi.TAKE_BACK, new StoreApi.TakeBack(Caller.of(ctx).owner(), id))

@@ -99,7 +99,7 @@ final class DeletionRoutes {
     }
 
     private static RuntimeException malformed(String why) {
-        return Fault.user("correction-malformed", "In a deletion, " + why).exception();
+        return Fault.user("correction-malformed", "Invalid deletion: " + why).exception();
     }
 
     static JsonObject json(DeletionReport report) {

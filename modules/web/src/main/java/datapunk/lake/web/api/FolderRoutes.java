@@ -45,7 +45,7 @@ public final class FolderRoutes {
         Caller caller = Caller.of(ctx);
         if (!(ImportRequest.of(ctx.body().buffer()) instanceof ImportRequest.Paths paths)
                 || paths.inputs().size() != 1) {
-            throw Fault.user("body-malformed", "Send {\"paths\": [\"/…\"]} with one folder of this machine.")
+            throw Fault.user("body-malformed", "Send {\"paths\": [\"/…\"]} with one folder on the server.")
                     .exception();
         }
         var folder = ImportRoutes.local(caller, paths.inputs()).getFirst().path();
@@ -55,7 +55,7 @@ public final class FolderRoutes {
     private void leave(RoutingContext ctx) {
         String path = new Params(ctx.queryParams())
                 .text("path")
-                .orElseThrow(() -> Params.malformed("path", "must name a folder from /api/folders."));
+                .orElseThrow(() -> Params.malformed("path", "must be a folder from /api/folders."));
         send(ctx, bus.ask(FolderApi.LEAVE, new LeaveFolder(Caller.of(ctx).owner(), path)));
     }
 

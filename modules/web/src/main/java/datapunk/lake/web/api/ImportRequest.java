@@ -38,8 +38,8 @@ sealed interface ImportRequest {
             implements ImportRequest {}
 
     int MAX_FILES = 10_000;
-    String FORM =
-            "Send {\"uploads\": [{\"id\": \"…\"}]} with ids from POST /api/uploads or, from this machine, {\"paths\": [\"/…\"]}.";
+    String FORM = "Send {\"uploads\": [{\"id\": \"…\"}]} with IDs from POST /api/uploads or, from the server's"
+            + " own machine, {\"paths\": [\"/…\"]}.";
 
     /** Reads a body; fault {@code body-malformed}. */
     static ImportRequest of(@Nullable Buffer body) {
@@ -51,7 +51,7 @@ sealed interface ImportRequest {
             }
             JsonArray items = json.getJsonArray(byPath ? "paths" : "uploads");
             if (items == null || items.isEmpty() || items.size() > MAX_FILES) {
-                throw malformed("Hand in 1 to " + MAX_FILES + " files at once. " + FORM);
+                throw malformed("Import 1 to " + MAX_FILES + " files at a time. " + FORM);
             }
             Set<ObservationKind> without = without(json.getJsonArray("without", new JsonArray()));
             var options =
@@ -93,9 +93,9 @@ sealed interface ImportRequest {
                 return new InputPath(path.normalize(), name == null ? path.toString() : name.toString(), false);
             }
         } catch (InvalidPathException e) {
-            throw malformed("A path holds a character that no file can have.");
+            throw malformed("A path contains an invalid character.");
         }
-        throw malformed("Paths must be absolute, unlike \"" + Params.brief(String.valueOf(text)) + "\".");
+        throw malformed("Invalid path \"" + Params.brief(String.valueOf(text)) + "\". Use an absolute path.");
     }
 
     private static List<Uploads.UploadedFile> uploads(JsonArray items) {

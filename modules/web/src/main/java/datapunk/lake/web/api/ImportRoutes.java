@@ -124,7 +124,8 @@ public final class ImportRoutes {
         if (!caller.local()) {
             throw Fault.user(
                             "local-key-needed",
-                            "Only ./lake import on this machine may name paths; upload the files instead.")
+                            "Only the import command on the server's own machine can import by path. Upload the files"
+                                    + " instead.")
                     .exception();
         }
         return given;
@@ -225,8 +226,7 @@ public final class ImportRoutes {
         String text = Params.path(ctx, "id");
         if (!text.matches("[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}")) {
             throw Params.malformed(
-                    "id",
-                    "must be the id of an import from /api/imports, like " + "0197c0de-0000-7000-8000-000000000001.");
+                    "id", "must be an import ID from /api/imports, such as 0197c0de-0000-7000-8000-000000000001.");
         }
         return UUID.fromString(text);
     }

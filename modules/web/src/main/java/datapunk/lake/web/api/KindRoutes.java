@@ -80,8 +80,7 @@ public final class KindRoutes {
             groups.add(KindGroup.of(word)
                     .orElseThrow(() -> Fault.user(
                                     "kind-unknown",
-                                    "There is no kind of data called \"" + Params.brief(word) + "\". There are: "
-                                            + WORDS + ".")
+                                    "Unknown kind of data \"" + Params.brief(word) + "\". Use one of: " + WORDS + ".")
                             .exception()));
         }
         return KindGroup.kinds(groups);

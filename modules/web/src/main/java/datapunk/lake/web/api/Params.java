@@ -64,11 +64,11 @@ public final class Params {
 
     /** A required number between {@code -max} and {@code max}. */
     public double degrees(String name, double max) {
-        String text =
-                text(name).orElseThrow(() -> malformed(name, "is missing: degrees from " + -max + " to " + max + "."));
+        String text = text(name)
+                .orElseThrow(() -> malformed(name, "is missing. Use degrees from " + -max + " to " + max + "."));
         double value = number(name, text);
         if (!(Math.abs(value) <= max)) {
-            throw malformed(name, "must be degrees from " + -max + " to " + max + ", not " + brief(text) + ".");
+            throw malformed(name, "must be between " + -max + " and " + max + " degrees, not " + brief(text) + ".");
         }
         return value;
     }
@@ -80,9 +80,9 @@ public final class Params {
                 return value;
             }
         } catch (NumberFormatException e) {
-            throw malformed(name, "must hold decimal numbers, not \"" + brief(text) + "\".");
+            throw malformed(name, "must contain decimal numbers, not \"" + brief(text) + "\".");
         }
-        throw malformed(name, "must hold finite numbers, not \"" + brief(text) + "\".");
+        throw malformed(name, "must contain finite numbers, not \"" + brief(text) + "\".");
     }
 
     /** The fault of an invalid parameter. */

@@ -14,7 +14,7 @@ public final class PeriodParser {
     private static final long EARLIEST = Instant.parse("0001-01-01T00:00:00Z").toEpochMilli();
     private static final long LATEST = Instant.parse("9999-12-31T23:59:59.999Z").toEpochMilli();
     private static final String FORM =
-            "must be a UTC day like 2020-01-02 or an instant like 2020-01-02T03:04:05Z, not \"";
+            "must be a UTC date such as 2020-01-02 or a timestamp such as 2020-01-02T03:04:05Z, not \"";
 
     private PeriodParser() {}
 
@@ -23,7 +23,7 @@ public final class PeriodParser {
         long from = params.text("from").map(text -> instant("from", text)).orElse(Long.MIN_VALUE);
         long to = params.text("to").map(text -> instant("to", text)).orElse(Long.MAX_VALUE);
         if (from >= to) {
-            throw Params.malformed("to", "must be later than from; the period ends before to.");
+            throw Params.malformed("to", "must be later than from. The end of the period is exclusive.");
         }
         return new Period(from, to);
     }
@@ -67,7 +67,7 @@ public final class PeriodParser {
 
     private static long within(String name, long millis) {
         if (millis < EARLIEST || millis > LATEST) {
-            throw Params.malformed(name, "must lie in the years 1 to 9999.");
+            throw Params.malformed(name, "must be in the years 1 to 9999.");
         }
         return millis;
     }

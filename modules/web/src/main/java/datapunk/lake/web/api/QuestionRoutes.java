@@ -115,7 +115,7 @@ public final class QuestionRoutes {
     private static RuntimeException unknown(String address) {
         return Fault.user(
                         "parameter-malformed",
-                        "Parameter path must be the address of a tile or a query, such as /api/tiles/5/16/10.mvt or"
+                        "Parameter path must be the path of a tile or query, such as /api/tiles/5/16/10.mvt or"
                                 + " /api/days/2024-05-01, not \"" + Params.brief(address) + "\".")
                 .exception();
     }
@@ -145,13 +145,13 @@ public final class QuestionRoutes {
         }
         throw Params.malformed(
                 name,
-                "of a tile must be a whole number from 0 to " + max + " here, not \"" + Params.brief(text) + "\".");
+                "must be a whole number from 0 to " + max + " for this tile, not \"" + Params.brief(text) + "\".");
     }
 
     private static Question points(Owner owner, Params params) {
         Optional<String> device = params.text("device").map(text -> text.toLowerCase(Locale.ROOT));
         if (device.isPresent() && !device.get().matches("[0-9a-f]{1,16}")) {
-            throw Params.malformed("device", "must be an id from /api/devices: up to 16 hex digits.");
+            throw Params.malformed("device", "must be an ID from /api/devices (up to 16 hex digits).");
         }
         int limit = params.integer("limit", 5_000, 1, 50_000);
         return new Question.Points(
@@ -167,7 +167,7 @@ public final class QuestionRoutes {
     private static Optional<String> after(Params params) {
         Optional<String> after = params.text("after");
         if (after.isPresent() && after.get().length() > MAX_CURSOR_LENGTH) {
-            throw Params.malformed("after", "must be the \"next\" of an earlier answer.");
+            throw Params.malformed("after", "must be the \"next\" value of a previous response.");
         }
         return after;
     }
@@ -175,7 +175,7 @@ public final class QuestionRoutes {
     private static Question place(Owner owner, Params params) {
         String id = params.text("id").orElse("");
         if (!id.matches("[0-9a-z]{1,16}")) {
-            throw Params.malformed("id", "must be an id from /api/places.");
+            throw Params.malformed("id", "must be an ID from /api/places.");
         }
         return new Question.PlaceVisits(owner, id);
     }

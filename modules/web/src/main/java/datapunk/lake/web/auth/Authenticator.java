@@ -20,7 +20,7 @@ public final class Authenticator {
     private static final long TIMEOUT_SECONDS = 3;
 
     private static final Fault AWAY = Fault.outside(
-            "database-away", "The database does not answer, so nobody can sign in; try again in a moment.");
+            "database-away", "Cannot sign in because the database is unavailable. Try again in a moment.");
     private final Bus bus;
     private final Token localKey;
     private final Caller localCaller;

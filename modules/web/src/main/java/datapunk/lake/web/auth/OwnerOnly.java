@@ -18,7 +18,8 @@ public final class OwnerOnly implements Handler<RoutingContext> {
     public void handle(RoutingContext ctx) {
         if (!Caller.of(ctx).owner().equals(owner)) {
             throw Fault.user(
-                            "owner-needed", "Only the owner of this lake may see or change this; sign in as the owner.")
+                            "owner-needed",
+                            "Only the owner of this lake can view or change this. Sign in as the owner.")
                     .exception();
         }
         ctx.next();

@@ -1,6 +1,7 @@
 package datapunk.lake.web.auth;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -26,7 +27,8 @@ public final class SameOrigin implements Handler<RoutingContext> {
             List.of("Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto", "X-Real-IP", "Via");
     private static final Fault PROXIED = Fault.user(
             "host-foreign",
-            "An open lake answers no proxy, because everybody could read it; start it with ./lake up and sign in.");
+            "An open lake refuses proxied requests because it has no authentication. Start it with "
+                    + CommandName.withoutDirectories() + " up and sign in.");
     private final boolean open;
     private final Optional<String> url;
 
@@ -62,13 +64,14 @@ public final class SameOrigin implements Handler<RoutingContext> {
         if (open && !THIS_MACHINE.contains(withoutPort(client.host()))) {
             return Optional.of(Fault.user(
                     "host-foreign",
-                    "An open lake answers only to localhost, 127.0.0.1 and [::1]; use one of these as address."));
+                    "An open lake only accepts the host names localhost, 127.0.0.1 and [::1]. Use one of these"
+                            + " in the URL."));
         }
         if (origin != null && !isOwn(client, plain(origin))) {
             return Optional.of(Fault.user(
                     "origin-foreign",
-                    "This came from a page of another site and was refused; use the lake's own page or a token without a browser."
-                            + " Behind a proxy, set lake.url and lake.proxies."));
+                    "Cross-origin request refused. Use the lake's web interface, or send a token from outside a"
+                            + " browser. Behind a proxy, set lake.url and lake.proxies."));
         }
         return Optional.empty();
     }

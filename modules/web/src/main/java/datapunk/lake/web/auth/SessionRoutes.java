@@ -9,6 +9,7 @@ import datapunk.lake.bus.store.SessionApi.ListSessions;
 import datapunk.lake.bus.store.SessionApi.OpenSession;
 import datapunk.lake.bus.store.SessionApi.Session;
 import datapunk.lake.bus.store.SessionApi.Sessions;
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.DecodeException;
@@ -93,7 +94,7 @@ public final class SessionRoutes {
         try {
             end(ctx, Optional.of(UUID.fromString(ctx.pathParam("id"))), Optional.empty());
         } catch (IllegalArgumentException e) {
-            throw Fault.missing("session-unknown", "There is no such session; GET /api/sessions lists all.")
+            throw Fault.missing("session-unknown", "Session not found. List sessions with GET /api/sessions.")
                     .exception();
         }
     }
@@ -108,7 +109,10 @@ public final class SessionRoutes {
     private void createCode(RoutingContext ctx) {
         Caller caller = Caller.of(ctx);
         if (!caller.local()) {
-            throw Fault.user("local-key-needed", "Only this machine makes links to sign in; use: ./lake link")
+            throw Fault.user(
+                            "local-key-needed",
+                            "Sign-in links can only be created on the server. Run: " + CommandName.withoutDirectories()
+                                    + " link")
                     .exception();
         }
         String code = Token.random(CODE_BYTES);
@@ -161,7 +165,8 @@ public final class SessionRoutes {
     private static RuntimeException malformed() {
         return Fault.user(
                         "body-malformed",
-                        "Send {\"token\": \"…\"} with the access token that the first start printed, or the code of a link.")
+                        "Send {\"token\": \"…\"} with the access token printed at the first start, or the code from"
+                                + " a sign-in link.")
                 .exception();
     }
 }

@@ -65,7 +65,7 @@ public final class SignInHandler implements Handler<RoutingContext> {
             return Future.failedFuture(new Fault(
                             Fault.Category.CAPACITY,
                             "database-busy",
-                            "Too many uploads wait for the database; try again.")
+                            "Too many uploads are waiting for the database. Try again.")
                     .exception());
         }
         waiting++;
@@ -84,7 +84,7 @@ public final class SignInHandler implements Handler<RoutingContext> {
                 .map(secret -> authenticator.authenticate(secret).recover(this::orAnyone))
                 .orElseGet(() -> orAnyone(Fault.user(
                                 "token-missing",
-                                "Sign in first: send the access token as \"Authorization: Bearer TOKEN\".")
+                                "Authentication required. Send the access token as \"Authorization: Bearer TOKEN\".")
                         .exception()));
     }
 

@@ -50,7 +50,7 @@ public final class CacheRoutes {
         String path = new Params(ctx.queryParams())
                 .text("path")
                 .orElseThrow(() -> Params.malformed(
-                        "path", "is missing: the address of a tile or a query, such as /api/tiles/5/16/10.mvt."));
+                        "path", "is missing. Use the path of a tile or query, such as /api/tiles/5/16/10.mvt."));
         var asked = new ExplainAnswer(QuestionRoutes.question(Caller.of(ctx).owner(), path));
         send(ctx, bus.ask(CacheApi.EXPLAIN, asked).map(CacheJson::of));
     }

@@ -22,7 +22,7 @@ final class RegionChangeParser {
         JsonObject json = json(body, "Send at least one of " + String.join(", ", FIELDS) + " as JSON.");
         for (String field : json.fieldNames()) {
             if (!FIELDS.contains(field)) {
-                throw wrong(field, "is nothing that can be set; there are " + String.join(", ", FIELDS));
+                throw wrong(field, "is not a known field. Use " + String.join(", ", FIELDS));
             }
         }
         return new ConfigureRegion(
@@ -62,7 +62,7 @@ final class RegionChangeParser {
         if (json.getValue(field) instanceof String text) {
             return Optional.of(text);
         }
-        throw wrong(field, "must be text");
+        throw wrong(field, "must be a string");
     }
 
     private static Optional<Boolean> flag(JsonObject json, String field) {

@@ -74,21 +74,22 @@ final class AppSetup {
         return "While the lake is unreachable, "
                 + switch (app) {
                     case OWNTRACKS ->
-                        "OwnTracks keeps its points and sends them later; on Android it tries for months.";
+                        "OwnTracks queues its points and sends them later. On Android it retries for months.";
                     case OVERLAND ->
-                        "Overland keeps its points and sends them later, but only in the logging mode All Data.";
+                        "Overland queues its points and sends them later, but only in the logging mode All Data.";
                     case GPSLOGGER ->
-                        "GPSLogger gives a point up after about 4 minutes. With the scanned profile it sends the day again"
-                                + " every hour, so points are missing only if the lake is still unreachable at midnight."
-                                + " Then import that day's CSV file.";
+                        "GPSLogger drops a point after about 4 minutes. With the scanned profile it resends the"
+                                + " whole day every hour, so points are only missing if the lake is still unreachable at"
+                                + " midnight. In that case, import that day's CSV file.";
                     case TRACCAR_CLIENT ->
-                        "Traccar Client keeps its points and sends them later. Leave offline buffering on.";
+                        "Traccar Client queues its points and sends them later. Leave offline buffering on.";
                     case OSMAND ->
-                        "OsmAnd keeps points in memory for its time buffer, 15 minutes by default. Set it to 24 hours."
-                                + " Older points are lost, and all of them if the app is closed.";
+                        "OsmAnd keeps points in memory for the length of its time buffer, 15 minutes by default. Set"
+                                + " it to 24 hours. Older points are lost, and closing the app loses all queued points.";
                     case TRACCAR_SERVER ->
-                        "Traccar retries up to 50,000 positions for 12 days with these entries. It loses them if it restarts.";
-                    case PHONETRACK, ULOGGER, COLOTA -> "the app keeps its points and sends them later.";
+                        "Traccar retries up to 50,000 points for 12 days with these settings. They are lost if it"
+                                + " restarts.";
+                    case PHONETRACK, ULOGGER, COLOTA -> "the app queues its points and sends them later.";
                     case HOME_ASSISTANT -> "points are lost: Home Assistant does not retry a rest_command.";
                     case DAWARICH, API, WEBHOOK, OTHER ->
                         "points are lost unless the sender keeps them and retries until it gets a 2xx response.";

@@ -52,7 +52,7 @@ final class DeviceRequest {
         json = parse(body);
         for (String member : json.fieldNames()) {
             if (!members.contains(member)) {
-                throw malformed("The body may only have the members " + String.join(", ", members) + ".");
+                throw malformed("The body can only have the fields " + String.join(", ", members) + ".");
             }
         }
     }
@@ -96,7 +96,8 @@ final class DeviceRequest {
     String key() {
         String key = text("key").map(String::strip).orElseGet(DeviceRequest::newKey);
         if (!KEY.matcher(key).matches()) {
-            throw malformed("A key has 16 to 128 letters, digits, hyphens or underscores. Leave it out to get one.");
+            throw malformed(
+                    "A key must be 16 to 128 letters, digits, hyphens or underscores. Omit it to generate one.");
         }
         return key;
     }
@@ -121,14 +122,14 @@ final class DeviceRequest {
         } catch (DateTimeException e) {
             // Answered below.
         }
-        throw malformed("expires must be a time in the future, written like 2040-01-31T00:00:00Z.");
+        throw malformed("expires must be a future timestamp, such as 2040-01-31T00:00:00Z.");
     }
 
     private String name() {
         return text("name")
                 .map(String::strip)
                 .filter(NAME.asMatchPredicate())
-                .orElseThrow(() -> malformed("A device needs a name of 1 to 60 characters in one line."));
+                .orElseThrow(() -> malformed("The device name must be a single line of 1 to 60 characters."));
     }
 
     private Optional<App> app() {
@@ -150,7 +151,7 @@ final class DeviceRequest {
         if ((secret.getBytes(StandardCharsets.UTF_8).length > SECRET_BYTES && !secret.matches("\\p{XDigit}{64}"))
                 || secret.indexOf(0) >= 0) {
             throw malformed(
-                    "The secret may have " + SECRET_BYTES + " bytes at most. Choose a shorter one in the app too.");
+                    "The secret must be at most " + SECRET_BYTES + " bytes. Set a shorter one here and in the app.");
         }
         return secret;
     }
@@ -162,7 +163,7 @@ final class DeviceRequest {
                 && fields.stream().allMatch(DeviceRequest::isMapped)) {
             return fields.fieldNames().stream().collect(Collectors.toMap(field -> field, fields::getString));
         }
-        throw malformed("mapping gives a JSON Pointer for each field, such as {\"lat\": \"/gps/0\"}.");
+        throw malformed("mapping must have a JSON Pointer for each field, such as {\"lat\": \"/gps/0\"}.");
     }
 
     private static boolean isMapped(Map.Entry<String, Object> field) {
@@ -182,7 +183,7 @@ final class DeviceRequest {
         return switch (json.getValue(member)) {
             case null -> Optional.empty();
             case String text -> Optional.of(text);
-            default -> throw malformed(member + " must be text.");
+            default -> throw malformed(member + " must be a string.");
         };
     }
 

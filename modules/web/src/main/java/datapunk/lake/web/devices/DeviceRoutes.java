@@ -47,7 +47,7 @@ public final class DeviceRoutes {
         router.get("/setup/:key/lake.properties").handler(ctx -> {
             String key = Params.path(ctx, "key");
             if (!DeviceRequest.KEY.matcher(key).matches()) {
-                throw Params.malformed("key", "is not the key of a device. Scan the code again.");
+                throw Params.malformed("key", "is not a valid device key. Scan the code again.");
             }
             ctx.response()
                     .putHeader(HttpHeaders.CONTENT_TYPE, "text/plain; charset=utf-8")
@@ -186,7 +186,7 @@ public final class DeviceRoutes {
                         .filter(status -> status.device().id().equals(id))
                         .findAny()
                         .orElseThrow(() -> Fault.missing(
-                                        "device-unknown", "There is no such device; ./lake devices lists them.")
+                                        "device-unknown", "Device not found. Check the ID in the device list.")
                                 .exception()));
     }
 
@@ -214,6 +214,6 @@ public final class DeviceRoutes {
         } catch (DateTimeException e) {
             // Answered below.
         }
-        throw Params.malformed(name, "must be a day such as 2026-03-31.");
+        throw Params.malformed(name, "must be a date such as 2026-03-31.");
     }
 }

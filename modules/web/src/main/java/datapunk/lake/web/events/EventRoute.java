@@ -46,7 +46,7 @@ public final class EventRoute {
             throw new Fault(
                             Fault.Category.CAPACITY,
                             "too-many-subscribers",
-                            "Too many subscriptions are open; close some of them.")
+                            "Too many open subscriptions. Close some and try again.")
                     .exception();
         }
         Future<Outlet> opened = ctx.request().headers().contains("Sec-WebSocket-Key")

@@ -30,10 +30,10 @@ final class FilterParser {
         Set<String> devices = list(query, "device");
         if (devices.size() > MOST_DEVICES || !devices.stream().allMatch(DEVICE.asMatchPredicate())) {
             throw Params.malformed(
-                    "device", "must hold at most " + MOST_DEVICES + " ids as GET /api/live/devices lists them.");
+                    "device", "must contain at most " + MOST_DEVICES + " IDs from GET /api/live/devices.");
         }
         if (query.contains("polygon")) {
-            throw Params.malformed("polygon", "does not narrow events; send a bbox.");
+            throw Params.malformed("polygon", "is not supported for events. Use bbox.");
         }
         Optional<Area.Box> box = AreaParser.of(new Params(query)).map(Area.Box.class::cast);
         Set<Event.Type> types =
@@ -60,7 +60,7 @@ final class FilterParser {
 
     private static Event.Type type(String code) {
         return Event.Type.of(code)
-                .orElseThrow(() -> Params.malformed("type", "must hold some of position, import and days."));
+                .orElseThrow(() -> Params.malformed("type", "must be one or more of position, import and days."));
     }
 
     private static Set<String> list(MultiMap query, String name) {

@@ -72,7 +72,7 @@ sealed interface Outlet {
 
         @Override
         public void signOut() {
-            stream.close(POLICY_VIOLATION, "This session has ended; sign in again.");
+            stream.close(POLICY_VIOLATION, "Your session has ended. Sign in again.");
         }
     }
 }

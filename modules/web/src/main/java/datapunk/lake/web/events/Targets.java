@@ -23,7 +23,7 @@ final class Targets {
     static URI url(String text) {
         Fault wrong = Fault.user(
                 "url-malformed",
-                "A webhook needs a url that begins with http:// or https://, such as"
+                "The webhook URL must start with http:// or https://, such as"
                         + " http://homeassistant.local:8123/api/webhook/lake.");
         try {
             var url = new URI(text);

@@ -43,8 +43,8 @@ public final class WebhookClient {
 
     private static final Fault FORBIDDEN = Fault.user(
             "address-forbidden",
-            "The lake does not post to this address. Link-local ones are closed to everybody, and those of its own"
-                    + " network to everybody but its owner.");
+            "Webhooks cannot use this address. Link-local addresses are always blocked, and only the"
+                    + " owner can use private network addresses.");
 
     private final Vertx vertx;
     private final HttpClient client;

@@ -27,7 +27,7 @@ import java.util.UUID;
 public final class WebhookRoutes {
     private static final int BODY_LIMIT = 32 * 1024;
     private static final Fault MALFORMED = Fault.user(
-            "body-malformed", "Send {\"url\": \"https://…\"}, with no other fields than type, device and bbox.");
+            "body-malformed", "Send {\"url\": \"https://…\"}. The optional fields are type, device and bbox.");
 
     private final Bus bus;
     private final WebhookClient client;
@@ -104,7 +104,7 @@ public final class WebhookRoutes {
         try {
             return new WebhookId(Caller.of(ctx).owner(), UUID.fromString(Params.path(ctx, "id")));
         } catch (IllegalArgumentException e) {
-            throw Params.malformed("id", "must be the id of a webhook; GET /api/webhooks lists them.");
+            throw Params.malformed("id", "must be a webhook ID from GET /api/webhooks.");
         }
     }
 

@@ -68,11 +68,11 @@ public final class LiveRoute {
 
     private void open(RoutingContext ctx, Authenticator authenticator) {
         if (!ctx.request().headers().contains("Sec-WebSocket-Key")) {
-            throw Fault.user("upgrade-needed", "This address speaks WebSocket; open it with ws:// or wss://.")
+            throw Fault.user("upgrade-needed", "This is a WebSocket endpoint. Connect with ws:// or wss://.")
                     .exception();
         }
         if (viewers.size() >= MAX_VIEWERS) {
-            throw new Fault(Fault.Category.CAPACITY, "too-many-pages", "Too many pages are open; close some of them.")
+            throw new Fault(Fault.Category.CAPACITY, "too-many-pages", "Too many open pages. Close some and try again.")
                     .exception();
         }
         Caller caller = Caller.of(ctx);

@@ -91,7 +91,7 @@ final class Viewer {
     void closeIfSignedOut() {
         signedIn.get().onSuccess(still -> {
             if (!still) {
-                socket.close(POLICY_VIOLATION, "This session has ended; sign in again.");
+                socket.close(POLICY_VIOLATION, "Your session has ended. Sign in again.");
             }
         });
     }

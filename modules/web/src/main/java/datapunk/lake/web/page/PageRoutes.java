@@ -21,9 +21,9 @@ public final class PageRoutes {
     private static final String WITHOUT_PAGE = """
             <!doctype html><html lang="en"><meta charset="utf-8"><title>Datapunk Lake</title>
             <body style="font-family:sans-serif;max-width:40em;margin:4em auto">
-            <h1>The lake is up, but it was built without its page</h1>
-            <p>Build it with <code>mvn package</code> (without <code>-Dweb.skip</code>) to have the map.
-            The <a href="/api/openapi.yaml">API</a> works.</p></body></html>
+            <h1>The server is running, but was built without the web interface</h1>
+            <p>To include it, build with <code>mvn package</code> (without <code>-Dweb.skip</code>).
+            The <a href="/api/openapi.yaml">API</a> is available.</p></body></html>
             """;
 
     private final String root;

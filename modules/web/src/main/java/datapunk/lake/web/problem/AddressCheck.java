@@ -23,10 +23,11 @@ public final class AddressCheck implements Handler<RoutingContext> {
     public static Optional<String> problem(String address) {
         for (int at = address.indexOf('%'); at >= 0; at = address.indexOf('%', at + 1)) {
             if (at + 2 >= address.length() || !isHex(address.charAt(at + 1)) || !isHex(address.charAt(at + 2))) {
-                return Optional.of("In an address, two hex digits must follow each %; write %25 for the sign itself.");
+                return Optional.of(
+                        "Invalid URL: each % must be followed by two hex digits. Use %25 for a literal percent sign.");
             }
             if (address.startsWith("00", at + 1)) {
-                return Optional.of("An address must not contain the character NUL (%00).");
+                return Optional.of("Invalid URL: it contains a NUL character (%00).");
             }
         }
         return Optional.empty();

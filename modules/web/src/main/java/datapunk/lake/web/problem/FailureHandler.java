@@ -113,21 +113,23 @@ public final class FailureHandler implements Handler<RoutingContext> {
         }
         String path = pathWithoutKeys(ctx);
         return switch (ctx.statusCode()) {
-            case 400 -> Fault.user("request-malformed", "The request cannot be read; see /api/openapi.yaml.");
+            case 400 -> Fault.user("request-malformed", "Malformed request. See /api/openapi.yaml.");
             case 404 ->
                 Fault.missing(
                         "route-unknown",
-                        "There is nothing to " + ctx.request().method() + " at " + path
-                                + "; /api/openapi.yaml lists all routes.");
+                        "No route for " + ctx.request().method() + " " + path
+                                + ". See /api/openapi.yaml for all routes.");
             case 405 ->
                 Fault.user(
                         "method-unknown",
-                        ctx.request().method() + " is not possible at " + path + "; /api/openapi.yaml lists what is.");
+                        "Method " + ctx.request().method() + " is not allowed for " + path
+                                + ". See /api/openapi.yaml.");
             case 413 ->
-                Fault.user("body-too-large", "The body is larger than 1 MB; send files to /api/uploads instead.");
-            case 414 -> Fault.user("address-too-long", "The address is too long; ask for a simpler polygon.");
+                Fault.user(
+                        "body-too-large", "The request body is larger than 1 MB. Send files to /api/uploads instead.");
+            case 414 -> Fault.user("address-too-long", "The URL is too long. Use a simpler polygon.");
             case 415 -> Fault.user("media-type-unknown", "Send the body as application/json.");
-            case 401, 403, 406 -> Fault.user("request-refused", "This cannot be had; see /api/openapi.yaml.");
+            case 401, 403, 406 -> Fault.user("request-refused", "The request was refused. See /api/openapi.yaml.");
             default -> unforeseen(ctx, failure);
         };
     }
@@ -142,9 +144,6 @@ public final class FailureHandler implements Handler<RoutingContext> {
                 Level.SEVERE,
                 failure,
                 () -> "event=request-failed method=" + ctx.request().method() + " path=" + pathWithoutKeys(ctx));
-        return new Fault(
-                Fault.Category.LAKE,
-                "internal",
-                "The lake made a mistake while answering; the log of the server names it.");
+        return new Fault(Fault.Category.LAKE, "internal", "Internal server error. See the server log for details.");
     }
 }

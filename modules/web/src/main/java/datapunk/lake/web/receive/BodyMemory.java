@@ -24,7 +24,7 @@ public final class BodyMemory {
     private static final Fault BUSY = new Fault(
             Fault.Category.CAPACITY,
             "too-many-messages",
-            "Too many large messages are on their way; send this one again in a moment.");
+            "Too many large messages are in progress. Retry in a moment.");
 
     private final Map<Object, Long> bySender = new HashMap<>();
     private long used;

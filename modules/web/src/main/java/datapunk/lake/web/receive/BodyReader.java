@@ -15,10 +15,11 @@ import java.util.function.LongFunction;
 final class BodyReader {
     static final Fault TOO_LARGE = Fault.user(
             "body-too-large",
-            "A message may have 8 MB, packed or not; send fewer records at once, or import it as a file.");
+            "A message can be at most 8 MB, before and after decompression. Send fewer records at a"
+                    + " time, or import it as a file.");
 
     private static final Fault BROKEN =
-            Fault.outside("body-incomplete", "The body has not arrived in full; send it again.");
+            Fault.outside("body-incomplete", "The request body is incomplete. Send it again.");
 
     /** What has to arrive within each patience. */
     private static final int LEAST_BYTES = 32 * 1024;

@@ -64,7 +64,8 @@ public final class MappingRoute {
         }
         throw Fault.user(
                         "request-malformed",
-                        "Send {\"example\": TEXT} with 100,000 characters at most, and perhaps a mapping such as {\"lat\": \"/gps/0\"}.")
+                        "Send {\"example\": TEXT} with at most 100,000 characters, and optionally a mapping such as"
+                                + " {\"lat\": \"/gps/0\"}.")
                 .exception();
     }
 

@@ -44,9 +44,7 @@ final class PackedBody {
             }
             return plain;
         } catch (IOException e) {
-            throw Fault.user(
-                            "body-damaged",
-                            "The body cannot be unpacked; send it again, in gzip or in zstd up to level 19.")
+            throw Fault.user("body-damaged", "Cannot decompress the request body. Use gzip, or zstd up to level 19.")
                     .exception();
         }
     }

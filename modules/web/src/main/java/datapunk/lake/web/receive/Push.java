@@ -26,7 +26,8 @@ final class Push {
         if (records(body) > MOST_RECORDS) {
             throw Fault.user(
                             "too-many-records",
-                            "A request may have 10,000 records. None was kept; send them in several requests.")
+                            "A request can contain at most 10,000 records. Nothing was stored. Split them across several"
+                                    + " requests.")
                     .exception();
         }
     }

@@ -47,7 +47,8 @@ public final class ReceiveHandler implements Handler<RoutingContext> {
     private static final Pattern ENCODINGS = Pattern.compile("(?i)(identity|(x-)?gzip|zstd|utf-8)?");
     private static final Fault KEY_MISSING = Fault.user(
             "key-missing",
-            "Send the key of the device: in the path as /in/KEY, as \"Authorization: Bearer KEY\", or as password. The page Devices makes one.");
+            "Device key missing. Send it in the path (/in/KEY), as \"Authorization: Bearer KEY\", or as"
+                    + " the password. Create a key on the Devices page.");
 
     private final Bus bus;
     private final Senders senders;
@@ -147,7 +148,7 @@ public final class ReceiveHandler implements Handler<RoutingContext> {
         Optional<String> idempotencyKey = idempotencyKey(ctx.request());
         String encoding = ctx.request().getHeader(HttpHeaders.CONTENT_ENCODING);
         if (encoding != null && !ENCODINGS.matcher(encoding).matches()) {
-            throw Fault.user("media-type-unknown", "Send the body as it is, or packed with gzip or zstd.")
+            throw Fault.user("media-type-unknown", "Send the body uncompressed, or compressed with gzip or zstd.")
                     .exception();
         }
         return read.compose(body -> message(ctx.vertx(), envelope, body, share))
@@ -157,7 +158,7 @@ public final class ReceiveHandler implements Handler<RoutingContext> {
     private static Optional<String> idempotencyKey(HttpServerRequest request) {
         Optional<String> key = Optional.ofNullable(request.getHeader("Idempotency-Key"));
         if (key.isPresent() && (key.get().isBlank() || key.get().length() > LONGEST_IDEMPOTENCY_KEY)) {
-            throw Fault.user("request-malformed", "An Idempotency-Key has 1 to 255 characters, such as a UUID.")
+            throw Fault.user("request-malformed", "Idempotency-Key must be 1 to 255 characters, such as a UUID.")
                     .exception();
         }
         return key;
@@ -189,7 +190,7 @@ public final class ReceiveHandler implements Handler<RoutingContext> {
             if (status != 503 && (status >= 500 || known.fault().category() != Fault.Category.USER)) {
                 return Fault.outside(
                                 "not-kept",
-                                "Nothing was kept; send it again. "
+                                "Nothing was stored. Send the message again. "
                                         + known.fault().detail())
                         .exception();
             }

@@ -33,7 +33,10 @@ record ByteRange(long first, long bytes) {
             return Optional.empty();
         }
         if (first > last) {
-            throw Fault.user("range-outside", "This file has only " + fileBytes + " bytes; it may be a new one.")
+            throw Fault.user(
+                            "range-outside",
+                            "The requested range is outside the file (" + fileBytes
+                                    + " bytes). The file may have been replaced.")
                     .exception();
         }
         return Optional.of(new ByteRange(first, last - first + 1));

@@ -40,37 +40,38 @@ final class PmtilesHeader {
             return Optional.of(otherKind());
         }
         if (bytes.limit() < BYTES || version() == 3 && end() > fileBytes) {
-            return Optional.of("This file is cut off: it has " + size(fileBytes)
+            return Optional.of("This file is truncated: it has " + size(fileBytes)
                     + (bytes.limit() < BYTES ? "" : " of " + size(end())) + ". Copy it again.");
         }
         if (version() != 3) {
-            return Optional.of("This is a PMTiles file of version " + version() + "; the lake shows version 3.");
+            return Optional.of("PMTiles version " + version() + " is not supported. Use version 3.");
         }
         if (tileType() != VECTOR_TILES) {
             return Optional.of(
                     PICTURES.containsKey(tileType())
-                            ? "This file holds pictures (" + PICTURES.get(tileType())
-                                    + "). The lake draws streets itself, so it needs a file with vector tiles."
-                            : "This file holds no vector tiles of the type MVT, so there is nothing to draw.");
+                            ? "This file contains raster tiles (" + PICTURES.get(tileType())
+                                    + "). Use a file with vector tiles."
+                            : "This file contains no MVT vector tiles.");
         }
         if (!isReadable(bytes.get(97)) || !isReadable(bytes.get(98))) {
-            return Optional.of("This file is compressed in a way that browsers cannot read; make it with gzip.");
+            return Optional.of("This file uses a compression that browsers do not support. Recreate it with gzip.");
         }
         if (maxZoom() < FIRST_STREET_ZOOM) {
-            return Optional.of(
-                    "This map ends at zoom " + maxZoom() + ", where no streets are seen yet. Get one up to zoom 14.");
+            return Optional.of("This map only goes up to zoom " + maxZoom()
+                    + ", too low to show streets. Use one that goes up to zoom 14.");
         }
         return Optional.empty();
     }
 
     private String otherKind() {
         if (startsWith("PM\2")) {
-            return "This is a PMTiles file of the old version 2. \"pmtiles convert OLD.pmtiles NEW.pmtiles\" renews it.";
+            return "PMTiles version 2 is not supported. Convert it with \"pmtiles convert OLD.pmtiles"
+                    + " NEW.pmtiles\".";
         }
         if (startsWith("SQLite format 3")) {
-            return "This is an MBTiles file. \"pmtiles convert MAP.mbtiles MAP.pmtiles\" makes one that the lake shows.";
+            return "This is an MBTiles file. Convert it with \"pmtiles convert MAP.mbtiles MAP.pmtiles\".";
         }
-        return "This is no PMTiles file, whatever its name says.";
+        return "This is not a PMTiles file.";
     }
 
     private boolean startsWith(String magic) {

@@ -20,7 +20,7 @@ final class PmtilesReader {
     /** The data of both schemas is of OpenStreetMap, whose licence wants it named. */
     private static final String ATTRIBUTION = "© OpenStreetMap contributors";
 
-    private static final String DAMAGED = "This file is damaged: its description cannot be read. Get it again.";
+    private static final String DAMAGED = "This file is damaged: its metadata cannot be read. Download it again.";
 
     private PmtilesReader() {}
 
@@ -73,9 +73,9 @@ final class PmtilesReader {
 
     private static String strangeLayers(Set<String> layers) {
         String found = layers.isEmpty()
-                ? "names no layers"
+                ? "lists no layers"
                 : "has the layers " + String.join(", ", layers.stream().limit(5).toList());
-        return "This file " + found + ". The lake draws the streets of Protomaps and of OpenMapTiles.";
+        return "This file " + found + ". Only the Protomaps and OpenMapTiles schemas are supported.";
     }
 
     private static Content content(Schema schema, PmtilesHeader header, String attribution) {

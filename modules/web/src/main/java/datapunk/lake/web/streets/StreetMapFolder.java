@@ -47,7 +47,7 @@ final class StreetMapFolder {
             return PmtilesReader.read(file);
         } catch (IOException e) {
             String name = String.valueOf(file.getFileName());
-            return StreetMap.unusable(name, 0, "The lake may not read this file; check who owns it.");
+            return StreetMap.unusable(name, 0, "Permission denied. Check the owner of this file.");
         }
     }
 
@@ -56,7 +56,7 @@ final class StreetMapFolder {
         boolean plain = !name.isEmpty() && name.chars().noneMatch(c -> c == '/' || c == '\\' || c == 0);
         Path file = folder.resolve(plain ? name : ENDING);
         if (!isMap(file)) {
-            throw Fault.missing("map-unknown", "There is no such street map (any more); GET /api/maps lists them.")
+            throw Fault.missing("map-unknown", "Street map not found. List street maps with GET /api/maps.")
                     .exception();
         }
         return file;

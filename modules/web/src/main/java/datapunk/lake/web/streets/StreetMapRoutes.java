@@ -94,7 +94,7 @@ public final class StreetMapRoutes {
     }
 
     private static RuntimeException malformed() {
-        return Fault.user("body-malformed", "Send {\"upload\": \"…\"} with the id from POST /api/uploads.")
+        return Fault.user("body-malformed", "Send {\"upload\": \"…\"} with the ID from POST /api/uploads.")
                 .exception();
     }
 

@@ -63,7 +63,7 @@ final class TileClient {
         if (PrivateNetwork.contains(address) && !isLiteral(host)) {
             throw Fault.user(
                             "tile-server-wrong",
-                            host + " is a machine in your own network. Write its number instead of its name: "
+                            host + " is on your private network. Use its IP address instead of its name: "
                                     + address.getHostAddress() + ".")
                     .exception();
         }
@@ -98,7 +98,7 @@ final class TileClient {
         response.endHandler(end -> whole.tryComplete(received));
         response.handler(part -> {
             if (received.length() + part.length() > MAX_BYTES) {
-                whole.tryFail(failed("The tile server sent more than 4 MB for one tile; is it a server of tiles?"));
+                whole.tryFail(failed("The server sent more than 4 MB for one tile. Check that it is a tile server."));
             } else {
                 received.appendBuffer(part);
             }
@@ -110,16 +110,15 @@ final class TileClient {
         return Future.failedFuture(
                 switch (status) {
                     case 204, 404, 410 ->
-                        Fault.missing("tile-missing", "The tile server has no tile here.")
+                        Fault.missing("tile-missing", "The tile server does not have this tile.")
                                 .exception();
                     case 301, 302, 303, 307, 308 ->
-                        failed(tile.getHost() + " sends the lake on to another address. Enter that one instead.");
+                        failed(tile.getHost() + " redirects to another URL. Enter that URL instead.");
                     case 401, 403 ->
-                        failed(tile.getHost() + " refuses to give tiles (" + status
-                                + "). Is the key in the address right?");
+                        failed(tile.getHost() + " denied access (" + status + "). Check the API key in the URL.");
                     case 429 ->
-                        failed(tile.getHost() + " gives no more tiles for now (429). Wait, or use another one.");
-                    default -> failed(tile.getHost() + " answered " + status + " instead of a tile.");
+                        failed(tile.getHost() + " is rate limiting requests (429). Wait, or use another server.");
+                    default -> failed(tile.getHost() + " returned status " + status + " instead of a tile.");
                 });
     }
 
@@ -132,7 +131,7 @@ final class TileClient {
             return error;
         }
         return error instanceof TimeoutException
-                ? failed(host + " did not answer within " + patience.toSeconds() + " seconds.")
-                : failed(host + " cannot be reached. Check the address, and whether this machine is online.");
+                ? failed(host + " did not respond within " + patience.toSeconds() + " seconds.")
+                : failed("Cannot reach " + host + ". Check the URL and the server's internet connection.");
     }
 }

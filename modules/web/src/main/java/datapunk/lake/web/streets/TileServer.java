@@ -29,15 +29,15 @@ record TileServer(String url, String attribution) {
     /** Checks an address; fault {@code tile-server-wrong}. */
     TileServer {
         if (!List.of("{z}", "{x}", "{y}").stream().allMatch(url::contains) || url.length() > MAX_LENGTH) {
-            throw wrong("needs {z}, {x} and {y} where zoom, column and row belong");
+            throw wrong("must contain {z}, {x} and {y} for zoom, column and row");
         }
         if (!TYPES.containsKey(ending(url))) {
-            throw wrong("must end with .mvt or .pbf for vector tiles, or with .png, .jpg or .webp for pictures");
+            throw wrong("must end with .mvt or .pbf for vector tiles, or with .png, .jpg or .webp for raster tiles");
         }
         URI first = uri(url, 0, 0, 0);
         String scheme = String.valueOf(first.getScheme()).toLowerCase(Locale.ROOT);
         if (!List.of("http", "https").contains(scheme) || first.getHost() == null || first.getUserInfo() != null) {
-            throw wrong("must begin with https:// or http:// and the name of a server, without a password");
+            throw wrong("must start with https:// or http:// and a host name, without a password");
         }
     }
 
@@ -51,14 +51,14 @@ record TileServer(String url, String attribution) {
         try {
             return URI.create(filled);
         } catch (IllegalArgumentException e) {
-            throw wrong("holds characters that no address has; only {z}, {x} and {y} are filled in");
+            throw wrong("contains invalid characters, or placeholders other than {z}, {x} and {y}");
         }
     }
 
     private static RuntimeException wrong(String sentence) {
         return Fault.user(
                         "tile-server-wrong",
-                        "The address " + sentence + ", such as https://tiles.example.org/{z}/{x}/{y}.mvt.")
+                        "The URL " + sentence + ". Example: https://tiles.example.org/{z}/{x}/{y}.mvt.")
                 .exception();
     }
 

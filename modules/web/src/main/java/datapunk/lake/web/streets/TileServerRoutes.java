@@ -86,7 +86,8 @@ public final class TileServerRoutes {
     private static RuntimeException malformed() {
         return Fault.user(
                         "body-malformed",
-                        "Send {\"url\": \"https://…/{z}/{x}/{y}.mvt\", \"attribution\": \"…\"}; the second is optional.")
+                        "Send {\"url\": \"https://…/{z}/{x}/{y}.mvt\", \"attribution\": \"…\"}. The attribution is"
+                                + " optional.")
                 .exception();
     }
 
@@ -113,7 +114,7 @@ public final class TileServerRoutes {
 
     private static TileServer required(Optional<TileServer> server) {
         return server.orElseThrow(
-                () -> Fault.missing("tile-server-unset", "No tile server is set. PUT /api/tile-server sets one.")
+                () -> Fault.missing("tile-server-unset", "No tile server is set. Set one with PUT /api/tile-server.")
                         .exception());
     }
 

@@ -96,7 +96,7 @@ final class UploadFolder {
     private static RuntimeException unknown(String name) {
         return Fault.missing(
                         "upload-unknown",
-                        "The lake has nothing of " + name + " (any more); send it to /api/uploads from the beginning.")
+                        "No upload found for " + name + ". Upload it again from the start with /api/uploads.")
                 .exception();
     }
 
@@ -126,8 +126,8 @@ final class UploadFolder {
         if (!isHash(key) && offset + bytes > announcement(key).bytes()) {
             throw Fault.user(
                             "upload-size",
-                            "This file was announced with " + announcement(key).bytes()
-                                    + " bytes and is larger now; begin a new upload of it.")
+                            "This file is larger than its declared size of "
+                                    + announcement(key).bytes() + " bytes. Start a new upload.")
                     .exception();
         }
         requireSpace(bytes);
@@ -144,8 +144,8 @@ final class UploadFolder {
         return new Fault(
                 Fault.Category.OUTSIDE,
                 "disk-full",
-                "The disk of the lake is full (" + Math.max(0, freeBytes / 1_000_000)
-                        + " MB free). Make room and send the rest: what has arrived is kept.");
+                "The server's disk is full (" + Math.max(0, freeBytes / 1_000_000)
+                        + " MB free). Free up space, then resume the upload. The data received so far is kept.");
     }
 
     /** Makes sure that what has arrived survives a power failure. */
@@ -217,8 +217,8 @@ final class UploadFolder {
         Files.write(part, new byte[0]);
         throw Fault.user(
                         "upload-damaged",
-                        name + " arrived damaged, or its copy in the lake is (the SHA-256 is not the one announced); "
-                                + "send it again from the beginning.")
+                        name + " was damaged in transfer or on the server (SHA-256 mismatch). Upload it again from the"
+                                + " start.")
                 .exception();
     }
 
@@ -237,7 +237,7 @@ final class UploadFolder {
             throw Fault.user(
                             "upload-incomplete",
                             "Only " + Files.size(part) + " of " + bytes + " bytes of " + name
-                                    + " have arrived; send the rest first.")
+                                    + " have been received. Finish the upload first.")
                     .exception();
         }
     }

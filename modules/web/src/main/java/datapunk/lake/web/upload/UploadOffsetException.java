@@ -19,7 +19,6 @@ final class UploadOffsetException extends RuntimeException {
 
     Fault fault() {
         return Fault.user(
-                "upload-offset",
-                "This upload stands at byte " + offset + "; send on from there (offset=" + offset + ").");
+                "upload-offset", "This upload is at byte " + offset + ". Resume from there (offset=" + offset + ").");
     }
 }

@@ -64,7 +64,7 @@ public final class UploadRoutes {
     }
 
     private static RuntimeException malformed() {
-        return Fault.user("body-malformed", "Send {\"name\": \"…\", \"size\": 123}, the size in bytes.")
+        return Fault.user("body-malformed", "Send {\"name\": \"…\", \"size\": 123} with the size in bytes.")
                 .exception();
     }
 
@@ -90,10 +90,12 @@ public final class UploadRoutes {
         long offset = number(ctx.queryParams().get("offset"))
                 .orElseThrow(() -> Fault.user(
                                 "parameter-malformed",
-                                "Parameter offset must be the number of bytes sent before; HEAD tells it.")
+                                "Parameter offset must be the number of bytes already sent. Get it with a HEAD request.")
                         .exception());
         long bytes = number(request.getHeader(HttpHeaders.CONTENT_LENGTH))
-                .orElseThrow(() -> Fault.user("length-missing", "Send the part with a Content-Length, not chunked.")
+                .orElseThrow(() -> Fault.user(
+                                "length-missing",
+                                "Content-Length is required. Chunked transfer encoding is not supported.")
                         .exception());
         uploads.append(key, offset, bytes, request)
                 .compose(at -> ctx.response()

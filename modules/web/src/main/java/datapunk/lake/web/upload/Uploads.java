@@ -3,6 +3,7 @@ package datapunk.lake.web.upload;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.ingest.IngestApi.InputPath;
 import datapunk.lake.model.Owner;
+import datapunk.lake.model.program.CommandName;
 import datapunk.lake.web.upload.UploadFolder.ArrivedFile;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -75,8 +76,7 @@ public final class Uploads {
         if (!key.matches("[0-9a-f]{64}|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")) {
             throw Fault.user(
                             "parameter-malformed",
-                            "An upload is known by the id that POST /api/uploads gave it,"
-                                    + " or by the SHA-256 of the file: 64 hex digits.")
+                            "Invalid upload ID. Use the ID from POST /api/uploads, or the file's SHA-256 (64 hex digits).")
                     .exception();
         }
         return key;
@@ -90,8 +90,8 @@ public final class Uploads {
         if (UploadFolder.isHash(key) && !asking.equals(owner)) {
             throw Fault.missing(
                             "upload-unknown",
-                            "Only the owner of the lake may name a file by its SHA-256. Begin an upload with POST"
-                                    + " /api/uploads and use the id that it gives.")
+                            "Only the owner can refer to a file by its SHA-256. Start an upload with POST /api/uploads"
+                                    + " and use the returned ID.")
                     .exception();
         }
     }
@@ -165,7 +165,9 @@ public final class Uploads {
     private RuntimeException tooLarge() {
         return Fault.user(
                         "upload-too-large",
-                        "A file may have up to " + limit + " bytes here; raise lake.upload.bytes or use ./lake import.")
+                        "The file exceeds the upload limit of " + limit
+                                + " bytes. Raise lake.upload.bytes, or import it on the server with: "
+                                + CommandName.with("import FILE"))
                 .exception();
     }
 
@@ -286,7 +288,7 @@ public final class Uploads {
             other.sender().ifPresent(this::endIfSilent);
             return Future.failedFuture(Fault.user(
                             "upload-busy",
-                            "Another request is sending this very file; wait a few seconds and ask for its offset.")
+                            "Another request is uploading this file. Wait a few seconds, then check its offset.")
                     .exception());
         }
         return work.get().onComplete(done -> busy.remove(key));

@@ -66,16 +66,16 @@ class AreaParserTest {
                 "bbox|NaN,2,3,4||finite",
                 "bbox|1,2,Infinity,4||finite",
                 "bbox|-361,2,3,4||-180 to 180",
-                "bbox|-190,2,180,4||more than once around",
+                "bbox|-190,2,180,4||more than 360 degrees",
                 "bbox|1,-91,3,4||-90 to 90",
-                "bbox|1,5,3,4||south above its north",
-                "polygon|0,0,1,1||three corners",
+                "bbox|1,5,3,4||south greater than north",
+                "polygon|0,0,1,1||three vertices",
                 "polygon|0,0,1,1,2||at least three",
-                "polygon|0,0,1,1,0,0||three different corners",
+                "polygon|0,0,1,1,0,0||three distinct vertices",
                 "polygon|0,0,2,2,2,0,0,2||cross",
                 "polygon|0,0,361,0,10,10||-180 to 180",
-                "polygon|-190,0,180,0,10,10||more than once around",
-                "polygon|52.5,113.4,52.6,113.4,52.6,113.5||longitudes"
+                "polygon|-190,0,180,0,10,10||more than 360 degrees",
+                "polygon|52.5,113.4,52.6,113.4,52.6,113.5||Longitude comes first"
             })
     void aMalformedAreaSaysWhatToSend(String name, String text, String ignored, String sentence) {
         var fault = assertThrows(FaultException.class, () -> of(name, text)).fault();

@@ -53,9 +53,9 @@ class DeviceRequestTest {
             value = {
                 "[1]|JSON object",
                 "{`name`|JSON object",
-                "{}|needs a name",
-                "{`name`:`a\\u0000`}|needs a name",
-                "{`name`:7}|must be text",
+                "{}|device name must be",
+                "{`name`:`a\\u0000`}|device name must be",
+                "{`name`:7}|must be a string",
                 "{`nmae`:`a`}|only have",
                 "{`name`:`a`,`app`:`x`}|owntracks",
                 "{`name`:`a`,`own`:null}|true or false",

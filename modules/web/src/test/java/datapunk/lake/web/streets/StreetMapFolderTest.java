@@ -78,7 +78,7 @@ class StreetMapFolderTest {
         assertEquals(
                 List.of("a.pmtiles", "b.pmtiles", "c.pmtiles"),
                 found.stream().map(StreetMap::name).toList());
-        assertTrue(found.get(0).problem().orElse("").contains("no PMTiles file"));
+        assertTrue(found.get(0).problem().orElse("").contains("not a PMTiles file"));
         assertTrue(found.get(1).problem().isPresent());
         assertTrue(found.get(2).content().isPresent());
     }
@@ -86,20 +86,20 @@ class StreetMapFolderTest {
     @Test
     void aFileThatIsCutOffSaysHowMuchIsMissing() throws IOException {
         put("town.pmtiles", Arrays.copyOf(TownFile.bytes("protomaps"), 20_000));
-        assertEquals("This file is cut off: it has 20 kB of 44 kB. Copy it again.", problem());
+        assertEquals("This file is truncated: it has 20 kB of 44 kB. Copy it again.", problem());
         put("town.pmtiles", Arrays.copyOf(TownFile.bytes("protomaps"), 50));
-        assertTrue(problem().contains("cut off"), problem());
+        assertTrue(problem().contains("truncated"), problem());
     }
 
     @ParameterizedTest
     @CsvSource({
         VERSION + ", 4, version 4",
-        TILE_TYPE + ", 2, pictures (PNG)",
-        TILE_TYPE + ", 0, no vector tiles",
-        DIRECTORY_COMPRESSION + ", 4, compressed",
-        MAX_ZOOM + ", 6, ends at zoom 6",
-        "31, 127, cut off",
-        "31, 255, cut off",
+        TILE_TYPE + ", 2, raster tiles (PNG)",
+        TILE_TYPE + ", 0, no MVT vector tiles",
+        DIRECTORY_COMPRESSION + ", 4, compression",
+        MAX_ZOOM + ", 6, only goes up to zoom 6",
+        "31, 127, truncated",
+        "31, 255, truncated",
         "200, 1, none"
     })
     void eachKindOfWrongFileIsToldInWords(int at, int value, String words) throws IOException {

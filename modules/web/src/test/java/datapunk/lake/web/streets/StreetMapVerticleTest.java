@@ -166,7 +166,7 @@ class StreetMapVerticleTest {
     void anUploadThatIsNoMapIsRefusedWithTheReason() {
         Reply refused = take(upload("town.pmtiles", Arrays.copyOf(TOWN, 30_000)));
         assertEquals(422, refused.status());
-        assertTrue(refused.json().getString("detail").contains("cut off"));
+        assertTrue(refused.json().getString("detail").contains("truncated"));
         assertEquals(400, take("town").status());
         assertEquals(
                 400,

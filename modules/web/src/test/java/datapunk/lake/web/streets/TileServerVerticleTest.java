@@ -121,7 +121,7 @@ class TileServerVerticleTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"302, another address", "403, key", "429, no more tiles", "500, answered 500"})
+    @CsvSource({"302, redirects to another URL", "403, key", "429, rate limiting", "500, status 500"})
     void aServerThatGivesNoTilesIsNotSetAndSaysWhy(int status, String words) {
         answer = request -> request.response()
                 .setStatusCode(status)

@@ -59,7 +59,8 @@ final class CorrectionFields {
             case null -> NamePlace.RADIUS;
             case Integer metres when metres >= NamePlace.RADIUS && metres <= WIDEST_RADIUS -> metres;
             default ->
-                throw malformed("radius must be whole metres from " + NamePlace.RADIUS + " to " + WIDEST_RADIUS + ".");
+                throw malformed("radius must be a whole number of metres from " + NamePlace.RADIUS + " to "
+                        + WIDEST_RADIUS + ".");
         };
     }
 
@@ -137,7 +138,7 @@ final class CorrectionFields {
         if (json.getValue("source") instanceof String source && source.matches("[a-z0-9._-]{1,100}")) {
             return source;
         }
-        throw malformed("source must be a source as /api/carried names it, such as google.records.");
+        throw malformed("source must be a source from /api/carried, such as google.records.");
     }
 
     static String payload(JsonObject json) {
@@ -151,14 +152,14 @@ final class CorrectionFields {
         if (json.getValue("device") instanceof String device && device.matches("[0-9a-f]{1,16}")) {
             return device;
         }
-        throw malformed("device must be an id as /api/carried gives it.");
+        throw malformed("device must be an ID from /api/carried.");
     }
 
     static String name(JsonObject json) {
         if (json.getValue("name") instanceof String name && isName(name)) {
             return name.strip();
         }
-        throw malformed("name must be a text of 1 to " + LONGEST_NAME + " characters.");
+        throw malformed("name must be a string of 1 to " + LONGEST_NAME + " characters.");
     }
 
     private static boolean isName(String name) {
@@ -191,11 +192,11 @@ final class CorrectionFields {
         } catch (DateTimeException e) {
             // Answered below.
         }
-        throw malformed(name + " must be an instant such as 2020-01-02T03:04:05Z, in the years " + FIRST_YEAR + " to "
+        throw malformed(name + " must be a timestamp such as 2020-01-02T03:04:05Z, in the years " + FIRST_YEAR + " to "
                 + LAST_YEAR + ".");
     }
 
     static RuntimeException malformed(String why) {
-        return Fault.user("correction-malformed", "In a correction, " + why).exception();
+        return Fault.user("correction-malformed", "Invalid correction: " + why).exception();
     }
 }

@@ -69,7 +69,7 @@ class CorrectionJsonTest {
         assertTrue(problem("{}").contains("kind must be"));
         assertTrue(problem("{\"kind\":\"set-mode\",\"at\":\"2020-01-01T00:00:00Z\",\"mode\":\"rocket\"}")
                 .contains("walk"));
-        assertTrue(problem("{\"kind\":\"hide-stay\",\"at\":\"yesterday\"}").contains("instant"));
+        assertTrue(problem("{\"kind\":\"hide-stay\",\"at\":\"yesterday\"}").contains("timestamp"));
         assertTrue(problem("{\"kind\":\"name-place\",\"lon\":200,\"lat\":1,\"name\":\"x\"}")
                 .contains("lon"));
         assertTrue(problem(

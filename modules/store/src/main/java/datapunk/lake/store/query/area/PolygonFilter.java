@@ -26,7 +26,7 @@ final class PolygonFilter implements AreaFilter {
 
     PolygonFilter(Geometry polygon) {
         if (!(polygon instanceof Polygonal) || polygon.isEmpty()) {
-            throw Fault.user("area-not-polygon", "The area has to be a polygon with at least three corners.")
+            throw Fault.user("area-not-polygon", "The area must be a polygon with at least three vertices.")
                     .exception();
         }
         this.polygon = polygon;

@@ -30,7 +30,7 @@ public final class EntriesAnswer {
         Period period = question.period();
         boolean open = period.from() == Long.MIN_VALUE || period.to() == Long.MAX_VALUE;
         if (open || period.to() - period.from() > MOST_DAYS * Fix.DAY) {
-            throw Fault.user("period-too-long", "Ask for at most " + MOST_DAYS + " days at once.")
+            throw Fault.user("period-too-long", "Request at most " + MOST_DAYS + " days at a time.")
                     .exception();
         }
         var whereabouts = new Whereabouts(snapshot, period, ZoneId.of(question.zone()));

@@ -31,9 +31,9 @@ public final class EntryAnswer {
         List<Told> thing = around(snapshot, period, whereabouts).stream()
                 .filter(all -> all.stream().anyMatch(told -> told.entry().id().equals(cursor.id())))
                 .findFirst()
-                .orElseThrow(() -> Fault.missing(
-                                "entry-unknown", "There is no such entry any more; GET /api/entries lists them.")
-                        .exception());
+                .orElseThrow(
+                        () -> Fault.missing("entry-unknown", "Entry not found. List entries with GET /api/entries.")
+                                .exception());
         return JsonAnswer.of(snapshot, 1 << 12, out -> {
             EntriesAnswer.brief(out, thing, whereabouts);
             out.writeArrayFieldStart("statements");

@@ -37,7 +37,7 @@ final class EntryBudget implements AutoCloseable {
             throw new Fault(
                             Fault.Category.CAPACITY,
                             "database-busy",
-                            "Too many large requests for entries at once; try again.")
+                            "Too many large requests for entries at once. Try again.")
                     .exception();
         }
     }

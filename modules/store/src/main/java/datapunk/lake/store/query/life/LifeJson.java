@@ -214,10 +214,10 @@ final class LifeJson {
             reasons.add("corrected by you");
         }
         if (fixes > 0 || reasons.isEmpty() && statedBy.isEmpty()) {
-            reasons.add("worked out from " + fixes + (fixes == 1 ? " point" : " points"));
+            reasons.add("derived from " + fixes + (fixes == 1 ? " point" : " points"));
         }
         if (!statedBy.isEmpty()) {
-            reasons.add("stated by " + SourceNames.of(statedBy));
+            reasons.add("reported by " + SourceNames.of(statedBy));
         }
         out.writeNumberField("points", fixes);
         out.writeStringField("why", String.join(", ", reasons));

@@ -35,7 +35,7 @@ record Page<T>(List<T> elements, Function<T, String> key) {
                 return new Page<>(all.subList(i + 1, all.size()), key);
             }
         }
-        throw Fault.user("cursor-unknown", "Give `after` exactly as the last answer gave it in `next`.")
+        throw Fault.user("cursor-unknown", "Invalid cursor. Set `after` to the `next` value of the previous response.")
                 .exception();
     }
 

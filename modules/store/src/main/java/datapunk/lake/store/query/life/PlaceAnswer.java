@@ -18,7 +18,7 @@ public final class PlaceAnswer {
                 return answer(snapshot, place);
             }
         }
-        throw Fault.missing("place-unknown", "There is no such place any more; GET /api/places lists them.")
+        throw Fault.missing("place-unknown", "Place not found. List places with GET /api/places.")
                 .exception();
     }
 

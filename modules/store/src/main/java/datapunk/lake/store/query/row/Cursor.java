@@ -27,7 +27,9 @@ public record Cursor(long time, long stream, int lon, int lat, int fraction) {
     /** Reads what {@link #text} wrote; fault {@code cursor-unknown} when the text is something else. */
     public static Cursor parse(String text) {
         if (!text.matches("[A-Za-z0-9_-]{38}")) {
-            throw Fault.user("cursor-unknown", "Give `after` exactly as the last answer gave it in `next`.")
+            throw Fault.user(
+                            "cursor-unknown",
+                            "Invalid cursor. Set `after` to the `next` value of the previous response.")
                     .exception();
         }
         var bytes = ByteBuffer.wrap(Base64.getUrlDecoder().decode(text));

@@ -96,7 +96,8 @@ public final class ItemScan {
         /** Reads what {@link #text} wrote; fault {@code cursor-unknown} when the text is something else. */
         public static Cursor parse(String text) {
             if (!text.matches("[A-Za-z0-9_-]{32}")) {
-                throw Fault.user("cursor-unknown", "Give a cursor or an id exactly as an answer gave it.")
+                throw Fault.user(
+                                "cursor-unknown", "Invalid cursor or ID. Use the exact value from a previous response.")
                         .exception();
             }
             var bytes = ByteBuffer.wrap(Base64.getUrlDecoder().decode(text));
@@ -172,7 +173,8 @@ public final class ItemScan {
                 .getBoolean(0)) {
             throw Fault.user(
                             "day-too-dense",
-                            "Devices have sent too much about this day for one answer; /api/shapes and /api/points give it page by page.")
+                            "This day has too much live data for one response. Page through /api/shapes and /api/points"
+                                    + " instead.")
                     .exception();
         }
     }

@@ -177,7 +177,7 @@ public final class LakeSnapshot {
             return coming.await(CONNECTION_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             coming.onSuccess(SqlConnection::close);
-            throw new Fault(Fault.Category.CAPACITY, "database-busy", "Too many questions at once; try again.")
+            throw new Fault(Fault.Category.CAPACITY, "database-busy", "Too many concurrent queries. Try again.")
                     .exception();
         }
     }
@@ -189,7 +189,7 @@ public final class LakeSnapshot {
             throw new Fault(
                             Fault.Category.CAPACITY,
                             "too-much",
-                            "The database did not answer in time; ask for a smaller area or a shorter time.")
+                            "The query timed out. Request a smaller area or a shorter period.")
                     .exception();
         }
     }

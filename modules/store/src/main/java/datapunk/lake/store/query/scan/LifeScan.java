@@ -94,7 +94,7 @@ public final class LifeScan {
     }
 
     private static RuntimeException unknown() {
-        return Fault.user("cursor-unknown", "Give `after` exactly as the last answer gave it in `next`.")
+        return Fault.user("cursor-unknown", "Invalid cursor. Set `after` to the `next` value of the previous response.")
                 .exception();
     }
 

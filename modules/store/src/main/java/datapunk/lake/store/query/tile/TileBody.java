@@ -21,7 +21,7 @@ public final class TileBody {
         if (x < 0 || y < 0 || x >= side || y >= side) {
             throw Fault.user(
                             "tile-unknown",
-                            "There is no such tile; zooms are 0 to " + maxZoom + ", x and y below 2^zoom.")
+                            "Tile not found. Zoom must be 0 to " + maxZoom + ", and x and y less than 2^zoom.")
                     .exception();
         }
     }
