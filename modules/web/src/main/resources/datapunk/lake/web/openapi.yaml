@@ -4,29 +4,32 @@ info:
   version: 0.2.0
   summary: The API of a personal data lake.
   description: |
-    Times are ISO 8601 in UTC, positions are WGS 84 degrees, longitude first. `from` and `to` are half-open.
-    Every error is a problem document of RFC 9457 with a stable `code` and a sentence that says what to do.
+    Times are ISO 8601 in UTC. Coordinates are WGS 84 degrees, longitude first. `from` is inclusive and `to` exclusive.
+
+    Errors are RFC 9457 problem documents with a stable `code` and a human-readable `detail`.
 servers:
   - url: /
 security:
   - bearer: []
 tags:
   - name: lake
-    description: What is in the lake.
+    description: Points, items and measurements.
   - name: life
-    description: What the person did, worked out from all of it.
+    description: 'The timeline derived from your data: stays, moves, places and trips.'
   - name: receivers
-    description: Where phones, trackers and programs send. Success means committed; after 429 or 503 send again, as Retry-After says.
+    description: |
+      Endpoints for phones, trackers and programs. A success response means that the data is committed. After 429 or
+      503, retry as `Retry-After` specifies.
   - name: devices
-    description: Phones and trackers that send live, their keys and their journals.
+    description: Phones and trackers that send live data, their keys and their daily logs.
   - name: imports
     description: Importing files and undoing imports.
   - name: events
     description: Subscriptions and webhooks.
   - name: maps
-    description: Street maps that the person added.
+    description: Street maps and tile servers.
   - name: session
-    description: Signing in.
+    description: Authentication and sessions.
   - name: operation
     description: Health, metrics and the cache.
 paths:
@@ -34,11 +37,11 @@ paths:
     get:
       tags: [operation]
       operationId: live
-      summary: Whether the process runs.
+      summary: Check that the process is running.
       security: []
       responses:
         '200':
-          description: It runs.
+          description: The process is running.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Live'}
@@ -46,16 +49,16 @@ paths:
     get:
       tags: [operation]
       operationId: ready
-      summary: Whether the lake can answer questions; for load balancers.
+      summary: Check that the server can handle queries. For load balancers.
       security: []
       responses:
         '200':
-          description: It is ready.
+          description: The server is ready.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Ready'}
         '503':
-          description: Something essential is down. `/api/health` says what.
+          description: An essential component is down. See `/api/health` for details.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Ready'}
@@ -63,10 +66,10 @@ paths:
     get:
       tags: [operation]
       operationId: health
-      summary: Health of all parts.
+      summary: Get the health of all components.
       responses:
         '200':
-          description: The health, also when something is down.
+          description: The health report, even if a component is down.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Health'}
@@ -75,15 +78,15 @@ paths:
     post:
       tags: [operation]
       operationId: rebuild
-      summary: Compute everything again that is derived from the observations, in the background.
+      summary: Rebuild all derived data in the background.
       responses:
-        '202': {description: It has begun. Answers stay complete meanwhile.}
+        '202': {description: The rebuild has started. Responses remain complete while it runs.}
         default: {$ref: '#/components/responses/Problem'}
   /metrics:
     get:
       tags: [operation]
       operationId: metrics
-      summary: All metrics in the text format 0.0.4 of Prometheus. Only for the owner of the lake.
+      summary: Get all metrics in the Prometheus text format 0.0.4. Owner only.
       responses:
         '200':
           description: The metrics.
@@ -107,7 +110,7 @@ paths:
     get:
       tags: [session]
       operationId: showSession
-      summary: Who is signed in.
+      summary: Get the signed-in account.
       responses:
         '200':
           description: The account.
@@ -118,10 +121,10 @@ paths:
     post:
       tags: [session]
       operationId: signIn
-      summary: Open a session for a browser.
+      summary: Create a browser session.
       description: |
-        A session is a secret of its own, which a browser sends as bearer instead of the access token. It ends when
-        somebody signs it out, when the access token is renewed, or after 90 days without use.
+        A session has its own secret, which the browser sends as a bearer token instead of the access token. It ends on
+        sign-out, when the access token is renewed, or after 90 days without use.
       security: []
       requestBody:
         required: true
@@ -131,7 +134,7 @@ paths:
               type: object
               required: [token]
               properties:
-                token: {type: string, minLength: 1, maxLength: 512, description: 'The access token, or the code of a printed link, which works once.'}
+                token: {type: string, minLength: 1, maxLength: 512, description: 'The access token, or the one-time code from a sign-in link.'}
       responses:
         '200':
           description: Signed in.
@@ -141,21 +144,21 @@ paths:
                 type: object
                 required: [secret]
                 properties:
-                  secret: {type: string, description: The secret of the session. It is shown only here.}
+                  secret: {type: string, description: The session secret. It is only returned here.}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [session]
       operationId: signOut
-      summary: End the session whose secret is sent.
+      summary: End the current session.
       responses:
         '204':
-          description: Signed out. An access token stays valid.
+          description: Signed out. Access tokens remain valid.
         default: {$ref: '#/components/responses/Problem'}
   /api/session/code:
     post:
       tags: [session]
       operationId: createCode
-      summary: Make a code that signs one browser in. Only with the local key of the machine, as `./lake link` does.
+      summary: Create a one-time sign-in code. Requires the server's local key, which the `link` command uses.
       responses:
         '200':
           description: The code.
@@ -167,7 +170,7 @@ paths:
     get:
       tags: [session]
       operationId: listSessions
-      summary: The browsers that are signed in, the last used first.
+      summary: List signed-in browsers, most recently used first.
       responses:
         '200':
           description: The sessions.
@@ -178,27 +181,27 @@ paths:
     delete:
       tags: [session]
       operationId: endSessions
-      summary: End all sessions of the account. Every process refuses them within seconds.
+      summary: End all sessions of the account. Takes effect in all processes within seconds.
       responses:
         '204':
-          description: They have ended.
+          description: The sessions have ended.
         default: {$ref: '#/components/responses/Problem'}
   /api/sessions/{id}:
     delete:
       tags: [session]
       operationId: endSession
-      summary: End one session. Every process refuses it within seconds.
+      summary: End a session. Takes effect in all processes within seconds.
       parameters:
         - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
       responses:
         '204':
-          description: It has ended.
+          description: The session has ended.
         default: {$ref: '#/components/responses/Problem'}
   /api/summary:
     get:
       tags: [lake]
       operationId: summary
-      summary: Number of fixes and features, their period and extent.
+      summary: Get the number of points and features, with their time range and bounds.
       parameters:
         - {$ref: '#/components/parameters/IfNoneMatch'}
         - {$ref: '#/components/parameters/LakeGeneration'}
@@ -218,12 +221,12 @@ paths:
     get:
       tags: [lake]
       operationId: tile
-      summary: One vector tile of the fixes.
+      summary: Get a vector tile of points.
       description: |
-        Layer `cells` holds points with the integer attribute `n`, the number of fixes in the cell. From zoom 14 on a
-        feature also has `t`, the time of its first fix in seconds since 1970, where known.
+        The layer `cells` contains points with the integer attribute `n`, the number of location points in the cell.
+        From zoom 14, a feature also has `t` where known: the time of its first point in Unix seconds.
       parameters:
-        - {name: z, in: path, required: true, description: Zoom., schema: {type: integer, minimum: 0, maximum: 16}}
+        - {name: z, in: path, required: true, description: Zoom level., schema: {type: integer, minimum: 0, maximum: 16}}
         - {name: x, in: path, required: true, description: 'Column, 0 to 2^z - 1.', schema: {type: integer, minimum: 0}}
         - {name: y, in: path, required: true, description: 'Row from the north, 0 to 2^z - 1.', schema: {type: integer, minimum: 0}}
         - {$ref: '#/components/parameters/From'}
@@ -232,7 +235,7 @@ paths:
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
         '200':
-          description: The tile, compressed with gzip if the client accepts that.
+          description: The tile, gzip-compressed if the client accepts it.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
@@ -249,39 +252,38 @@ paths:
     get:
       tags: [lake]
       operationId: ways
-      summary: One vector tile of the ways of a life.
+      summary: Get a vector tile of routes.
       description: |
-        Layer `ways` holds lines. Journeys that went the same way are one line along their middle; from zoom 13 on that
-        means within about 30 metres, on smaller maps within about 5 pixels. Its attributes are
+        The layer `ways` contains routes as lines. Journeys along the same route are merged into one centre line. The
+        tolerance is about 30 metres from zoom 13, and about 5 pixels at lower zooms. The attributes are:
 
-        - `n`: the number of journeys,
-        - `mode`: how most of them moved: `walk`, `run`, `cycle`, `car`, `bus`, `train`, `ferry` or `plane`,
-        - `hue`: the colour of the town where the line lies, or to which it leads if it is long, 0 to 9 as in
-          `/api/life`,
-        - `thin`: true if all fixes were minutes apart, so that the line is only roughly right; otherwise absent.
+        - `n`: the number of journeys.
+        - `mode`: the most common travel mode: `walk`, `run`, `cycle`, `car`, `bus`, `train`, `ferry` or `plane`.
+        - `hue`: the colour of the town that the line is in, or that a long line leads to; 0 to 9 as in `/api/life`.
+        - `thin`: true if all points were minutes apart, so that the line is approximate; otherwise absent.
 
-        A silence of more than a quarter of an hour draws no line. Planes are great circles between airports, up to
-        zoom 10.
+        No line is drawn across a gap of more than 15 minutes. Flights are great circles between airports, up to zoom
+        10.
 
-        Layer `days` holds squares with the attribute `days`: on how many different days the person was there. From
-        zoom 13 on a square is about 45 metres wide, on smaller maps 8 pixels.
+        The layer `days` contains squares with the attribute `days`: the number of distinct days you were there. A
+        square is about 45 metres wide from zoom 13, and 8 pixels at lower zooms.
 
-        Lines lie at the same spot whatever the period or the place; only the numbers differ.
+        Filtering by period or place changes the counts, but not the position of the lines.
       parameters:
-        - {name: z, in: path, required: true, description: Zoom. Larger maps enlarge the tiles of zoom 14., schema: {type: integer, minimum: 0, maximum: 14}}
+        - {name: z, in: path, required: true, description: 'Zoom level. For higher zooms, scale up the tiles of zoom 14.', schema: {type: integer, minimum: 0, maximum: 14}}
         - {name: x, in: path, required: true, description: 'Column, 0 to 2^z - 1.', schema: {type: integer, minimum: 0}}
         - {name: y, in: path, required: true, description: 'Row from the north, 0 to 2^z - 1.', schema: {type: integer, minimum: 0}}
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
         - name: place
           in: query
-          description: Id of a place, as in `/api/places`. Only journeys that began or ended there count, with all their moves.
+          description: A place ID from `/api/places`. Includes only journeys that started or ended there, with all their moves.
           schema: {type: string}
         - {$ref: '#/components/parameters/IfNoneMatch'}
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
         '200':
-          description: The tile, compressed with gzip if the client accepts that.
+          description: The tile, gzip-compressed if the client accepts it.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
@@ -298,24 +300,24 @@ paths:
     get:
       tags: [lake]
       operationId: points
-      summary: Fixes in order of time.
+      summary: List points in time order.
       parameters:
         - {$ref: '#/components/parameters/Box'}
         - {$ref: '#/components/parameters/Polygon'}
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
-        - {name: device, in: query, description: Only fixes of the device with this id from `/api/devices`., schema: {type: string, pattern: '^[0-9a-fA-F]{1,16}$'}}
+        - {name: device, in: query, description: Only points from this device. Use an ID from `/api/devices`., schema: {type: string, pattern: '^[0-9a-fA-F]{1,16}$'}}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 50000, default: 5000}}
-        - {name: after, in: query, description: The `next` of the previous page., schema: {type: string, maxLength: 256}}
+        - {name: after, in: query, description: The `next` value of the previous page., schema: {type: string, maxLength: 256}}
         - name: as_of
           in: query
-          description: A UTC day or an instant. Only what files state that were imported by then and are still here.
+          description: A UTC date or timestamp. Includes only points from files that were imported by then and are still in the lake.
           schema: {type: string}
         - {$ref: '#/components/parameters/IfNoneMatch'}
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
         '200':
-          description: A page of fixes.
+          description: A page of points.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
@@ -329,7 +331,7 @@ paths:
     get:
       tags: [lake]
       operationId: days
-      summary: The days on which there are fixes, in an area if one is given.
+      summary: List the days that have points, optionally within an area.
       parameters:
         - {$ref: '#/components/parameters/Box'}
         - {$ref: '#/components/parameters/Polygon'}
@@ -353,8 +355,8 @@ paths:
     get:
       tags: [lake]
       operationId: day
-      summary: All fixes and features of one UTC day.
-      description: At most 100,000 fixes. If there are more, `fixes.next` is the `after` with which `/api/points` goes on.
+      summary: Get all points and features of one UTC day.
+      description: Returns at most 100,000 points. If there are more, pass `fixes.next` as `after` to `/api/points`.
       parameters:
         - {name: day, in: path, required: true, schema: {type: string, format: date}}
         - {$ref: '#/components/parameters/IfNoneMatch'}
@@ -375,7 +377,7 @@ paths:
     get:
       tags: [lake]
       operationId: nearest
-      summary: The fixes nearest to a position, nearest first.
+      summary: List the points nearest to a location, nearest first.
       parameters:
         - {name: lon, in: query, required: true, schema: {type: number, minimum: -180, maximum: 180}}
         - {name: lat, in: query, required: true, schema: {type: number, minimum: -90, maximum: 90}}
@@ -386,7 +388,7 @@ paths:
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
         '200':
-          description: Fixes with their distance in metres.
+          description: Points with their distance in metres.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
@@ -400,15 +402,15 @@ paths:
     get:
       tags: [lake]
       operationId: shapes
-      summary: Items (stays, paths, places, notes, visits to web pages …) in order of time, those without time last.
+      summary: List items (stays, paths, places, notes, web visits and more) in time order. Items without a time come last.
       parameters:
         - {$ref: '#/components/parameters/Box'}
         - {$ref: '#/components/parameters/Polygon'}
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
         - {name: kind, in: query, description: Only this kind., schema: {$ref: '#/components/schemas/Kind'}}
-        - {name: order, in: query, description: Which come first., schema: {type: string, enum: [oldest, newest], default: oldest}}
-        - {name: after, in: query, description: The `next` of the page before., schema: {type: string}}
+        - {name: order, in: query, description: Sort order., schema: {type: string, enum: [oldest, newest], default: oldest}}
+        - {name: after, in: query, description: The `next` value of the previous page., schema: {type: string}}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 10000, default: 1000}}
         - {$ref: '#/components/parameters/IfNoneMatch'}
         - {$ref: '#/components/parameters/LakeGeneration'}
@@ -428,18 +430,18 @@ paths:
     get:
       tags: [lake]
       operationId: entries
-      summary: What the person read, wrote, saw and did (mails, photos, notes, workouts, nights …), each told once.
+      summary: List entries (emails, photos, notes, workouts, sleep and more), deduplicated across sources.
       parameters:
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
-        - {name: zone, in: query, description: 'Time zone of whole days, and of times without a zone on days when your own is unknown.', schema: {type: string, default: UTC}}
+        - {name: zone, in: query, description: 'Time zone for all-day entries, and for times without a zone on days when your own zone is unknown.', schema: {type: string, default: UTC}}
         - {$ref: '#/components/parameters/IfNoneMatch'}
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
         '200':
-          description: >-
-            All entries that overlap the period of at most 32 days, the earliest first. If they do not fit into memory,
-            the request is refused with `too-many-entries`.
+          description: |
+            All entries that overlap the period (at most 32 days), earliest first. If they do not fit in memory, the
+            request fails with `too-many-entries`.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
@@ -453,15 +455,15 @@ paths:
     get:
       tags: [lake]
       operationId: entry
-      summary: All that sources state of one entry, and the files in which they state it.
+      summary: Get an entry with all its source records and the files that contain them.
       parameters:
-        - {name: id, in: path, required: true, description: As `/api/entries` gives it., schema: {type: string}}
-        - {name: zone, in: query, description: The one for which it was given., schema: {type: string, default: UTC}}
+        - {name: id, in: path, required: true, description: An ID from `/api/entries`., schema: {type: string}}
+        - {name: zone, in: query, description: The time zone that was used to list the entry., schema: {type: string, default: UTC}}
         - {$ref: '#/components/parameters/IfNoneMatch'}
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
         '200':
-          description: The entry with its statements, the most telling first.
+          description: The entry with its source records, most informative first.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
@@ -475,7 +477,7 @@ paths:
     get:
       tags: [life]
       operationId: stays
-      summary: Where the person stayed, worked out from the fixes of the device they carried and from what sources state.
+      summary: List stays, derived from the points of the device you carried and from the stays that sources report.
       parameters:
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
@@ -486,7 +488,7 @@ paths:
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
         '200':
-          description: Stays that overlap the period, the earliest first.
+          description: Stays that overlap the period, earliest first.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
@@ -500,7 +502,7 @@ paths:
     get:
       tags: [life]
       operationId: moves
-      summary: How the person moved. A move needs no stay before or after it.
+      summary: List moves. A move does not need a stay before or after it.
       parameters:
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
@@ -511,7 +513,7 @@ paths:
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
         '200':
-          description: Moves that overlap the period, the earliest first.
+          description: Moves that overlap the period, earliest first.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
@@ -525,7 +527,7 @@ paths:
     get:
       tags: [life]
       operationId: diary
-      summary: Local days with their stays, moves and gaps. A day begins at midnight where the person was.
+      summary: List local days with their stays, moves and gaps. A day starts at midnight at your location.
       parameters:
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
@@ -536,7 +538,7 @@ paths:
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
         '200':
-          description: Days on which something is known, the earliest first. From and to are dates.
+          description: Days with data, earliest first. `from` and `to` are dates.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
@@ -550,7 +552,7 @@ paths:
     get:
       tags: [life]
       operationId: unassigned
-      summary: Local days that have points but no stay or move, and so are not in the diary.
+      summary: List local days that have points but no stay or move, and are therefore not in the diary.
       parameters:
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
@@ -561,7 +563,7 @@ paths:
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
         '200':
-          description: The days, the earliest first. From and to are dates.
+          description: The days, earliest first. `from` and `to` are dates.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
@@ -575,7 +577,7 @@ paths:
     get:
       tags: [life]
       operationId: nights
-      summary: The town of each night, in which the person spent most of the time from midnight to six.
+      summary: List the town of each night, which is where you spent the most time between midnight and 06:00.
       parameters:
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
@@ -586,7 +588,7 @@ paths:
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
         '200':
-          description: Nights by the day that begins with them, the earliest first.
+          description: Nights, earliest first, each dated by the morning on which it ends.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
@@ -600,7 +602,7 @@ paths:
     get:
       tags: [life]
       operationId: trips
-      summary: Nights away from home that follow each other, with the towns in order.
+      summary: List trips, which are consecutive nights away from home, with their towns in order.
       parameters:
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
@@ -611,7 +613,7 @@ paths:
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
         '200':
-          description: Trips that overlap the period, the earliest first.
+          description: Trips that overlap the period, earliest first.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
@@ -625,14 +627,14 @@ paths:
     get:
       tags: [life]
       operationId: life
-      summary: A whole life at one look.
-      description: The town of each night, homes, trips, countries and years. It is what the first page of the lake shows.
+      summary: Get an overview of your whole history.
+      description: The town of each night, homes, trips, countries and years, as shown on the start page of the web interface.
       parameters:
         - {$ref: '#/components/parameters/IfNoneMatch'}
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
         '200':
-          description: The life.
+          description: The overview.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
@@ -646,7 +648,7 @@ paths:
     get:
       tags: [life]
       operationId: years
-      summary: Distances, trips and countries of each year. A country counts from half an hour on, but not to change planes.
+      summary: List distances, trips and countries by year. A country counts after 30 minutes there, except for flight transfers.
       parameters:
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
@@ -657,7 +659,7 @@ paths:
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
         '200':
-          description: Years that the period touches, the earliest first.
+          description: Years that overlap the period, earliest first.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
@@ -671,7 +673,7 @@ paths:
     get:
       tags: [life]
       operationId: places
-      summary: Places with a stay.
+      summary: List places that have a stay.
       parameters:
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
@@ -682,7 +684,7 @@ paths:
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
         '200':
-          description: Places with a stay around the period, those with most time first.
+          description: Places with a stay around the period, by time spent, longest first.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
@@ -696,14 +698,14 @@ paths:
     get:
       tags: [life]
       operationId: place
-      summary: A place with all its visits.
+      summary: Get a place with all its visits.
       parameters:
-        - {name: id, in: path, required: true, description: From /api/places., schema: {type: string}}
+        - {name: id, in: path, required: true, description: An ID from `/api/places`., schema: {type: string}}
         - {$ref: '#/components/parameters/IfNoneMatch'}
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
         '200':
-          description: The place. Without one, 404.
+          description: The place. An unknown ID returns 404.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
@@ -717,7 +719,7 @@ paths:
     get:
       tags: [life]
       operationId: unnamed
-      summary: The ten most visited places without a name. Send their names as corrections in one request.
+      summary: List the ten most visited unnamed places. To name them, send corrections in one request.
       parameters:
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
@@ -728,7 +730,7 @@ paths:
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
         '200':
-          description: The most visited ones first.
+          description: The places, most visited first.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
@@ -742,7 +744,7 @@ paths:
     get:
       tags: [life]
       operationId: statements
-      summary: What sources state about stays and moves themselves, whether it is shown, and why.
+      summary: List the stays and moves that sources report, with whether each is shown and why.
       parameters:
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
@@ -753,7 +755,7 @@ paths:
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
         '200':
-          description: Statements that overlap the period, the earliest first.
+          description: Reported stays and moves that overlap the period, earliest first.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
@@ -767,7 +769,7 @@ paths:
     get:
       tags: [life]
       operationId: rules
-      summary: The rules that decide what becomes of what sources state.
+      summary: List the rules that decide how reported stays and moves are used.
       parameters:
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
@@ -778,7 +780,7 @@ paths:
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
         '200':
-          description: The rules, in the order in which they are tried.
+          description: The rules, in evaluation order.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
@@ -792,7 +794,7 @@ paths:
     get:
       tags: [life]
       operationId: carried
-      summary: Which device the person had with them, by period.
+      summary: List which device you carried, by period.
       parameters:
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
@@ -803,7 +805,7 @@ paths:
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
         '200':
-          description: Periods of days, the earliest first.
+          description: Ranges of days, earliest first.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
@@ -817,7 +819,7 @@ paths:
     get:
       tags: [life]
       operationId: notes
-      summary: Your notes on days, places and trips. The correction `set-note` writes them.
+      summary: List notes on days, places and trips. Write them with the `set-note` correction.
       parameters:
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
@@ -828,7 +830,7 @@ paths:
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
         '200':
-          description: The notes of the days and trips in the period and of all places, oldest first.
+          description: Notes on the days and trips in the period and on all places, oldest first.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
@@ -842,7 +844,7 @@ paths:
     get:
       tags: [life]
       operationId: outliers
-      summary: Points that are kept but do not count for stays, moves and distances, with the reason.
+      summary: List points that are stored but ignored for stays, moves and distances, with the reason.
       parameters:
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
@@ -867,7 +869,7 @@ paths:
     get:
       tags: [life]
       operationId: corrections
-      summary: What the person says about their own life, the latest first.
+      summary: List corrections, newest first.
       parameters:
         - {$ref: '#/components/parameters/After'}
         - {$ref: '#/components/parameters/Limit'}
@@ -876,7 +878,7 @@ paths:
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
         '200':
-          description: Corrections that were not taken back.
+          description: Corrections that have not been undone.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
@@ -889,7 +891,7 @@ paths:
     post:
       tags: [life]
       operationId: correct
-      summary: Correct one's own life. All answers show it at once, and it stays whatever is imported or undone later.
+      summary: Add corrections. They apply immediately and survive later imports and undone imports.
       requestBody:
         required: true
         content:
@@ -902,7 +904,7 @@ paths:
             example: {"corrections": [{"kind": "name-place", "lon": 12.4921, "lat": 55.6867, "name": "Grandma"}]}
       responses:
         '201':
-          description: They are stored and shown, all or none.
+          description: All corrections were stored and applied atomically.
           content:
             application/json:
               schema:
@@ -917,12 +919,12 @@ paths:
     get:
       tags: [life]
       operationId: previewDeletion
-      summary: What a correction of the kind `delete` with these values would do. Changes nothing.
+      summary: Preview a `delete` correction without changing anything.
       parameters:
         - {name: start, in: query, required: true, schema: {type: string, format: date-time}}
         - {name: end, in: query, required: true, schema: {type: string, format: date-time}}
         - {name: originals, in: query, schema: {$ref: '#/components/schemas/OriginalsPolicy'}}
-        - {name: zone, in: query, description: The time zone to name in the result., schema: {type: string}}
+        - {name: zone, in: query, description: The time zone to use in the result., schema: {type: string}}
       responses:
         '200':
           description: The counts and the affected files.
@@ -934,12 +936,12 @@ paths:
     get:
       tags: [life]
       operationId: zoneOfDeletion
-      summary: The time zone that you were in at a local time, to convert it to the instants of a deletion.
+      summary: Get the time zone you were in at a local time, for converting it to the timestamps of a deletion.
       parameters:
-        - {name: time, in: query, required: true, description: 'Without an offset: `2019-10-12T18:30`.', schema: {type: string}}
+        - {name: time, in: query, required: true, description: 'Local time without an offset, such as `2019-10-12T18:30`.', schema: {type: string}}
       responses:
         '200':
-          description: The zone of the nearest position; null if there is none within about a day.
+          description: The time zone of the nearest point in time, or null if there is none within about a day.
           content:
             application/json:
               schema:
@@ -953,24 +955,24 @@ paths:
     delete:
       tags: [life]
       operationId: takeBack
-      summary: Take a correction back.
+      summary: Undo a correction.
       parameters:
         - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
       responses:
-        '204': {description: It has no effect any more.}
+        '204': {description: The correction was undone.}
         default: {$ref: '#/components/responses/Problem'}
   /api/entry-days:
     get:
       tags: [lake]
       operationId: entryDays
-      summary: On which days there are entries.
+      summary: List the days that have entries.
       parameters:
         - {name: zone, in: query, description: Time zone of the days., schema: {type: string, default: UTC}}
         - {$ref: '#/components/parameters/IfNoneMatch'}
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
         '200':
-          description: The days, the latest first. A photo counts once, any other entry once for each source that has it.
+          description: The days, newest first. A photo counts once; any other entry counts once per source.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
@@ -995,7 +997,7 @@ paths:
     get:
       tags: [lake]
       operationId: histogram
-      summary: Number of fixes per month or day.
+      summary: Count points per month or day.
       parameters:
         - {name: by, in: query, schema: {type: string, enum: [month, day], default: month}}
         - {$ref: '#/components/parameters/From'}
@@ -1004,7 +1006,7 @@ paths:
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
         '200':
-          description: The months or days, ascending, without empty ones.
+          description: The months or days, ascending. Empty ones are omitted.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
@@ -1018,7 +1020,7 @@ paths:
     get:
       tags: [lake]
       operationId: devices
-      summary: All devices.
+      summary: List all devices.
       parameters:
         - {$ref: '#/components/parameters/IfNoneMatch'}
         - {$ref: '#/components/parameters/LakeGeneration'}
@@ -1038,7 +1040,7 @@ paths:
     get:
       tags: [lake]
       operationId: sources
-      summary: How many fixes each source stated, and from when to when.
+      summary: List sources with their number of points and time range.
       parameters:
         - {$ref: '#/components/parameters/IfNoneMatch'}
         - {$ref: '#/components/parameters/LakeGeneration'}
@@ -1058,10 +1060,10 @@ paths:
     get:
       tags: [lake]
       operationId: series
-      summary: Measurements of one kind by source, summed up, or as they are for up to 31 days.
+      summary: Get measurements of one kind by source, either aggregated or raw (up to 31 days).
       parameters:
         - {name: kind, in: query, required: true, schema: {type: string, enum: [heart_rate, resting_heart_rate, heart_rate_variability, cadence, steps, distance, floors, active_energy, resting_energy, total_energy, speed, altitude, power, weight, height, body_fat, body_temperature, blood_oxygen, systolic_pressure, diastolic_pressure, blood_glucose, respiration, battery, temperature]}}
-        - {name: by, in: query, description: 'Over how long they are summed up; `none` gives every measurement.', schema: {type: string, enum: [none, minute, quarter, hour, day], default: day}}
+        - {name: by, in: query, description: Aggregation interval. `none` returns every measurement., schema: {type: string, enum: [none, minute, quarter, hour, day], default: day}}
         - {name: zone, in: query, description: Time zone of hours and days., schema: {type: string, default: UTC, example: Europe/Berlin}}
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
@@ -1083,10 +1085,10 @@ paths:
     get:
       tags: [imports]
       operationId: listImports
-      summary: All imports, newest first.
+      summary: List imports, newest first.
       responses:
         '200':
-          description: The ledgers.
+          description: The import reports.
           headers: {Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}}
           content:
             application/json:
@@ -1095,11 +1097,10 @@ paths:
     post:
       tags: [imports]
       operationId: startImport
-      summary: Import uploaded files, or files of the lake's own machine.
+      summary: Import uploaded files, or files on the server.
       description: |
-        Uploaded files are verified first: `upload-damaged` (422) when the SHA-256 differs, `upload-incomplete` (409)
-        when `bytes` is given and fewer have arrived. `paths` are taken only with the local key of the machine
-        (`local-key-needed`, 403).
+        Uploaded files are verified first: `upload-damaged` (422) if the SHA-256 differs, `upload-incomplete` (409) if
+        `bytes` is set and fewer were received. `paths` requires the server's local key (`local-key-needed`, 403).
       requestBody:
         required: true
         content:
@@ -1107,9 +1108,9 @@ paths:
             schema: {$ref: '#/components/schemas/HandedIn'}
       responses:
         '202':
-          description: The import is queued; watch it at its address or over the WebSocket.
+          description: The import is queued. Follow its progress at its URL or over the WebSocket.
           headers:
-            Location: {description: Address of the import., schema: {type: string}}
+            Location: {description: URL of the import., schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Started'}
@@ -1118,12 +1119,12 @@ paths:
     post:
       tags: [imports]
       operationId: startSample
-      summary: Import eleven years of a made-up person.
+      summary: Import eleven years of sample data.
       responses:
         '202':
           description: The import is queued.
           headers:
-            Location: {description: Address of the import., schema: {type: string}}
+            Location: {description: URL of the import., schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Started'}
@@ -1132,10 +1133,10 @@ paths:
     get:
       tags: [imports]
       operationId: rereadable
-      summary: The imports with files that the readers of this version may understand better.
+      summary: List imports whose files may yield more data if re-read by this version.
       responses:
         '200':
-          description: These imports.
+          description: The imports.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Rereadable'}
@@ -1146,10 +1147,10 @@ paths:
     get:
       tags: [imports]
       operationId: showImport
-      summary: The ledger of one import.
+      summary: Get an import report.
       responses:
         '200':
-          description: The ledger.
+          description: The import report.
           headers: {Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}}
           content:
             application/json:
@@ -1158,7 +1159,7 @@ paths:
     delete:
       tags: [imports]
       operationId: undoImport
-      summary: Undo an import; removes exactly the observations that no other file supports.
+      summary: Undo an import. Removes only the records that no other file contains.
       responses:
         '200':
           description: What was removed.
@@ -1173,10 +1174,10 @@ paths:
     post:
       tags: [imports]
       operationId: cancelImport
-      summary: Cancel a running import in any process; what was committed is kept.
+      summary: Cancel a running import in any process. Records committed so far are kept.
       responses:
         '204':
-          description: Cancelled. If another process runs the import, it stops within a few seconds.
+          description: Cancelled. If the import runs in another process, it stops within a few seconds.
           headers: {Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}}
         default: {$ref: '#/components/responses/Problem'}
   /api/imports/{id}/pause:
@@ -1185,10 +1186,10 @@ paths:
     post:
       tags: [imports]
       operationId: pauseImport
-      summary: Let an import rest until somebody resumes it, also after a restart.
+      summary: Pause an import until it is resumed, even across restarts.
       responses:
         '204':
-          description: Paused. If another process runs the import, it stops within a few seconds.
+          description: Paused. If the import runs in another process, it stops within a few seconds.
           headers: {Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}}
         default: {$ref: '#/components/responses/Problem'}
   /api/imports/{id}/resume:
@@ -1197,10 +1198,10 @@ paths:
     post:
       tags: [imports]
       operationId: resumeImport
-      summary: Let a paused import go on where it stopped.
+      summary: Resume a paused import.
       responses:
         '204':
-          description: It goes on within a few seconds.
+          description: The import resumes within a few seconds.
           headers: {Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}}
         default: {$ref: '#/components/responses/Problem'}
   /api/imports/{id}/kinds/{kind}:
@@ -1210,10 +1211,10 @@ paths:
     delete:
       tags: [imports]
       operationId: removeKindOfImport
-      summary: Remove what one import says of a kind, without the rest.
+      summary: Remove one kind of data from an import.
       description: |
-        What other imports say too stays. `POST /api/imports/{id}/reread?with=…` brings it back, as long as the lake
-        knows where the files are. `import-running` (409) while the import has not ended.
+        Records that other imports also contain are kept. `POST /api/imports/{id}/reread?with=…` restores the data as
+        long as the original files are available. Fails with `import-running` (409) while the import is running.
       responses:
         '200':
           description: What was removed.
@@ -1226,7 +1227,7 @@ paths:
     get:
       tags: [receivers]
       operationId: getMessage
-      summary: Receive a message of any protocol, which is known by its content.
+      summary: Receive a message in any supported protocol, detected by content.
       security: [{deviceKey: []}]
       responses:
         '200': {$ref: '#/components/responses/Kept'}
@@ -1234,7 +1235,7 @@ paths:
     post:
       tags: [receivers]
       operationId: postMessage
-      summary: Receive a message of any protocol, which is known by its content.
+      summary: Receive a message in any supported protocol, detected by content.
       security: [{deviceKey: []}]
       requestBody: {content: {'*/*': {}}}
       responses:
@@ -1243,7 +1244,7 @@ paths:
     put:
       tags: [receivers]
       operationId: putMessage
-      summary: Receive a message of any protocol, which is known by its content.
+      summary: Receive a message in any supported protocol, detected by content.
       security: [{deviceKey: []}]
       requestBody: {content: {'*/*': {}}}
       responses:
@@ -1255,7 +1256,7 @@ paths:
     get:
       tags: [receivers]
       operationId: getMessageWithKey
-      summary: The same as /in. Any path may follow the key.
+      summary: Receive a message, as `/in` does. Any path can follow the key.
       security: []
       responses:
         '200': {$ref: '#/components/responses/Kept'}
@@ -1263,7 +1264,7 @@ paths:
     post:
       tags: [receivers]
       operationId: postMessageWithKey
-      summary: The same as /in. Any path may follow the key.
+      summary: Receive a message, as `/in` does. Any path can follow the key.
       security: []
       requestBody: {content: {'*/*': {}}}
       responses:
@@ -1272,7 +1273,7 @@ paths:
     put:
       tags: [receivers]
       operationId: putMessageWithKey
-      summary: The same as /in. Any path may follow the key.
+      summary: Receive a message, as `/in` does. Any path can follow the key.
       security: []
       requestBody: {content: {'*/*': {}}}
       responses:
@@ -1282,7 +1283,7 @@ paths:
     post:
       tags: [receivers]
       operationId: postDawarichOwnTracks
-      summary: Dawarich's address for OwnTracks.
+      summary: Dawarich-compatible endpoint for OwnTracks.
       security: [{deviceKey: []}]
       requestBody: {content: {'*/*': {}}}
       responses:
@@ -1292,7 +1293,7 @@ paths:
     post:
       tags: [receivers]
       operationId: postDawarichOverland
-      summary: Dawarich's address for Overland.
+      summary: Dawarich-compatible endpoint for Overland.
       security: [{deviceKey: []}]
       requestBody: {content: {'*/*': {}}}
       responses:
@@ -1302,7 +1303,7 @@ paths:
     post:
       tags: [receivers]
       operationId: postDawarichTraccar
-      summary: Dawarich's address for Traccar Client.
+      summary: Dawarich-compatible endpoint for Traccar Client.
       security: [{deviceKey: []}]
       requestBody: {content: {'*/*': {}}}
       responses:
@@ -1312,7 +1313,7 @@ paths:
     post:
       tags: [receivers]
       operationId: postDawarichPoints
-      summary: Dawarich's address for its own apps.
+      summary: Dawarich-compatible endpoint for the Dawarich apps.
       security: [{deviceKey: []}]
       requestBody: {content: {'*/*': {}}}
       responses:
@@ -1322,7 +1323,7 @@ paths:
     post:
       tags: [receivers]
       operationId: postRecorder
-      summary: The address of the OwnTracks Recorder.
+      summary: OwnTracks Recorder-compatible endpoint.
       security: [{deviceKey: []}]
       requestBody: {content: {'*/*': {}}}
       responses:
@@ -1334,7 +1335,7 @@ paths:
     post:
       tags: [receivers]
       operationId: postHomeAssistant
-      summary: Home Assistant's address for webhooks.
+      summary: Home Assistant-compatible webhook endpoint.
       security: []
       requestBody: {content: {'*/*': {}}}
       responses:
@@ -1347,7 +1348,7 @@ paths:
     get:
       tags: [receivers]
       operationId: getPhoneTrackPoint
-      summary: PhoneTrack's address for a point in the query.
+      summary: PhoneTrack-compatible endpoint for a point in the query string.
       security: []
       responses:
         '200': {$ref: '#/components/responses/Kept'}
@@ -1359,7 +1360,7 @@ paths:
     post:
       tags: [receivers]
       operationId: postPhoneTrackPoint
-      summary: PhoneTrack's address for a point in the body.
+      summary: PhoneTrack-compatible endpoint for a point in the body.
       security: []
       requestBody: {content: {'*/*': {}}}
       responses:
@@ -1372,7 +1373,7 @@ paths:
     post:
       tags: [receivers]
       operationId: postPhoneTrackPoints
-      summary: PhoneTrack's address for many points.
+      summary: PhoneTrack-compatible endpoint for multiple points.
       security: []
       requestBody: {content: {'*/*': {}}}
       responses:
@@ -1386,7 +1387,7 @@ paths:
     get:
       tags: [receivers]
       operationId: getPhoneTrackApp
-      summary: PhoneTrack's addresses for other apps.
+      summary: PhoneTrack-compatible endpoints for other apps.
       security: []
       responses:
         '200': {$ref: '#/components/responses/Kept'}
@@ -1394,7 +1395,7 @@ paths:
     post:
       tags: [receivers]
       operationId: postPhoneTrackApp
-      summary: PhoneTrack's addresses for other apps.
+      summary: PhoneTrack-compatible endpoints for other apps.
       security: []
       requestBody: {content: {'*/*': {}}}
       responses:
@@ -1404,33 +1405,35 @@ paths:
     get:
       tags: [receivers]
       operationId: dawarichHealth
-      summary: What the apps of Dawarich ask before they send.
+      summary: Health check that the Dawarich apps call before sending.
       security: []
       responses:
         '200':
-          description: The header `X-Dawarich-Response` tells whether the request had a valid key.
+          description: The `X-Dawarich-Response` header shows whether the request had a valid key.
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/stats:
     get:
       tags: [receivers]
       operationId: dawarichStats
-      summary: Empty statistics, which Dawarich's integration for Home Assistant needs before it sends.
+      summary: Empty statistics, which the Dawarich integration for Home Assistant requires before sending.
       security: [{deviceKey: []}]
       responses:
         '200':
-          description: All totals are 0, because a device key may not read.
+          description: All totals are 0, because a device key has no read access.
         default: {$ref: '#/components/responses/Problem'}
   /api/observations:
     post:
       tags: [receivers]
       operationId: pushObservations
-      summary: Keep positions and measures, with a verdict for each.
-      description: At most 10,000 records and 8 MB (413), as they are or packed with gzip or zstd.
+      summary: Store points and measurements, with a result for each record.
+      description: At most 10,000 records and 8 MB (413), uncompressed or compressed with gzip or zstd.
       security: [{deviceKey: []}, {bearer: []}]
       parameters:
         - name: Idempotency-Key
           in: header
-          description: Within a day the same request is not counted again; another body is `idempotency-key-reused` (422).
+          description: |
+            A request repeated within a day is not counted again. The same key with a different body fails with
+            `idempotency-key-reused` (422).
           schema: {type: string, minLength: 1, maxLength: 255}
       requestBody:
         required: true
@@ -1441,7 +1444,7 @@ paths:
             schema: {$ref: '#/components/schemas/PushedRecord'}
       responses:
         '200':
-          description: All is committed; rejected records are in quarantine.
+          description: The request is committed. Rejected records are in quarantine.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Verdicts'}
@@ -1450,7 +1453,7 @@ paths:
     post:
       tags: [devices]
       operationId: previewMapping
-      summary: What a mapping makes of an example. Without a mapping, one is suggested.
+      summary: Preview a mapping on an example message. If no mapping is given, one is suggested.
       requestBody:
         required: true
         content:
@@ -1463,7 +1466,7 @@ paths:
                 mapping: {type: object, additionalProperties: {type: string}}
       responses:
         '200':
-          description: Its values, and what its first 20 records become. Nothing is kept.
+          description: The example's values and its first 20 records after mapping. Nothing is stored.
           content:
             application/json:
               schema:
@@ -1480,10 +1483,10 @@ paths:
     get:
       tags: [devices]
       operationId: liveDevices
-      summary: The devices that send live, oldest first.
+      summary: List live devices, oldest first.
       responses:
         '200':
-          description: The last that is known of each.
+          description: The devices with their latest state.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/LiveDevices'}
@@ -1498,7 +1501,7 @@ paths:
             schema: {$ref: '#/components/schemas/NewDevice'}
       responses:
         '201':
-          description: The key is in no later answer.
+          description: The device with its key. The key is only returned here.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DeviceWithKey'}
@@ -1509,10 +1512,10 @@ paths:
     get:
       tags: [devices]
       operationId: liveDevice
-      summary: One device.
+      summary: Get a device.
       responses:
         '200':
-          description: The last that is known of it.
+          description: The device with its latest state.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/LiveDevice'}
@@ -1520,14 +1523,14 @@ paths:
     patch:
       tags: [devices]
       operationId: changeDevice
-      summary: Change what is named; the rest stays.
+      summary: Update a device. Omitted fields are unchanged.
       requestBody:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/DeviceProfile'}
       responses:
         '200':
-          description: The device as it is now.
+          description: The updated device.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/LiveDevice'}
@@ -1535,12 +1538,12 @@ paths:
     delete:
       tags: [devices]
       operationId: removeDevice
-      summary: Remove a device, its key and the devices that send through it.
+      summary: Remove a device, its key and any devices that send through it.
       parameters:
-        - {name: forget, in: query, description: Whether all that it has sent goes too., schema: {type: boolean, default: false}}
+        - {name: forget, in: query, description: Whether to also delete all data that it has sent., schema: {type: boolean, default: false}}
       responses:
         '200':
-          description: It is gone.
+          description: The device was removed.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Forgotten'}
@@ -1551,14 +1554,14 @@ paths:
     post:
       tags: [devices]
       operationId: replaceKey
-      summary: Give a device a new key. The old one stops working.
+      summary: Create a new device key. The old key stops working.
       requestBody:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/NewKey'}
       responses:
         '201':
-          description: The key is in no later answer.
+          description: The device with its key. The key is only returned here.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DeviceWithKey'}
@@ -1566,10 +1569,10 @@ paths:
     delete:
       tags: [devices]
       operationId: revokeKey
-      summary: Revoke the key of a device. What it has sent stays.
+      summary: Revoke a device key. The device's data is kept.
       responses:
         '200':
-          description: The device as it is now.
+          description: The updated device.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/LiveDevice'}
@@ -1580,13 +1583,13 @@ paths:
     get:
       tags: [devices]
       operationId: journals
-      summary: The balance of what a device sent on each day, newest first.
+      summary: List a device's daily logs with their record counts, newest first.
       parameters:
         - {name: before, in: query, schema: {type: string, format: date}}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
       responses:
         '200':
-          description: All that was acknowledged so far.
+          description: The logs, including everything acknowledged so far.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Journals'}
@@ -1598,10 +1601,10 @@ paths:
     delete:
       tags: [devices]
       operationId: forgetJournal
-      summary: Forget what a device sent on one day.
+      summary: Delete the data that a device sent on one day.
       responses:
         '200':
-          description: What it also sent on another day stays.
+          description: Deleted. Records that the device also sent on another day are kept.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Forgotten'}
@@ -1613,13 +1616,13 @@ paths:
     get:
       tags: [devices]
       operationId: journalRejects
-      summary: The rejected records of a journal, newest first.
+      summary: List the rejected records of a daily log, newest first.
       parameters:
         - {name: offset, in: query, schema: {type: integer, minimum: 0, default: 0}}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
       responses:
         '200':
-          description: One page of them.
+          description: A page of rejected records.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/JournalRejects'}
@@ -1630,10 +1633,10 @@ paths:
     post:
       tags: [devices]
       operationId: rereadMessages
-      summary: Read the rejected messages of a device again, with its present settings.
+      summary: Re-read a device's rejected messages with its current settings.
       responses:
         '200':
-          description: They are read.
+          description: The messages were re-read.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Recovered'}
@@ -1642,7 +1645,7 @@ paths:
     get:
       tags: [devices]
       operationId: gpsLoggerProfile
-      summary: A profile that makes GPSLogger send with this key. It does not tell whether a device has the key.
+      summary: Get a GPSLogger profile that sends with this key. Does not reveal whether the key is valid.
       security: []
       parameters:
         - {name: key, in: path, required: true, schema: {type: string}}
@@ -1657,16 +1660,17 @@ paths:
     get:
       tags: [imports]
       operationId: listFolders
-      summary: The folders whose new files are imported by themselves.
+      summary: List watched folders, whose new files are imported automatically.
       responses:
         '200': {$ref: '#/components/responses/Folders'}
         default: {$ref: '#/components/responses/Problem'}
     post:
       tags: [imports]
       operationId: watchFolder
-      summary: Watch a folder of the lake's own machine from now on.
+      summary: Start watching a folder on the server.
       description: |
-        What is in it already is not imported. Needs the local key of the machine (`local-key-needed`, 403), as all paths.
+        Existing files are not imported. Like all requests with paths, this requires the server's local key
+        (`local-key-needed`, 403).
       requestBody:
         required: true
         content:
@@ -1678,9 +1682,9 @@ paths:
     delete:
       tags: [imports]
       operationId: leaveFolder
-      summary: Watch a folder no more. What came from it stays.
+      summary: Stop watching a folder. Imported data is kept.
       parameters:
-        - {name: path, in: query, required: true, description: As it is listed., schema: {type: string}}
+        - {name: path, in: query, required: true, description: 'The folder''s path, as listed.', schema: {type: string}}
       responses:
         '200': {$ref: '#/components/responses/Folders'}
         default: {$ref: '#/components/responses/Problem'}
@@ -1688,24 +1692,25 @@ paths:
     get:
       tags: [events]
       operationId: subscribe
-      summary: Positions, ended imports and changed days as they happen, as Server-Sent Events or on a WebSocket.
+      summary: Stream points, finished imports and changed days, as Server-Sent Events or over a WebSocket.
       description: |
-        `hello` comes first, and `heartbeat` every 15 seconds. Every message has an id after which one can resume. `gap` says
-        that the log does not have the id that was asked for. `device` and `bbox` narrow the positions only.
+        The first message is `hello`, and a `heartbeat` follows every 15 seconds. Every message has an ID from which the
+        stream can be resumed. `gap` means that the requested ID is not in the event log. `device` and `bbox` filter
+        `position` events only.
       parameters:
         - name: type
           in: query
-          description: Some of position, import and days, with commas. Without it all, or position if a device or box is named.
+          description: 'Comma-separated event types: `position`, `import`, `days`. Default: all, or `position` if `device` or `bbox` is set.'
           schema: {type: string}
-        - {name: device, in: query, description: 'Ids of live devices, with commas.', schema: {type: string}}
+        - {name: device, in: query, description: Comma-separated IDs of live devices., schema: {type: string}}
         - $ref: '#/components/parameters/Box'
-        - {name: after, in: query, description: The last id that is known; 0 for all that is kept., schema: {type: integer, minimum: 0}}
-        - {name: Last-Event-ID, in: header, description: Takes the place of `after`., schema: {type: integer, minimum: 0}}
+        - {name: after, in: query, description: The last event ID received. Use 0 for all retained events., schema: {type: integer, minimum: 0}}
+        - {name: Last-Event-ID, in: header, description: Overrides `after`., schema: {type: integer, minimum: 0}}
       responses:
         '101':
-          description: The connection is a WebSocket now, with one `Event` in each text frame.
+          description: Upgraded to a WebSocket, with one `Event` per text frame.
         '200':
-          description: A stream without end; each `data` is one event.
+          description: An endless stream with one event per `data` field.
           content:
             text/event-stream:
               schema: {$ref: '#/components/schemas/Event'}
@@ -1714,10 +1719,10 @@ paths:
     get:
       tags: [events]
       operationId: listWebhooks
-      summary: The addresses to which events are posted, and how that goes.
+      summary: List webhooks with their delivery status.
       responses:
         '200':
-          description: Oldest first.
+          description: The webhooks, oldest first.
           content:
             application/json:
               schema:
@@ -1729,8 +1734,8 @@ paths:
     post:
       tags: [events]
       operationId: addWebhook
-      summary: Post events to an address from now on, signed as Standard Webhooks, in order and at least once.
-      description: The filters are those of `/api/events`. Only the owner may name a private address (`address-forbidden`, 403).
+      summary: Create a webhook. Events are signed as Standard Webhooks and delivered in order, at least once.
+      description: The filters are the same as for `/api/events`. Only the owner can use a private address (`address-forbidden`, 403).
       requestBody:
         required: true
         content:
@@ -1740,13 +1745,13 @@ paths:
               required: [url]
               additionalProperties: false
               properties:
-                url: {type: string, description: A user and password in it are sent as Basic authorization.}
+                url: {type: string, description: A user name and password in the URL are sent as Basic authentication.}
                 type: {type: array, items: {type: string, enum: [position, import, days]}}
                 device: {type: array, items: {type: string}}
                 bbox: {type: array, items: {type: number}, description: 'West, south, east, north.'}
       responses:
         '201':
-          description: The only answer that has the secret.
+          description: The webhook with its secret. The secret is only returned here.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Webhook'}
@@ -1755,23 +1760,23 @@ paths:
     delete:
       tags: [events]
       operationId: removeWebhook
-      summary: Post nothing more to an address.
+      summary: Delete a webhook.
       parameters:
-        - {name: id, in: path, required: true, description: As it is listed., schema: {type: string, format: uuid}}
+        - {name: id, in: path, required: true, description: 'The folder''s path, as listed.', schema: {type: string, format: uuid}}
       responses:
         '204':
-          description: It is gone.
+          description: The device was removed.
         default: {$ref: '#/components/responses/Problem'}
   /api/webhooks/{id}/test:
     post:
       tags: [events]
       operationId: testWebhook
-      summary: Post a signed test now. If it arrives, what waits follows at once.
+      summary: Send a signed test event. If it succeeds, pending events are delivered immediately.
       parameters:
-        - {name: id, in: path, required: true, description: As it is listed., schema: {type: string, format: uuid}}
+        - {name: id, in: path, required: true, description: 'The folder''s path, as listed.', schema: {type: string, format: uuid}}
       responses:
         '200':
-          description: How it went is in `last`.
+          description: The webhook, with the result in `last`.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Webhook'}
@@ -1780,10 +1785,10 @@ paths:
     get:
       tags: [imports]
       operationId: listKinds
-      summary: The words for kinds of data that can be left out of an import, and what belongs to each.
+      summary: List the kinds of data that an import can skip, and what each includes.
       responses:
         '200':
-          description: The same for everybody.
+          description: The kinds of data, which are the same for all accounts.
           content:
             application/json:
               schema:
@@ -1797,7 +1802,7 @@ paths:
                       required: [name, observations]
                       properties:
                         name: {$ref: '#/components/schemas/DataKind'}
-                        observations: {type: array, items: {type: string}, description: Kinds of observations.}
+                        observations: {type: array, items: {type: string}, description: The record kinds that it includes.}
         default: {$ref: '#/components/responses/Problem'}
   /api/kinds/{kind}:
     parameters:
@@ -1805,7 +1810,7 @@ paths:
     delete:
       tags: [imports]
       operationId: removeKind
-      summary: Remove what all imports say of a kind.
+      summary: Remove one kind of data from all imports.
       responses:
         '200':
           description: What was removed.
@@ -1820,31 +1825,31 @@ paths:
     post:
       tags: [imports]
       operationId: reread
-      summary: Read the files of an import again, from their originals.
+      summary: Re-read the original files of an import.
       description: |
-        A new import reads them with the readers of today, and takes the place of the earlier one when it has ended.
-        `originals-missing` (409) when the lake does not know any more where the files are.
+        A new import reads the files with the current readers and replaces the earlier import when it finishes. Fails
+        with `originals-missing` (409) if the location of the files is no longer known.
       parameters:
         - name: acceptFewer
           in: query
-          description: Whether a reading may take the place of an earlier one that states more.
+          description: Whether to accept the new result even if it has fewer records than the earlier one.
           schema: {type: boolean, default: false}
         - name: with
           in: query
-          description: Kinds that were left out or removed and are to be read now, separated by commas.
+          description: Comma-separated kinds of data that were skipped or removed and should now be imported.
           schema: {type: string}
         - {name: zone, in: query, schema: {$ref: '#/components/schemas/ReadZone'}}
         - {name: dateOrder, in: query, schema: {$ref: '#/components/schemas/ReadDateOrder'}}
         - {name: encoding, in: query, schema: {$ref: '#/components/schemas/ReadEncoding'}}
         - name: path
           in: query
-          description: Applies `zone`, `dateOrder` and `encoding` only to the file with this path in the ledger.
+          description: Applies `zone`, `dateOrder` and `encoding` only to the file with this path in the import report.
           schema: {type: string}
       responses:
         '202':
           description: The import is queued.
           headers:
-            Location: {description: Address of the new import., schema: {type: string}}
+            Location: {description: URL of the new import., schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Started'}
@@ -1855,14 +1860,14 @@ paths:
     get:
       tags: [imports]
       operationId: rejects
-      summary: The quarantined records of an import.
+      summary: List the rejected records of an import.
       parameters:
-        - {name: path, in: query, description: Only of this file., schema: {type: string}}
+        - {name: path, in: query, description: Only records from this file., schema: {type: string}}
         - {name: offset, in: query, schema: {type: integer, minimum: 0, default: 0}}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
       responses:
         '200':
-          description: A page of rejects.
+          description: A page of rejected records.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Rejects'}
@@ -1871,10 +1876,10 @@ paths:
     get:
       tags: [operation]
       operationId: showCache
-      summary: Status of the cache; only for the owner of the lake.
+      summary: Get the cache status. Owner only.
       responses:
         '200':
-          description: Verdict, regions, warmer.
+          description: A summary, the regions and the state of cache warming.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Cache'}
@@ -1885,7 +1890,7 @@ paths:
     patch:
       tags: [operation]
       operationId: configureRegion
-      summary: Change a region until the next start; cached answers are kept as far as the new size allows.
+      summary: Change a cache region until the next restart. Cached results are kept if they fit the new size.
       requestBody:
         required: true
         content:
@@ -1893,7 +1898,7 @@ paths:
             schema: {$ref: '#/components/schemas/RegionChange'}
       responses:
         '200':
-          description: The region as it is now.
+          description: The updated region.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CacheRegion'}
@@ -1902,7 +1907,7 @@ paths:
     patch:
       tags: [operation]
       operationId: switchWarmer
-      summary: Switch prefetching on or off until the next start.
+      summary: Turn cache warming on or off until the next restart.
       requestBody:
         required: true
         content:
@@ -1914,7 +1919,7 @@ paths:
                 'on': {type: boolean}
       responses:
         '200':
-          description: The warmer as it is now.
+          description: The updated state of cache warming.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CacheWarmer'}
@@ -1923,16 +1928,16 @@ paths:
     get:
       tags: [operation]
       operationId: explainCached
-      summary: Why the answer to a question is cached, or is not.
+      summary: Explain why a query result is or is not cached.
       parameters:
         - name: path
           in: query
           required: true
-          description: Address of the question in this API, such as `/api/tiles/5/16/10.mvt` or `/api/days/2024-05-01`.
+          description: API path of the query, such as `/api/tiles/5/16/10.mvt` or `/api/days/2024-05-01`.
           schema: {type: string}
       responses:
         '200':
-          description: The explanation, and the events of the answer, newest first.
+          description: The explanation and the cache events of the result, newest first.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CacheWhy'}
@@ -1941,10 +1946,10 @@ paths:
     post:
       tags: [imports]
       operationId: beginUpload
-      summary: Begin to upload a file.
+      summary: Start a file upload.
       description: |
-        The lake computes the SHA-256 of the file while its bytes arrive. An upload that nobody continues for 7 days is
-        deleted. `upload-too-large` (413) and `disk-full` (507) before any byte is sent.
+        The server computes the file's SHA-256 as the data arrives. An upload is deleted after 7 days without activity.
+        `upload-too-large` (413) and `disk-full` (507) are reported before any data is sent.
       requestBody:
         required: true
         content:
@@ -1952,7 +1957,7 @@ paths:
             schema: {$ref: '#/components/schemas/BeginUpload'}
       responses:
         '201':
-          description: The upload has begun.
+          description: The upload was created.
           headers:
             Location: {schema: {type: string}}
           content:
@@ -1965,30 +1970,34 @@ paths:
         in: path
         required: true
         description: |
-          The id from `POST /api/uploads`. Or, for the owner of the lake, the SHA-256 of the whole file in hex, which needs
-          no beginning; then the lake checks the bytes against it.
+          The ID from `POST /api/uploads`. The owner can instead use the file's SHA-256 in hex without starting an
+          upload first; the data is then verified against it.
         schema: {type: string, pattern: '^([0-9a-fA-F]{64}|[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12})$'}
     head:
       tags: [imports]
       operationId: uploadOffset
-      summary: Number of bytes of a file that have arrived.
+      summary: Get the number of bytes received.
       responses:
         '200':
-          description: The offset to continue from; 0 for an unknown SHA-256. An unknown id gives 404.
+          description: The offset to resume from, or 0 for an unknown SHA-256. An unknown ID returns 404.
           headers:
             Upload-Offset: {$ref: '#/components/headers/UploadOffset'}
         default: {$ref: '#/components/responses/Problem'}
     patch:
       tags: [imports]
       operationId: upload
-      summary: Append bytes to a file.
+      summary: Append data to an upload.
       description: |
-        `upload-offset` (409) when the offset is wrong, with the right one in `Upload-Offset`; `upload-busy`
-        (409) while another request sends the same file, which ends when it sends nothing for some seconds;
-        `length-missing` (411) without a `Content-Length`; `upload-too-large` (413); `upload-size` (422) when there are
-        more bytes than announced; `disk-full` (507), after which the rest can be sent once there is free space.
+        Errors:
+
+        - `upload-offset` (409): the offset is wrong. `Upload-Offset` has the correct one.
+        - `upload-busy` (409): another request is sending the same file. It is ended after a few idle seconds.
+        - `length-missing` (411): there is no `Content-Length`.
+        - `upload-too-large` (413): the file exceeds the upload limit.
+        - `upload-size` (422): there are more bytes than declared.
+        - `disk-full` (507): resume the upload once there is free space.
       parameters:
-        - {name: offset, in: query, required: true, description: Number of bytes sent before., schema: {type: integer, minimum: 0}}
+        - {name: offset, in: query, required: true, description: Number of bytes already sent., schema: {type: integer, minimum: 0}}
       requestBody:
         required: true
         content:
@@ -1996,26 +2005,26 @@ paths:
             schema: {type: string, contentEncoding: binary}
       responses:
         '204':
-          description: The bytes are on disk.
+          description: The data is written to disk.
           headers:
             Upload-Offset: {$ref: '#/components/headers/UploadOffset'}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [imports]
       operationId: deleteUpload
-      summary: Delete an upload that has not become an import.
+      summary: Delete an upload that has not been imported.
       responses:
         '204':
-          description: Nothing of it is left.
+          description: The upload was deleted.
         default: {$ref: '#/components/responses/Problem'}
   /api/maps:
     get:
       tags: [maps]
       operationId: streetMaps
-      summary: The street maps in the folder `maps` of the data folder, and the tile server if one is set.
+      summary: List the street maps in the data folder's `maps` folder, and the tile server if one is set.
       responses:
         '200':
-          description: All files there that end with `.pmtiles`, also those that cannot be shown.
+          description: All `.pmtiles` files in that folder, including unusable ones.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StreetMaps'}
@@ -2025,9 +2034,9 @@ paths:
       operationId: addStreetMap
       summary: Add an uploaded file as a street map.
       description: |
-        The file moves from the uploads into the folder, in one step. If there is a map with its name, one of the same area
-        is replaced, and one of another area stays and the new one gets a number. `map-unusable` (422) says why a file
-        cannot be shown; it stays an upload. Only for the owner.
+        Moves the uploaded file into the folder atomically. An existing map with the same name is replaced if it covers
+        the same area; otherwise a number is added to the new name. If the file cannot be shown, `map-unusable` (422)
+        gives the reason and the upload is kept. Owner only.
       requestBody:
         required: true
         content:
@@ -2035,20 +2044,20 @@ paths:
             schema: {$ref: '#/components/schemas/AddStreetMap'}
       responses:
         '201':
-          description: The map as it is listed from now on.
+          description: The new street map.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StreetMap'}
         default: {$ref: '#/components/responses/Problem'}
   /api/maps/{name}:
     parameters:
-      - {name: name, in: path, required: true, description: Name of the file as listed., schema: {type: string}}
+      - {name: name, in: path, required: true, description: 'The file name, as listed.', schema: {type: string}}
     get:
       tags: [maps]
       operationId: streetMap
-      summary: The file of a street map, or a part of it.
+      summary: Download a street map file, or a range of it.
       parameters:
-        - {name: Range, in: header, description: 'One part, such as `bytes=0-16383`.', schema: {type: string}}
+        - {name: Range, in: header, description: 'A single range, such as `bytes=0-16383`.', schema: {type: string}}
       responses:
         '200':
           description: The whole file.
@@ -2057,7 +2066,7 @@ paths:
             application/vnd.pmtiles:
               schema: {type: string, contentEncoding: binary}
         '206':
-          description: The part. `range-outside` (416) if the file ends before it.
+          description: The requested range. Fails with `range-outside` (416) if it starts beyond the end of the file.
           headers: {ETag: {$ref: '#/components/headers/ETag'}}
           content:
             application/vnd.pmtiles:
@@ -2066,19 +2075,19 @@ paths:
     delete:
       tags: [maps]
       operationId: deleteStreetMap
-      summary: Delete a street map. Only for the owner.
+      summary: Delete a street map. Owner only.
       responses:
         '204':
-          description: The file is gone.
+          description: The file was deleted.
         default: {$ref: '#/components/responses/Problem'}
   /api/tile-server:
     put:
       tags: [maps]
       operationId: setTileServer
-      summary: Set a tile server, in the place of the one before.
+      summary: Set or replace the tile server.
       description: |
-        The lake gets the tile of the whole world from it first. `tile-server-failed` (502) says what went wrong, and then
-        nothing changes. That server sees which tiles are looked at. Only for the owner.
+        The server first fetches the world tile as a test. If that fails, `tile-server-failed` (502) gives the reason
+        and nothing changes. The tile server can see which tiles are viewed. Owner only.
       requestBody:
         required: true
         content:
@@ -2094,29 +2103,30 @@ paths:
     delete:
       tags: [maps]
       operationId: removeTileServer
-      summary: Forget the tile server. Only for the owner.
+      summary: Remove the tile server. Owner only.
       responses:
         '204':
-          description: The lake asks no server any more.
+          description: The tile server was removed.
         default: {$ref: '#/components/responses/Problem'}
   /api/tile-server/{z}/{x}/{y}:
     get:
       tags: [maps]
       operationId: tileOfServer
-      summary: A tile of the tile server.
+      summary: Get a tile from the tile server.
       description: |
-        The lake gets it, so the tile server learns nothing about the browser. `tile-missing` (404) where it has none.
+        The request is proxied, so the tile server learns nothing about the browser. Fails with `tile-missing` (404) if
+        there is no such tile.
       parameters:
-        - {name: z, in: path, required: true, description: Zoom., schema: {type: integer, minimum: 0, maximum: 24}}
+        - {name: z, in: path, required: true, description: Zoom level., schema: {type: integer, minimum: 0, maximum: 24}}
         - {name: x, in: path, required: true, description: 'Column, 0 to 2^z - 1.', schema: {type: integer, minimum: 0}}
         - {name: y, in: path, required: true, description: 'Row from the north, 0 to 2^z - 1.', schema: {type: integer, minimum: 0}}
         - name: v
           in: query
-          description: Any text. Browsers keep tiles for a day; another text makes them ask again.
+          description: Any string, for cache busting. Browsers cache tiles for a day.
           schema: {type: string}
       responses:
         '200':
-          description: The tile, of the type that the address of the server names.
+          description: The tile, in the format that the tile server's URL specifies.
           content:
             application/vnd.mapbox-vector-tile:
               schema: {type: string, contentEncoding: binary}
@@ -2127,16 +2137,16 @@ paths:
     get:
       tags: [imports]
       operationId: watch
-      summary: WebSocket of progress and changes, JSON text frames.
+      summary: Stream import progress and changes over a WebSocket, as JSON text frames.
       description: |
-        The server sends `Hello` at once, then `ProgressFrame`, `FinishedFrame` and `ChangedFrame`. Progress is left out
-        when the client reads too slowly; the end of an import never is. The client may send `{"type":"ping"}` and gets
-        `{"type":"pong"}`. Browsers cannot set a header here; they offer the subprotocols `lake` and
-        `lake.secret.SECRET`, with the secret of their session. The socket closes when the session ends. The newest
-        position of each device comes as an `Event`.
+        The server sends `Hello` immediately, then `ProgressFrame`, `FinishedFrame` and `ChangedFrame`. Progress frames
+        are dropped if the client reads too slowly; `FinishedFrame` never is. The client can send `{"type":"ping"}` and
+        receives `{"type":"pong"}`. Browsers cannot set headers on a WebSocket, so they offer the subprotocols `lake`
+        and `lake.secret.SECRET` with their session secret. The socket closes when the session ends. The latest location
+        of each device is sent as an `Event`.
       responses:
         '101':
-          description: The connection is a WebSocket now.
+          description: Upgraded to a WebSocket.
         default: {$ref: '#/components/responses/Problem'}
 components:
   securitySchemes:
@@ -2144,24 +2154,24 @@ components:
       type: http
       scheme: bearer
       description: |
-        The key of a device, which may only send. Also as password of Basic, in the header `X-API-Key` or
-        `X-API-Token`, or as `api_key` or `token` in the query or a form.
+        A device key, which can only send data. Also accepted as the Basic authentication password, in the `X-API-Key`
+        or `X-API-Token` header, or as `api_key` or `token` in the query string or a form.
     bearer:
       type: http
       scheme: bearer
-      description: The access token printed at the first start, or the secret of a session.
+      description: The access token printed at the first start, or a session secret.
   parameters:
     After:
       name: after
       in: query
-      description: The `next` of the page before.
+      description: The `next` value of the previous page.
       schema: {type: string}
     Format:
       name: format
       in: query
       description: |
-        The format of the response. A format other than JSON has the whole list, unless `limit` is given: then it has one
-        page, and a `Link` header with `rel="next"` if there are more.
+        The response format. Formats other than JSON return the whole list. If `limit` is set, they return one page,
+        with a `Link` header (`rel="next"`) if there are more.
       schema: {type: string, enum: [json, csv, geojson, gpx, kml], default: json}
     Limit:
       name: limit
@@ -2170,31 +2180,31 @@ components:
     From:
       name: from
       in: query
-      description: First moment, a UTC day or an instant.
+      description: Start of the period (inclusive), as a UTC date or timestamp.
       schema: {type: string}
       example: '2020-01-02'
     To:
       name: to
       in: query
-      description: First moment after the period, a UTC day or an instant.
+      description: End of the period (exclusive), as a UTC date or timestamp.
       schema: {type: string}
       example: '2020-01-02T03:04:05Z'
     Box:
       name: bbox
       in: query
-      description: >-
-        west,south,east,north. To cross the antimeridian, either give a west greater than the east (179,-18,-179,-15) or
-        let the longitude go on beyond 180 (179,-18,181,-15). Not with `polygon`.
+      description: |
+        west,south,east,north. To cross the antimeridian, use a west greater than the east (179,-18,-179,-15) or a
+        longitude beyond 180 (179,-18,181,-15). Cannot be combined with `polygon`.
       schema: {type: string}
       example: 13.0,52.3,13.8,52.7
     Polygon:
       name: polygon
       in: query
-      description: >-
-        lon,lat,lon,lat,… of 3 to 1000 corners, closed automatically, not crossing itself. To cross the antimeridian, let
-        the longitudes go on beyond 180 (179,-18,181,-18,181,-15), or below -180; up to ±360 is possible. It need not be
-        cut in two as in RFC 7946, section 3.1.9. An edge from 179 to -179 is the long way around the earth. Not with
-        `bbox`.
+      description: |
+        lon,lat,lon,lat,… with 3 to 1000 vertices. The polygon is closed automatically and must not intersect itself. To
+        cross the antimeridian, use longitudes beyond 180 (179,-18,181,-18,181,-15) or below -180, up to ±360. There is
+        no need to split it as in RFC 7946, section 3.1.9. An edge from 179 to -179 goes the long way around the earth.
+        Cannot be combined with `bbox`.
       schema: {type: string}
       example: 13.0,52.3,13.8,52.3,13.4,52.7
     Kind:
@@ -2211,36 +2221,36 @@ components:
     IfNoneMatch:
       name: If-None-Match
       in: header
-      description: The `ETag` of the answer that the client has.
+      description: The `ETag` of the client's cached response.
       schema: {type: string}
     LakeGeneration:
       name: Lake-Generation
       in: header
       description: |
-        The `Lake-Generation` of an earlier answer, from any process. The answer to this request shows nothing
-        older, so that a client always reads its own writes.
+        The `Lake-Generation` of an earlier response from any process. The response is at least that recent, so a client
+        always reads its own writes.
       schema: {type: integer, minimum: 0}
   headers:
     LakeGeneration:
-      description: Generation of the lake that the answer shows; it grows with every commit.
+      description: The generation of the data in this response. It increases with every commit.
       schema: {type: integer}
     LakeStaleSince:
       description: |
-        Set while the database is away: the answer was correct at this time, later changes are unknown. Cached answers
-        are given for half a minute, then `database-away` (503).
+        Set while the database is unavailable. The response was correct at this time and may be stale. Cached responses
+        are served for 30 seconds, after which requests fail with `database-away` (503).
       schema: {type: string, format: date-time}
     ETag:
-      description: Changes whenever the account's lake does.
+      description: Changes whenever the account's data changes.
       schema: {type: string}
     UploadOffset:
-      description: Bytes of the file that are on disk.
+      description: Number of bytes written to disk.
       schema: {type: integer, minimum: 0}
   responses:
     Kept:
-      description: The message is committed. The body is what its app expects.
+      description: The message is committed. The body is the one that the sending app expects.
       headers:
         Lake-Rejected:
-          description: How many records went to quarantine and why the first did, if any, as `2; first=time-missing`.
+          description: If records were rejected, their number and the reason for the first, such as `2; first=time-missing`.
           schema: {type: string}
     Folders:
       description: All watched folders.
@@ -2254,15 +2264,15 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
     NotModified:
       headers: {Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}}
-      description: The answer that the client has is still correct.
+      description: The client's cached response is still valid.
   schemas:
     PushedRecord:
       type: object
       required: [time]
       properties:
-        kind: {type: string, default: position, description: 'Or a measured kind such as `heart_rate`, or `measure` with a name.'}
-        time: {type: [string, number], description: 'ISO 8601, or seconds or milliseconds since 1970.'}
-        end: {type: [string, number], description: End of the interval of a measure.}
+        kind: {type: string, default: position, description: 'Also accepts a measurement kind such as `heart_rate`, or `measure` with a name.'}
+        time: {type: [string, number], description: 'ISO 8601, or Unix time in seconds or milliseconds.'}
+        end: {type: [string, number], description: End of a measurement's interval.}
         device: {type: string}
         lat: {type: number}
         lon: {type: number}
@@ -2281,12 +2291,12 @@ components:
       type: object
       required: [kept, rejected, replayed, verdicts]
       properties:
-        kept: {type: integer, description: 'Records that are in the lake now, new or not.'}
+        kept: {type: integer, description: 'Number of records now in the lake, including duplicates.'}
         rejected: {type: integer}
         replayed: {type: boolean}
         verdicts:
           type: array
-          description: One for each record, in their order.
+          description: One result per record, in request order.
           items:
             type: object
             required: [status]
@@ -2297,11 +2307,11 @@ components:
               field: {type: string}
     Event:
       type: object
-      description: The type says which fields it has. What is not known is left out.
+      description: The fields depend on `type`. Unknown values are omitted.
       required: [type, id]
       properties:
         type: {type: string, enum: [position, import, days, hello, heartbeat, gap]}
-        id: {type: integer, description: Grows in the order of commits.}
+        id: {type: integer, description: Increases in commit order.}
         device: {type: string}
         name: {type: string}
         own: {type: boolean}
@@ -2324,23 +2334,23 @@ components:
         duplicate: {type: integer}
         superseded: {type: integer}
         rejected: {type: integer}
-        from: {type: string, format: date, description: The first UTC day that changed; absent if any may have.}
-        to: {type: string, format: date, description: The day after the last one.}
-        days: {type: array, items: {type: string, format: date}, description: Each of them if they are at most 31.}
+        from: {type: string, format: date, description: The first changed UTC day. Absent if any day may have changed.}
+        to: {type: string, format: date, description: The day after the last changed day.}
+        days: {type: array, items: {type: string, format: date}, description: 'The changed days, if there are at most 31.'}
     Webhook:
       type: object
       required: [id, url, type, device, bbox, delivered, waiting, missed, failures]
       properties:
         id: {type: string, format: uuid}
-        url: {type: string, description: Without user and password.}
+        url: {type: string, description: The URL without user name and password.}
         secret: {type: string}
         type: {type: array, items: {type: string}}
         device: {type: array, items: {type: string}}
         bbox: {type: array, items: {type: number}}
         delivered: {type: integer}
-        waiting: {type: integer, description: Events of any kind whose turn has not come.}
-        missed: {type: integer, description: Events of any kind that left the log before their turn.}
-        failures: {type: integer, description: Attempts that have failed in a row.}
+        waiting: {type: integer, description: Number of pending events of any type.}
+        missed: {type: integer, description: Number of events of any type that expired from the log before delivery.}
+        failures: {type: integer, description: Number of consecutive failed attempts.}
         nextAttempt: {type: string, format: date-time}
         last:
           type: object
@@ -2350,7 +2360,7 @@ components:
             outcome:
               type: string
               enum: [delivered, refused, redirected, timeout, unreachable, host-unknown, tls-failed, address-forbidden]
-            status: {type: integer, description: Of HTTP; 0 without an answer.}
+            status: {type: integer, description: 'HTTP status, or 0 if there was no response.'}
     Problem:
       type: object
       examples:
@@ -2360,8 +2370,8 @@ components:
         type: {type: string, const: 'about:blank'}
         title: {type: string}
         status: {type: integer}
-        code: {type: string, description: 'Stable, kebab-case.'}
-        detail: {type: string, description: A sentence that says what to do next.}
+        code: {type: string, description: Stable error code in kebab-case.}
+        detail: {type: string, description: 'What went wrong and what to do, in English.'}
     Live:
       type: object
       required: [status]
@@ -2383,7 +2393,7 @@ components:
       required: [code, seconds]
       properties:
         code: {type: string}
-        seconds: {type: integer, description: How long it works.}
+        seconds: {type: integer, description: How long the code is valid.}
     Sessions:
       type: object
       examples:
@@ -2399,12 +2409,12 @@ components:
               id: {type: string, format: uuid}
               browser: {type: string}
               created: {type: string, format: date-time}
-              used: {type: string, format: date-time, description: 'Last use, exact to the hour.'}
-              current: {type: boolean, description: Whether this request belongs to it.}
+              used: {type: string, format: date-time, description: 'Time of last use, accurate to the hour.'}
+              current: {type: boolean, description: Whether this is the current session.}
     Health:
       type: object
       examples:
-        - {"status": "degraded", "parts": [{"name": "redis", "status": "degraded", "detail": "Redis does not answer; answers are kept in memory only."}]}
+        - {"status": "degraded", "parts": [{"name": "redis", "status": "degraded", "detail": "Redis is unavailable. Caching in memory only."}]}
       required: [status, parts]
       properties:
         status: {$ref: '#/components/schemas/PartStatus'}
@@ -2433,7 +2443,7 @@ components:
           properties:
             id: {type: integer}
             name: {type: string}
-        open: {type: boolean, description: Whether no token is needed on this machine.}
+        open: {type: boolean, description: Whether requests from the server's own machine need no token.}
         version: {type: string}
     Summary:
       type: object
@@ -2446,8 +2456,8 @@ components:
         first: {type: [string, 'null'], format: date-time}
         last: {type: [string, 'null'], format: date-time}
         days: {type: integer}
-        bounds: {type: [array, 'null'], description: 'west, south, east, north', items: {type: number}}
-        features: {type: object, description: Number by kind., additionalProperties: {type: integer}}
+        bounds: {type: [array, 'null'], description: 'West, south, east and north, in degrees.', items: {type: number}}
+        features: {type: object, description: Counts by kind., additionalProperties: {type: integer}}
         sources:
           type: array
           items:
@@ -2456,18 +2466,18 @@ components:
             properties:
               feed: {type: string}
               fixes: {type: integer}
-        countries: {type: integer, description: Countries in which the person was for half an hour, not those flown over.}
-        sample: {type: boolean, description: Whether the sample life is in the lake.}
+        countries: {type: integer, description: Number of countries where you spent at least 30 minutes. Overflights do not count.}
+        sample: {type: boolean, description: Whether the lake contains the sample data.}
     Rows:
       type: object
       examples:
         - {"columns": ["time", "lon", "lat", "accuracy", "altitude", "speed", "course", "method", "device", "source", "distance"], "rows": [[1577934245678, 13.4, 52.5, 12.0, null, null, null, "wifi", "00ff00ff00ff00ff", "google.records", 81.5]]}
-      description: A table; times are milliseconds since 1970.
+      description: A table. Times are Unix milliseconds.
       required: [columns, rows]
       properties:
         columns: {type: array, items: {type: string}}
         rows: {type: array, items: {type: array}}
-        next: {type: [string, 'null'], description: 'Of a day, where `/api/points` goes on.'}
+        next: {type: [string, 'null'], description: 'For a day, the `after` value with which to continue in `/api/points`.'}
     Points:
       type: object
       examples:
@@ -2490,7 +2500,7 @@ components:
         day: {type: string, format: date}
         fixes: {$ref: '#/components/schemas/Rows'}
         features: {type: array, items: {$ref: '#/components/schemas/Feature'}}
-        features_next: {type: string, description: 'Present after 100,000 features: the `after` with which `/api/shapes` continues for this day.'}
+        features_next: {type: string, description: 'Present if there are more than 100,000 features: the `after` value with which to continue this day in `/api/shapes`.'}
     Days:
       type: object
       examples:
@@ -2553,7 +2563,7 @@ components:
             text: {type: string}
             people: {type: array, items: {type: string}}
             links: {type: array, items: {type: string}}
-            media: {type: array, items: {type: string}, description: Paths of pictures and sounds that belong to it.}
+            media: {type: array, items: {type: string}, description: Paths of attached images and audio.}
     Entries:
       type: object
       required: [entries]
@@ -2565,13 +2575,13 @@ components:
       properties:
         id: {type: string}
         kind: {$ref: '#/components/schemas/Kind'}
-        start: {type: integer, format: int64, description: 'UTC, milliseconds since 1970.'}
-        end: {type: integer, format: int64, description: Missing for an instant.}
-        wholeDay: {type: boolean, description: Whether it has no time of day.}
-        zone: {type: string, description: 'The time zone it happened in, if known: an IANA name, or an offset such as `+02:00`.'}
+        start: {type: integer, format: int64, description: Unix milliseconds.}
+        end: {type: integer, format: int64, description: Absent if the entry has no duration.}
+        wholeDay: {type: boolean, description: Whether this is an all-day entry.}
+        zone: {type: string, description: 'The entry''s time zone, if known: an IANA name, or an offset such as `+02:00`.'}
         title: {type: string}
-        text: {type: string, description: Its first 300 characters.}
-        person: {type: string, description: 'Who wrote it, or the first who takes part.'}
+        text: {type: string, description: The first 300 characters.}
+        person: {type: string, description: 'The author, or the first participant.'}
         at: {type: array, items: {type: number}, description: 'Longitude and latitude, WGS 84.'}
         distanceMeters: {type: number}
         movingSeconds: {type: number}
@@ -2581,7 +2591,7 @@ components:
         sources: {type: array, items: {type: string}}
         statements:
           type: array
-          description: Only when one entry is asked for.
+          description: The source records. Only present when a single entry is requested.
           items:
             type: object
             required: [source, start]
@@ -2594,7 +2604,7 @@ components:
               people: {type: array, items: {type: string}}
               links: {type: array, items: {type: string}}
               media: {type: array, items: {type: string}}
-              attributes: {type: object, description: Everything else, with the names of the source.}
+              attributes: {type: object, description: 'All other fields, under the names that the source uses.'}
               files: {type: array, items: {type: string}}
     FeatureCollection:
       type: object
@@ -2604,10 +2614,10 @@ components:
       properties:
         type: {type: string, const: FeatureCollection}
         more: {type: boolean}
-        next: {type: string, description: 'Where the next page begins, when there is more.'}
+        next: {type: string, description: 'Cursor of the next page, if there is one.'}
         features: {type: array, items: {$ref: '#/components/schemas/Feature'}}
-    Next: {type: string, description: 'The `after` of the next page, when there is more.'}
-    WorkedOut: {type: integer, description: 'Everything up to this generation of the lake is considered, perhaps more.'}
+    Next: {type: string, description: 'The `after` value for the next page, if there is one.'}
+    WorkedOut: {type: integer, description: The result includes at least all data up to this generation.}
     PlaceName:
       type: object
       required: [id, name]
@@ -2620,7 +2630,7 @@ components:
       properties:
         start: {type: string, format: date-time}
         end: {type: string, format: date-time}
-        lon: {type: number, description: 'Middle of the place, degrees.'}
+        lon: {type: number, description: 'Centre of the place, in degrees.'}
         lat: {type: number}
         place: {$ref: '#/components/schemas/PlaceName'}
         town: {type: string}
@@ -2628,9 +2638,9 @@ components:
         country_code: {type: string, description: ISO 3166-1 alpha-2}
         hue: {$ref: '#/components/schemas/Hue'}
         zone: {type: string, description: Time zone of the place.}
-        points: {type: integer, description: How many fixes tell of it.}
-        why: {type: string, description: 'Why it is shown, for people.'}
-        sources: {type: array, description: The sources that tell of it., items: {type: string}}
+        points: {type: integer, description: Number of points that it is based on.}
+        why: {type: string, description: Human-readable reason why it is shown.}
+        sources: {type: array, description: The sources that it is based on., items: {type: string}}
         recorded_by: {$ref: '#/components/schemas/Recorder'}
     Move:
       type: object
@@ -2639,15 +2649,15 @@ components:
         start: {type: string, format: date-time}
         end: {type: string, format: date-time}
         mode: {type: string, enum: [walk, run, cycle, car, bus, train, ferry, plane]}
-        distance_m: {type: integer, description: 'Metres travelled, a little more than the straight lines between fixes.'}
-        path: {type: array, description: 'Positions on the way, longitude first.', items: {type: array, items: {type: number}}}
-        seconds: {type: array, description: 'For each position the seconds since the start.', items: {type: integer}}
-        points: {type: integer, description: How many fixes tell of it.}
-        why: {type: string, description: 'Why it is shown, for people.'}
-        sources: {type: array, description: The sources that tell of it., items: {type: string}}
+        distance_m: {type: integer, description: 'Distance in metres, slightly more than the straight lines between the points.'}
+        path: {type: array, description: 'Coordinates along the route, longitude first.', items: {type: array, items: {type: number}}}
+        seconds: {type: array, description: 'For each coordinate, the seconds since the start.', items: {type: integer}}
+        points: {type: integer, description: Number of points that it is based on.}
+        why: {type: string, description: Human-readable reason why it is shown.}
+        sources: {type: array, description: The sources that it is based on., items: {type: string}}
         recorded_by: {$ref: '#/components/schemas/Recorder'}
         mode_detail: {type: string, description: 'The vehicle or activity within the mode, if known: subway, tram, light_rail, funicular, cable_car, taxi, motorcycle, hiking, wheelchair, e_bike, scooter or boat. More may be added.'}
-        start_zone: {type: string, description: 'The time zone in which it began; missing on the open sea.'}
+        start_zone: {type: string, description: The time zone at the start. Absent on the open sea.}
         duration_s: {type: integer}
         from: {$ref: '#/components/schemas/MoveEnd'}
         to: {$ref: '#/components/schemas/MoveEnd'}
@@ -2655,23 +2665,23 @@ components:
       type: object
       required: [name, lon, lat]
       properties:
-        name: {type: string, description: 'The place of the adjoining stay, else the district or town.'}
-        town: {type: string, description: Empty far out at sea.}
+        name: {type: string, description: The place of the adjacent stay; otherwise the district or town.}
+        town: {type: string, description: Empty on the open sea.}
         lon: {type: number}
         lat: {type: number}
     Recorder:
       type: object
       description: |
-        The device that recorded most of it, as `/api/carried` names it. It is missing if no device did. On a run with a
-        watch, while the phone stayed at home, it is the watch.
+        The device that recorded most of it, as in `/api/carried`. Absent if no device did. For example, it is the watch
+        for a run during which the phone stayed at home.
       required: [source, device]
       properties:
         source: {type: string}
-        device: {type: string, description: Its id in `/api/devices`; only zeros if the source does not name the device.}
+        device: {type: string, description: The ID from `/api/devices`. All zeros if the source does not identify the device.}
     Stays:
       type: object
       examples:
-        - {"stays": [{"start": "2019-05-06T17:20:00Z", "end": "2019-05-07T06:40:00Z", "lon": 12.4921, "lat": 55.6867, "place": {"id": "2n9c3k1ab", "name": "Home in Vanløse"}, "town": "Vanløse", "country": "Denmark", "country_code": "DK", "hue": 0, "zone": "Europe/Copenhagen", "points": 41, "why": "worked out from 41 points", "sources": ["google.records"], "recorded_by": {"source": "google.records", "device": "00ff00ff00ff00ff"}}], "generation": 7}
+        - {"stays": [{"start": "2019-05-06T17:20:00Z", "end": "2019-05-07T06:40:00Z", "lon": 12.4921, "lat": 55.6867, "place": {"id": "2n9c3k1ab", "name": "Home in Vanløse"}, "town": "Vanløse", "country": "Denmark", "country_code": "DK", "hue": 0, "zone": "Europe/Copenhagen", "points": 41, "why": "derived from 41 points", "sources": ["google.records"], "recorded_by": {"source": "google.records", "device": "00ff00ff00ff00ff"}}], "generation": 7}
       required: [stays, generation]
       properties:
         stays:
@@ -2683,7 +2693,7 @@ components:
     Moves:
       type: object
       examples:
-        - {"moves": [{"start": "2019-05-07T06:40:00Z", "end": "2019-05-07T07:05:00Z", "mode": "train", "distance_m": 10400, "points": 9, "why": "worked out from 9 points", "sources": ["google.records"], "recorded_by": {"source": "google.records", "device": "00ff00ff00ff00ff"}}], "generation": 7}
+        - {"moves": [{"start": "2019-05-07T06:40:00Z", "end": "2019-05-07T07:05:00Z", "mode": "train", "distance_m": 10400, "points": 9, "why": "derived from 9 points", "sources": ["google.records"], "recorded_by": {"source": "google.records", "device": "00ff00ff00ff00ff"}}], "generation": 7}
       required: [moves, generation]
       properties:
         moves:
@@ -2695,7 +2705,7 @@ components:
     Diary:
       type: object
       examples:
-        - {"diary": [{"date": "2019-05-07", "start": "2019-05-06T22:00:00Z", "end": "2019-05-07T22:00:00Z", "zone": "Europe/Copenhagen", "stays": [{"start": "2019-05-06T17:20:00Z", "end": "2019-05-07T06:40:00Z", "lon": 12.4921, "lat": 55.6867, "place": {"id": "2n9c3k1ab", "name": "Home in Vanløse"}, "town": "Vanløse", "country": "Denmark", "country_code": "DK", "hue": 0, "zone": "Europe/Copenhagen", "points": 41, "why": "worked out from 41 points", "sources": ["google.records"], "recorded_by": {"source": "google.records", "device": "00ff00ff00ff00ff"}}], "moves": [{"start": "2019-05-07T06:40:00Z", "end": "2019-05-07T07:05:00Z", "mode": "train", "distance_m": 10400, "points": 9, "why": "worked out from 9 points", "sources": ["google.records"], "recorded_by": {"source": "google.records", "device": "00ff00ff00ff00ff"}}]}], "generation": 7}
+        - {"diary": [{"date": "2019-05-07", "start": "2019-05-06T22:00:00Z", "end": "2019-05-07T22:00:00Z", "zone": "Europe/Copenhagen", "stays": [{"start": "2019-05-06T17:20:00Z", "end": "2019-05-07T06:40:00Z", "lon": 12.4921, "lat": 55.6867, "place": {"id": "2n9c3k1ab", "name": "Home in Vanløse"}, "town": "Vanløse", "country": "Denmark", "country_code": "DK", "hue": 0, "zone": "Europe/Copenhagen", "points": 41, "why": "derived from 41 points", "sources": ["google.records"], "recorded_by": {"source": "google.records", "device": "00ff00ff00ff00ff"}}], "moves": [{"start": "2019-05-07T06:40:00Z", "end": "2019-05-07T07:05:00Z", "mode": "train", "distance_m": 10400, "points": 9, "why": "derived from 9 points", "sources": ["google.records"], "recorded_by": {"source": "google.records", "device": "00ff00ff00ff00ff"}}]}], "generation": 7}
       required: [diary, generation]
       properties:
         diary:
@@ -2707,14 +2717,14 @@ components:
               date: {type: string, format: date}
               start: {type: string, format: date-time}
               end: {type: string, format: date-time}
-              zone: {type: string, description: The time zone in which the day began.}
+              zone: {type: string, description: The time zone at the start of the day.}
               stays: {type: array, items: {$ref: '#/components/schemas/Stay'}}
               moves: {type: array, items: {$ref: '#/components/schemas/Move'}}
               gaps:
                 type: array
-                description: "Times of more than 15 minutes that no stay or move covers. Today's last gap runs to the end of the day."
+                description: Periods of more than 15 minutes without a stay or move. Today's last gap extends to the end of the day.
                 items: {type: object, required: [start, end], properties: {start: {type: string, format: date-time}, end: {type: string, format: date-time}}}
-              distance_m: {type: integer, description: Metres travelled on this day. A move across midnight is shared between its days by time.}
+              distance_m: {type: integer, description: Metres travelled on this day. A move across midnight is split between its days in proportion to time.}
         next: {$ref: '#/components/schemas/Next'}
         generation: {$ref: '#/components/schemas/WorkedOut'}
     Unassigned:
@@ -2732,8 +2742,8 @@ components:
               date: {type: string, format: date}
               start: {type: string, format: date-time}
               end: {type: string, format: date-time}
-              zone: {type: string, description: The time zone of its first point.}
-              points: {type: integer, description: Without those of other people's devices.}
+              zone: {type: string, description: The time zone of the day's first point.}
+              points: {type: integer, description: Excludes points from other people's devices.}
         next: {$ref: '#/components/schemas/Next'}
         generation: {$ref: '#/components/schemas/WorkedOut'}
     Nights:
@@ -2770,7 +2780,7 @@ components:
             properties:
               start: {type: string, format: date-time}
               end: {type: string, format: date-time}
-              first_day: {type: string, format: date, description: Where the person was.}
+              first_day: {type: string, format: date, description: Local date at your location.}
               last_day: {type: string, format: date}
               nights: {type: integer}
               towns: {type: array, items: {type: object, required: [town, country, country_code, nights], properties: {town: {type: string}, country: {type: string}, country_code: {type: string}, nights: {type: integer}}}}
@@ -2780,7 +2790,7 @@ components:
       type: integer
       minimum: 0
       maximum: 9
-      description: One of ten hues. A town keeps its hue for ever, so that it looks the same everywhere.
+      description: One of ten hues. A town's hue never changes, so it has the same colour in every view.
     BestDay:
       type: object
       required: [kind, date, town, value]
@@ -2788,7 +2798,7 @@ components:
         kind:
           type: string
           enum: [farthest, walked, new_places]
-          description: 'Metres from home, metres on foot, or places where the person had never been.'
+          description: 'The measure: metres from home, metres on foot, or newly visited places.'
         date: {type: string, format: date}
         town: {type: string}
         value: {type: integer}
@@ -2805,35 +2815,37 @@ components:
       properties:
         life:
           type: [object, 'null']
-          description: Null until the days have been worked out.
+          description: Null until the timeline has been built.
           required: [first, days, towns, nights, km, homes, trips, countries, years]
           properties:
             first: {type: string, format: date, description: The first day.}
-            days: {type: integer, description: Days from the first to the last.}
+            days: {type: integer, description: Number of days from the first to the last.}
             towns:
               type: array
-              description: Towns in which the person slept.
+              description: Towns where you spent a night.
               items: {type: object, required: [name, country, hue, lon, lat], properties: {name: {type: string}, country: {type: string, description: ISO 3166-1 alpha-2}, hue: {$ref: '#/components/schemas/Hue'}, lon: {type: number}, lat: {type: number}}}
             nights:
               type: array
-              description: 'Where the person slept after each day: number of the town, or -1 if nobody knows, and for how many days that holds.'
+              description: 'Where you slept after each day, run-length encoded: the town''s index (-1 if unknown) and the number of days.'
               items: {$ref: '#/components/schemas/Pair'}
             last_seen:
               type: array
-              description: 'Days after which no night is known, so that `nights` has the town where the person was last seen: number of the first day, and how many follow each other.'
+              description: |
+                Ranges of days whose night is unknown, for which `nights` has the town where you were last seen: the
+                index of the first day and the number of days.
               items: {$ref: '#/components/schemas/Pair'}
             km: {type: array, description: Kilometres travelled on each day., items: {type: number}}
             homes:
               type: array
-              items: {type: object, required: [from, to, town], properties: {from: {type: string, format: date}, to: {type: string, format: date}, town: {type: integer}, place: {type: string, description: Its id in /api/places.}}}
+              items: {type: object, required: [from, to, town], properties: {from: {type: string, format: date}, to: {type: string, format: date}, town: {type: integer}, place: {type: string, description: The ID from `/api/places`.}}}
             trips:
               type: array
-              items: {type: object, required: [from, to, nights, stops], properties: {from: {type: string, format: date}, to: {type: string, format: date}, nights: {type: integer}, stops: {type: array, description: Town and nights., items: {$ref: '#/components/schemas/Pair'}}}}
+              items: {type: object, required: [from, to, nights, stops], properties: {from: {type: string, format: date}, to: {type: string, format: date}, nights: {type: integer}, stops: {type: array, description: Town and number of nights., items: {$ref: '#/components/schemas/Pair'}}}}
             countries:
               type: array
-              description: 'For each country its days: number of the first day, and how many follow each other.'
+              description: 'For each country, its ranges of days: the index of the first day and the number of days.'
               items: {type: object, required: [code, days], properties: {code: {type: string}, days: {type: array, items: {$ref: '#/components/schemas/Pair'}}}}
-            years: {type: array, description: As in /api/years., items: {type: object}}
+            years: {type: array, description: As in `/api/years`., items: {type: object}}
             bounds: {type: array, description: 'West, south, east and north of all stays and moves.', items: {type: number}}
     Years:
       type: object
@@ -2848,9 +2860,9 @@ components:
             required: [year, days, distance_m, minutes, nights_away, trips, countries, towns, places]
             properties:
               year: {type: integer}
-              days: {type: integer, description: Days on which something is known.}
-              distance_m: {type: object, description: By mode., additionalProperties: {type: integer}}
-              minutes: {type: object, description: By mode., additionalProperties: {type: integer}}
+              days: {type: integer, description: Number of days with data.}
+              distance_m: {type: object, description: Metres by travel mode., additionalProperties: {type: integer}}
+              minutes: {type: object, description: Metres by travel mode., additionalProperties: {type: integer}}
               nights_away: {type: integer}
               trips: {type: integer}
               countries: {type: array, items: {type: string}}
@@ -2865,7 +2877,7 @@ components:
       properties:
         id: {type: string}
         name: {type: string}
-        named: {type: boolean, description: Whether a source or the person names it.}
+        named: {type: boolean, description: Whether the name comes from you or from a source.}
         address: {type: string}
         lon: {type: number}
         lat: {type: number}
@@ -2885,7 +2897,7 @@ components:
       properties:
         place: {$ref: '#/components/schemas/Place'}
         zone: {type: string, description: Time zone of the place.}
-        visits: {type: array, description: 'Start and end of each visit, in seconds since 1970.', items: {$ref: '#/components/schemas/Pair'}}
+        visits: {type: array, description: 'Start and end of each visit, in Unix seconds.', items: {$ref: '#/components/schemas/Pair'}}
     Unnamed:
       type: object
       examples:
@@ -2907,7 +2919,7 @@ components:
     Statements:
       type: object
       examples:
-        - {"statements": [{"id": "92db5ab5-4ea0-2043-a91b-fc9239feae8e", "kind": "stay", "start": "2023-08-27T20:48:56Z", "end": "2023-08-27T22:04:26Z", "source": "google.timeline.ios", "shown": true, "rule": "same-stay", "why": "If points or another source tell of the same stay too, it is one stay."}], "generation": 7}
+        - {"statements": [{"id": "92db5ab5-4ea0-2043-a91b-fc9239feae8e", "kind": "stay", "start": "2023-08-27T20:48:56Z", "end": "2023-08-27T22:04:26Z", "source": "google.timeline.ios", "shown": true, "rule": "same-stay", "why": "A stay that is also found in the points or in another source is shown once."}], "generation": 7}
       required: [statements, generation]
       properties:
         statements:
@@ -2924,14 +2936,14 @@ components:
               name: {type: string}
               address: {type: string}
               shown: {type: boolean}
-              rule: {type: string, description: A name from /api/rules.}
+              rule: {type: string, description: A rule name from `/api/rules`.}
               why: {type: string}
         next: {$ref: '#/components/schemas/Next'}
         generation: {$ref: '#/components/schemas/WorkedOut'}
     Rules:
       type: object
       examples:
-        - {"rules": [{"name": "short-stop", "text": "Who stays for less than ten minutes makes a stop on the way."}], "generation": 7}
+        - {"rules": [{"name": "short-stop", "text": "A stay of less than ten minutes counts as a stop during a move."}], "generation": 7}
       required: [rules, generation]
       properties:
         rules:
@@ -2986,7 +2998,7 @@ components:
               text: {type: string}
               place:
                 type: object
-                description: The nearest place within 100 m of lon and lat, if there is one.
+                description: The nearest place within 100 m of `lon` and `lat`, if any.
                 required: [id, name]
                 properties:
                   id: {type: string}
@@ -3007,8 +3019,8 @@ components:
             properties:
               start: {type: string, format: date-time, description: Time of the first point.}
               end: {type: string, format: date-time, description: 'Time of the last point, inclusive.'}
-              lon: {type: number, description: Of the first point.}
-              lat: {type: number, description: Of the first point.}
+              lon: {type: number, description: Coordinate of the first point.}
+              lat: {type: number, description: Coordinate of the first point.}
               points: {type: integer}
               reason: {type: string, description: '`jump`, `stale` or `excluded`. Later versions may add reasons.'}
               text: {type: string, description: The reason in one English sentence.}
@@ -3017,8 +3029,8 @@ components:
     CorrectionPosition:
       type: object
       description: |
-        `from` and `to` of `add-move` default to the stay or move next to it, at most 24 hours away. `place` of
-        `retime-stay` is optional, and keeps the stay if it is no longer detected.
+        For `add-move`, `from` and `to` default to the adjacent stay or move, if it is at most 24 hours away. For
+        `retime-stay`, the optional `place` keeps the stay even if it is no longer detected.
       examples:
         - {"lon": 12.4921, "lat": 55.6867}
       required: [lon, lat]
@@ -3028,16 +3040,28 @@ components:
     Correction:
       type: object
       description: |
-        A stay or move is named by a moment in it. `name-place` needs lon, lat and name; `move-stay` at, lon and lat;
-        `retime-stay` at, start and end; `merge-stays` first and last; `split-stay` and `hide-stay` at;
-        `confirm-stay` start, end, lon and lat; `carry-device` start, end, source and device; `set-mode` at and mode;
-        `prefer-payload` source and payload, and at if it is only about the fix of that moment.
-        `add-move` needs start, end and mode; from, to and metres are optional, and an impossible move is refused with a
-        code such as `move-too-fast`. `exclude-points` needs points. `disable-mode` needs a mode other than walk. `set-note` needs
-        text and a subject: `day` with date, `place` with lon and lat, or `trip` with first_day and last_day.
-        `delete` needs start and end, and must be sent alone. It permanently deletes all records of where you were
-        then; photos and other items stay without their position. `originals` decides about uploaded files. Later
-        imports leave the positions out. Undoing it only lets later imports bring them again.
+        A stay or move is identified by any moment within it. Required fields by kind:
+
+        - `name-place`: `lon`, `lat`, `name`.
+        - `move-stay`: `at`, `lon`, `lat`.
+        - `retime-stay`: `at`, `start`, `end`.
+        - `merge-stays`: `first`, `last`.
+        - `split-stay`, `hide-stay`: `at`.
+        - `confirm-stay`: `start`, `end`, `lon`, `lat`.
+        - `carry-device`: `start`, `end`, `source`, `device`.
+        - `set-mode`: `at`, `mode`.
+        - `prefer-payload`: `source`, `payload`. Add `at` to apply it only to the point at that moment.
+        - `add-move`: `start`, `end`, `mode`. `from`, `to` and `metres` are optional. An impossible move is refused with
+          a code such as `move-too-fast`.
+        - `exclude-points`: `points`.
+        - `disable-mode`: a `mode` other than `walk`.
+        - `set-note`: `text` and a `subject`, which is `day` with `date`, `place` with `lon` and `lat`, or `trip` with
+          `first_day` and `last_day`.
+        - `delete`: `start`, `end`.
+
+        `delete` must be sent on its own. It permanently deletes all location records in the period. Photos and other
+        items are kept without their location. `originals` controls what happens to uploaded files. Later imports skip
+        the deleted points. Undoing a deletion does not restore them; it only allows later imports to add them again.
       examples:
         - {"kind": "name-place", "lon": 12.4921, "lat": 55.6867, "name": "Grandma"}
         - {"kind": "set-mode", "at": "2019-05-07T06:50:00Z", "mode": "bus"}
@@ -3054,14 +3078,14 @@ components:
         end: {type: string, format: date-time}
         first: {type: string, format: date-time, description: A moment in the first stay.}
         last: {type: string, format: date-time, description: A moment in the last stay.}
-        source: {type: string, description: As /api/carried names it.}
-        device: {type: string, description: As /api/carried names it.}
+        source: {type: string, description: As in `/api/carried`.}
+        device: {type: string, description: As in `/api/carried`.}
         mode: {type: string, enum: [walk, run, cycle, car, bus, train, ferry, plane]}
         within:
           type: object
           description: |
-            Optional for `set-mode`, `hide-stay`, `move-stay` and `retime-stay`: the time that the entry lies within. It
-            keeps the correction on that time if the entry is later split or joined with a neighbour.
+            Optional for `set-mode`, `hide-stay`, `move-stay` and `retime-stay`: the period that contains the stay or
+            move. It keeps the correction on that period if the stay or move is later split or merged.
           required: [start, end]
           properties:
             start: {type: string, format: date-time}
@@ -3070,14 +3094,14 @@ components:
           type: integer
           minimum: 100
           maximum: 1000
-          description: Optional for `name-place`, in metres. Beyond 100 it only names a place that you have not named.
+          description: Optional for `name-place`, in metres. Beyond 100 m, it only applies to a place that you have not named.
         place: {$ref: '#/components/schemas/CorrectionPosition'}
         from: {$ref: '#/components/schemas/CorrectionPosition'}
         to: {$ref: '#/components/schemas/CorrectionPosition'}
-        metres: {type: number, minimum: 1, maximum: 80000000, description: Of an added move. Default is the straight line.}
+        metres: {type: number, minimum: 1, maximum: 80000000, description: 'Distance of an added move. Default: the straight-line distance.'}
         points:
           type: array
-          description: As /api/points lists them. They match points in the same second and within about a metre.
+          description: Points as listed by `/api/points`. They match stored points in the same second and within about a metre.
           minItems: 1
           maxItems: 10000
           items:
@@ -3091,23 +3115,23 @@ components:
         date: {type: string, format: date}
         first_day: {type: string, format: date}
         last_day: {type: string, format: date}
-        text: {type: string, maxLength: 10000, description: Replaces the note on the same subject. An empty text deletes it.}
+        text: {type: string, maxLength: 10000, description: Replaces the note on the same subject. An empty string deletes it.}
         payload:
           type: string
-          description: Which one is shown when a source states the same fix in several ways.
+          description: Which version to show when a source reports the same point with different details.
           enum: [most-complete, most-accurate, newest-export]
         originals: {$ref: '#/components/schemas/OriginalsPolicy'}
-        zone: {type: string, description: 'Of a deletion: the time zone to name in the result. Default: where you were.'}
+        zone: {type: string, description: 'For a deletion, the time zone to use in the result. Default: the zone you were in.'}
     OriginalsPolicy:
       type: string
       description: |
-        What happens to uploaded files that contain deleted positions. `auto` removes those with only location data and
-        keeps the others, `keep` keeps all, `drop` removes all. Files without such positions are never touched.
+        What happens to uploaded files that contain deleted points. `auto` removes those with only location data and
+        keeps the others, `keep` keeps all, and `drop` removes all. Files without such points are never affected.
       enum: [auto, keep, drop]
       default: auto
     Deletion:
       type: object
-      description: What a deletion did, or would do.
+      description: The result or preview of a deletion.
       examples:
         - {"observations": 60, "originals": [], "start": "2019-10-12T09:00:00Z", "end": "2019-10-12T10:00:00Z", "zone": "Asia/Tokyo", "removed": {"fix": 60}, "redacted": {"media": 1}, "files": [{"name": "takeout.zip", "bytes": 912345, "contents": {"mail": 40, "photos": 20, "places": 7200}, "locationOnly": false, "action": "keep"}]}
       required: [observations, originals, start, end, zone, removed, redacted, files]
@@ -3118,10 +3142,10 @@ components:
         end: {type: string, format: date-time}
         zone: {type: [string, 'null']}
         removed: {type: object, description: Distinct deleted records by kind., additionalProperties: {type: integer}}
-        redacted: {type: object, description: Records that only lose their position., additionalProperties: {type: integer}}
+        redacted: {type: object, description: Records that only lose their location., additionalProperties: {type: integer}}
         files:
           type: array
-          description: The imported files that contain positions of the period.
+          description: The imported files that contain points in the period.
           items:
             type: object
             required: [name, bytes, contents, locationOnly, action]
@@ -3130,15 +3154,15 @@ components:
               bytes: {type: integer}
               contents:
                 type: object
-                description: Records by kind of data; `unread` counts files in it that were not read completely.
+                description: Record counts by kind of data. `unread` counts contained files that were not read completely.
                 additionalProperties: {type: integer}
               locationOnly: {type: boolean}
               action:
                 type: string
                 description: |
-                  Only `remove` removes the file; with every other action it still contains the positions.
-                  `keep-folder`: some files of an uploaded folder do, and it is not known which. `external`: the file
-                  is on your own disk.
+                  Only `remove` removes the file. With any other action, it still contains the points. `keep-folder`:
+                  some files of an uploaded folder contain them, but it is not known which. `external`: the file is on
+                  your own disk.
                 enum: [remove, keep, keep-folder, external]
     Corrections:
       type: object
@@ -3211,7 +3235,7 @@ components:
       properties:
         kind: {type: string}
         unit: {type: string}
-        columns: {type: array, items: {type: string}, description: 'Time in milliseconds since 1970; then number, sum, least and greatest value, or value and length of the interval in seconds.'}
+        columns: {type: array, items: {type: string}, description: 'Time in Unix milliseconds, followed by count, sum, minimum and maximum, or by the value and the length of its interval in seconds.'}
         sources:
           type: array
           items:
@@ -3222,7 +3246,9 @@ components:
               rows: {type: array, items: {type: array, items: {type: number}}}
         all:
           type: array
-          description: 'For steps, distance, floors and energy: the rows of all sources together. What a phone and a watch counted at the same time counts once.'
+          description: |
+            For steps, distance, floors and energy: the combined rows of all sources. Values that a phone and a watch
+            recorded at the same time count once.
           items: {type: array, items: {type: number}}
     HandedIn:
       type: object
@@ -3238,13 +3264,13 @@ components:
             properties:
               id: {type: string, format: uuid, description: From `POST /api/uploads`.}
               sha256: {type: string}
-              name: {type: string, description: File name as the person knows it. An upload with an id has one already.}
+              name: {type: string, description: 'The original file name. Not needed with `id`, because that upload already has one.'}
               bytes: {type: integer, description: 'Size, to distinguish an unfinished upload from a damaged one.'}
         keep:
           type: boolean
           description: |
-            Whether the lake keeps the uploaded files, so that a later version can read them again. Without it, the
-            setting `lake.originals.keep` decides.
+            Whether to keep the uploaded files so that a later version can re-read them. Default: the
+            `lake.originals.keep` setting.
         paths:
           type: array
           minItems: 1
@@ -3253,8 +3279,8 @@ components:
         without:
           type: array
           description: |
-            What the import leaves out. The ledger counts it as `left-out-by-you`. Importing the same file again without
-            this wish reads it.
+            Kinds of data to skip. The import report counts them as `left-out-by-you`. To add them later, import the
+            same file again without this field.
           items: {$ref: '#/components/schemas/DataKind'}
         zone: {$ref: '#/components/schemas/ReadZone'}
         dateOrder: {$ref: '#/components/schemas/ReadDateOrder'}
@@ -3262,8 +3288,8 @@ components:
     ReadZone:
       type: string
       description: |
-        Time zone of times that have none, such as `Europe/Berlin` or `+02:00`. A file keeps its read options until
-        they are changed or reset with `auto`. An invalid value is `option-invalid` (400).
+        Time zone for timestamps without one, such as `Europe/Berlin` or `+02:00`. A file keeps its read options until
+        they are changed, or reset with `auto`. An invalid value fails with `option-invalid` (400).
     ReadDateOrder:
       type: string
       description: 'Order of the fields in dates such as 03/04/21: `dmy`, `mdy`, `ymd` or `auto`.'
@@ -3274,7 +3300,7 @@ components:
       type: object
       required: [name, size]
       properties:
-        name: {type: string, description: File name as the person knows it.}
+        name: {type: string, description: The original file name.}
         size: {type: integer, minimum: 0, description: Size of the whole file in bytes.}
       examples:
         - {name: takeout-001.zip, size: 2147483648}
@@ -3308,11 +3334,11 @@ components:
         schema:
           type: string
           enum: [protomaps, openmaptiles, unknown]
-          description: How the layers are named. With `unknown` there is a `problem`, otherwise all the rest.
-        problem: {type: string, description: Why the file cannot be shown, and what to do.}
+          description: The layer schema. If it is `unknown`, `problem` is set; otherwise all other fields are.
+        problem: {type: string, description: 'Why the file cannot be shown, and what to do.'}
         bounds:
           type: array
-          description: West, south, east and north in degrees.
+          description: West, south, east and north, in degrees.
           minItems: 4
           maxItems: 4
           items: {type: number}
@@ -3323,7 +3349,7 @@ components:
       type: object
       required: [upload]
       properties:
-        upload: {type: string, format: uuid, description: From `POST /api/uploads`; all bytes must have arrived.}
+        upload: {type: string, format: uuid, description: An ID from `POST /api/uploads`. The upload must be complete.}
     SetTileServer:
       type: object
       required: [url]
@@ -3331,20 +3357,20 @@ components:
         url:
           type: string
           description: |
-            Address of a tile with `{z}`, `{x}` and `{y}`. It ends with .mvt or .pbf for vector tiles, or with .png, .jpg or
-            .webp. A machine of the lake's own network must be given by its number.
-        attribution: {type: string, description: What must be shown with the map.}
+            Tile URL template with `{z}`, `{x}` and `{y}`. It ends with .mvt or .pbf for vector tiles, or with .png,
+            .jpg or .webp. A host on the server's own network must be given by IP address.
+        attribution: {type: string, description: Text that must be shown with the map.}
       examples:
         - {url: 'https://tiles.example.org/{z}/{x}/{y}.mvt?key=abc', attribution: © OpenStreetMap contributors}
     TileServer:
       type: object
       required: [host, kind, tiles, attribution]
       properties:
-        host: {type: string, description: The server that sees where people look.}
+        host: {type: string, description: 'The host, which can see the tiles that are viewed.'}
         kind: {type: string, enum: [vector, raster]}
-        tiles: {type: string, description: Address of its tiles in the lake.}
+        tiles: {type: string, description: URL template of the proxied tiles.}
         attribution: {type: string, description: Plain text that must be shown with the map.}
-        url: {type: string, description: 'The address as it was set, only for the owner: it may hold a secret key.'}
+        url: {type: string, description: 'The configured URL. Owner only, because it may contain an API key.'}
     Started:
       type: object
       required: [id]
@@ -3364,12 +3390,12 @@ components:
               without: {type: array, items: {$ref: '#/components/schemas/DataKind'}}
               files:
                 type: array
-                description: What happened to the latest files that appeared, the last first.
+                description: The status of the most recent new files, newest first.
                 items:
                   type: object
                   required: [path, state, at]
                   properties:
-                    path: {type: string, description: Within the folder.}
+                    path: {type: string, description: Path relative to the folder.}
                     state: {type: string, enum: [growing, incomplete, in_cloud, not_read, imported]}
                     at: {type: string, format: date-time}
     DeviceProfile:
@@ -3379,16 +3405,16 @@ components:
         app:
           type: string
           enum: [owntracks, overland, gpslogger, traccar-client, osmand, traccar-server, home-assistant, phonetrack, ulogger, colota, dawarich, api, webhook, other]
-        own: {type: boolean, description: Whether it tells where the person is. A new device does.}
-        forwards: {type: boolean, description: Whether each sender that its messages name becomes a device. A new Traccar server does.}
-        friends: {type: boolean, description: Whether it sees and is seen by the other devices that allow the same.}
-        speedUnit: {type: [string, 'null'], enum: [m/s, km/h, mph, kn, null], description: Null for the usual one of the app.}
-        secret: {type: [string, 'null'], writeOnly: true, description: With which the app encrypts. Null removes it.}
+        own: {type: boolean, description: Whether the device's points count towards your timeline. True for a new device.}
+        forwards: {type: boolean, description: Whether each sender in its messages becomes a separate device. True for a new Traccar server.}
+        friends: {type: boolean, description: Whether it shares locations with the other devices that have this enabled.}
+        speedUnit: {type: [string, 'null'], enum: [m/s, km/h, mph, kn, null], description: Null for the app's default unit.}
+        secret: {type: [string, 'null'], writeOnly: true, description: The app's encryption secret. Null removes it.}
         mapping: {type: [object, 'null'], additionalProperties: {type: string}, description: A JSON Pointer for each field of a webhook.}
     NewKey:
       type: object
       properties:
-        key: {type: string, pattern: '^[A-Za-z0-9_-]{16,128}$', description: A key that the app has already. Without it the lake makes one.}
+        key: {type: string, pattern: '^[A-Za-z0-9_-]{16,128}$', description: 'A key that the app already has. If omitted, one is generated.'}
         expires: {type: [string, 'null'], format: date-time}
     NewDevice:
       allOf:
@@ -3402,16 +3428,16 @@ components:
         - {$ref: '#/components/schemas/DeviceProfile'}
       required: [id, name, app, feed, own, forwards, friends, encrypted, created, keyState, lastMessage, silent, counts]
       properties:
-        id: {type: string, description: Made from its first name; never changes.}
+        id: {type: string, description: Derived from the device's initial name. Never changes.}
         feed: {type: string}
-        gateway: {type: [string, 'null'], description: The device through which it sends.}
+        gateway: {type: [string, 'null'], description: The device that it sends through.}
         encrypted: {type: boolean, description: Whether it has a secret.}
         created: {type: string, format: date-time}
         keyState: {type: string, enum: [valid, expired, none]}
         expires: {type: [string, 'null'], format: date-time}
         lastMessage: {type: [string, 'null'], format: date-time}
-        usualSilenceSeconds: {type: [integer, 'null'], description: The median of the longest silences of its last days.}
-        silent: {type: boolean, description: 'No message for twice as long as usual: an hour at least, two days at most.'}
+        usualSilenceSeconds: {type: [integer, 'null'], description: Median of the longest daily gap between messages over recent days.}
+        silent: {type: boolean, description: 'True if there has been no message for twice the usual gap (at least an hour, at most two days).'}
         position:
           type: [object, 'null']
           required: [time, lon, lat, town, countryCode]
@@ -3441,7 +3467,7 @@ components:
       required: [url, reach]
       properties:
         url: {type: string}
-        reach: {type: string, enum: [configured, network, machine], description: 'It is `lake.url`, works in this network, or works for no phone.'}
+        reach: {type: string, enum: [configured, network, machine], description: 'Whether the address is `lake.url`, works only on the local network, or cannot be reached by a phone.'}
     DeviceWithKey:
       type: object
       required: [device, key, setup]
@@ -3460,31 +3486,31 @@ components:
       required: [via, values]
       properties:
         via: {type: string, enum: [http, mqtt]}
-        values: {type: object, additionalProperties: {type: string}, description: What to type into the app.}
+        values: {type: object, additionalProperties: {type: string}, description: Values to enter in the app.}
         code:
           type: object
           required: [scan, text, rows]
           properties:
             scan: {type: string, enum: [camera, app, copy], description: 'A link that opens the app, a code for the scanner in the app, or text to paste.'}
             text: {type: string}
-            rows: {type: array, items: {type: string}, description: The text as a QR code; 1 is dark.}
+            rows: {type: array, items: {type: string}, description: 'The text as a QR code, where 1 is a dark module.'}
     JournalCounts:
       type: object
-      description: Observations. `read` is the sum of the others. A position with the charge of the battery is two.
+      description: Record counts. `read` is the sum of the others. A point with a battery level counts as two records.
       required: [read, stored, duplicate, superseded, rejected]
       additionalProperties: {type: integer}
     Journals:
       type: object
       required: [journals, more]
       properties:
-        more: {type: boolean, description: Whether there are earlier ones; ask with the last day as `before`.}
+        more: {type: boolean, description: 'Whether there are earlier logs. To get them, pass the last day as `before`.'}
         journals:
           type: array
           items:
             type: object
             required: [day, first, last, messages, counts, rejects]
             properties:
-              day: {type: string, format: date, description: 'On which it was received, in the time zone of the lake.'}
+              day: {type: string, format: date, description: 'The day the data was received, in the server''s time zone.'}
               first: {type: string, format: date-time}
               last: {type: string, format: date-time}
               messages: {type: integer}
@@ -3504,7 +3530,7 @@ components:
             required: [received, index, reason, field, fragment]
             properties:
               received: {type: string, format: date-time}
-              index: {type: integer, description: 'Its place in its message, from 0.'}
+              index: {type: integer, description: Zero-based index of the record in its message.}
               reason: {type: string}
               field: {type: string}
               fragment: {type: string}
@@ -3512,28 +3538,28 @@ components:
       type: object
       required: [removed]
       properties:
-        removed: {type: integer, description: Number of observations that are gone.}
+        removed: {type: integer, description: Number of deleted records.}
     Recovered:
       type: object
       required: [recovered]
       properties:
-        recovered: {type: integer, description: Number of messages that are understood better now.}
+        recovered: {type: integer, description: Number of messages that now yield more data.}
     DataKind:
       type: string
-      description: A kind of data as people call it; `GET /api/kinds` says what belongs to it.
+      description: A kind of data. `GET /api/kinds` lists what each includes.
       enum: [places, health, photos, mail, calendar, appointments, contacts, web, documents, devices]
     KindsRemoved:
       type: object
       required: [removed, imports]
       properties:
-        removed: {type: integer, description: Number of removed observations.}
-        imports: {type: array, items: {type: string, format: uuid}, description: The imports that had brought such data.}
+        removed: {type: integer, description: Number of removed records.}
+        imports: {type: array, items: {type: string, format: uuid}, description: The imports that contained such data.}
     Undone:
       type: object
       required: [id, removed]
       properties:
         id: {type: string, format: uuid}
-        removed: {type: integer, description: Number of removed observations.}
+        removed: {type: integer, description: Number of removed records.}
     ImportStatus:
       type: string
       enum: [queued, running, waiting, paused, done, failed, cancelled, undone, replaced]
@@ -3545,28 +3571,28 @@ components:
         archives:
           type: array
           description: |
-            Archives of Google Takeout that come in several files, newest first. The files belong together by their names.
-            Nobody but Google knows how many there are.
+            Multi-part Google Takeout archives, newest first. Parts are grouped by file name. The total number of parts
+            is only known to Google.
           items:
             type: object
             required: [name, created, parts, missing, imports]
             properties:
-              name: {type: string, description: What the names of all parts begin with.}
-              created: {type: string, format: date-time, description: When Google made it.}
-              parts: {type: array, items: {type: integer}, description: Numbers of the parts that imports have brought.}
-              missing: {type: array, items: {type: integer}, description: Numbers between them that are not here.}
-              imports: {type: array, items: {type: string, format: uuid}, description: The imports that have brought them.}
+              name: {type: string, description: The common prefix of the part names.}
+              created: {type: string, format: date-time, description: When Google created the archive.}
+              parts: {type: array, items: {type: integer}, description: Numbers of the imported parts.}
+              missing: {type: array, items: {type: integer}, description: Numbers of the parts that are missing between them.}
+              imports: {type: array, items: {type: string, format: uuid}, description: The imports that contain the parts.}
         originals:
           type: object
-          description: The uploaded files that the lake keeps for all imports. A file that several imports share counts once.
+          description: The uploaded files kept for all imports. A file shared by several imports counts once.
           required: [files, bytes, keep]
           properties:
             files: {type: integer}
             bytes: {type: integer}
-            keep: {type: boolean, description: Whether uploaded files are kept unless an import says otherwise.}
+            keep: {type: boolean, description: Whether uploaded files are kept by default.}
     Ledger:
       type: object
-      description: For the whole and for every file read = stored + duplicate + superseded + rejected.
+      description: An import report. In total and for each file, read = stored + duplicate + superseded + rejected.
       required: [id, status, sample, started, finished, seconds, message, replaces, without, originals, read, stored, duplicate, superseded, rejected, files]
       properties:
         id: {type: string, format: uuid}
@@ -3576,14 +3602,14 @@ components:
         finished: {type: [string, 'null'], format: date-time}
         seconds: {type: number}
         message: {type: [string, 'null']}
-        replaces: {type: [string, 'null'], format: uuid, description: The earlier import whose files it has read again.}
+        replaces: {type: [string, 'null'], format: uuid, description: The earlier import whose files this one re-read.}
         without:
           type: array
-          description: What it leaves out, or what was removed from it since.
+          description: Kinds of data that were skipped, or removed later.
           items: {$ref: '#/components/schemas/DataKind'}
         originals:
           type: object
-          description: The uploaded files that the lake keeps, to read them again.
+          description: The uploaded files kept for re-reading.
           required: [files, bytes]
           properties:
             files: {type: integer}
@@ -3614,15 +3640,15 @@ components:
             properties:
               reason: {type: string}
               count: {type: integer}
-        elements: {type: object, description: 'The source''s own elements by its own names.', additionalProperties: {type: integer}}
-        observations: {type: object, description: Number of observations by kind., additionalProperties: {type: integer}}
+        elements: {type: object, description: 'Counts of the source''s own elements, under the names that it uses.', additionalProperties: {type: integer}}
+        observations: {type: object, description: Record counts by kind., additionalProperties: {type: integer}}
         partial: {type: boolean}
-        message: {type: [string, 'null'], description: 'Why the file failed or is partial, and what its reader assumed.'}
+        message: {type: [string, 'null'], description: 'Why the file failed or was only partly read, and any assumptions made.'}
         bytes: {type: integer}
-        repeatedFixes: {type: integer, description: 'Fixes with the same time, position and device as the one before. They count as one point.'}
+        repeatedFixes: {type: integer, description: 'Number of points with the same time, location and device as the previous one. They are stored as one point.'}
         masked:
           type: [integer, 'null']
-          description: Number of secrets that were masked; null if they were not counted.
+          description: Number of masked secrets, or null if they were not counted.
         options:
           type: object
           description: The read options that apply to this format (`zone`, `dateOrder`, `encoding`), each with its value or `auto`.
@@ -3630,10 +3656,10 @@ components:
         readAgain:
           type: [string, 'null']
           format: uuid
-          description: The import that has read this file again since. The numbers here are those of the earlier reading.
+          description: The import that has since re-read this file. The counts here are those of the earlier result.
         fewer:
           type: array
-          description: Set when a newer reader found less, so that the earlier reading stays until somebody accepts that.
+          description: Set if a newer reader found fewer records. The earlier result is kept until the new one is accepted.
           items:
             type: object
             required: [kind, before, after]
@@ -3645,7 +3671,7 @@ components:
       type: object
       required: [files, imports]
       properties:
-        files: {type: integer, description: Number of files that can be read better.}
+        files: {type: integer, description: Number of files that may yield more data.}
         imports:
           type: array
           items:
@@ -3654,8 +3680,8 @@ components:
             properties:
               id: {type: string, format: uuid}
               paths: {type: array, items: {type: string}}
-              available: {type: boolean, description: Whether all of its originals are where they were.}
-              missing: {type: array, items: {type: string}, description: Names of the originals that are not.}
+              available: {type: boolean, description: Whether all original files are still available.}
+              missing: {type: array, items: {type: string}, description: Names of the missing original files.}
     Rejects:
       type: object
       required: [rejects, total]
@@ -3669,20 +3695,20 @@ components:
               path: {type: string}
               reason: {type: string}
               field: {type: string}
-              position: {type: integer, description: Byte offset in the unpacked file.}
-              fragment: {type: string, description: Beginning of the record.}
+              position: {type: integer, description: Byte offset in the uncompressed file.}
+              fragment: {type: string, description: The start of the record.}
         total: {type: integer}
     Cache:
       type: object
-      description: Status of the cache; counts are since the start.
+      description: Cache status. Counts are since startup.
       required: [verdict, since, notices, node, policies, regions, warmer]
       properties:
-        verdict: {type: string, description: One sentence.}
+        verdict: {type: string, description: A short human-readable summary.}
         since: {type: string, format: date-time}
-        notices: {type: array, description: Sentences about invalid settings that were ignored., items: {type: string}}
+        notices: {type: array, description: Messages about invalid settings that were ignored., items: {type: string}}
         node:
           type: object
-          description: This process among those that share the database.
+          description: This process, out of those that share the database.
           required: [id, hints, caughtUpMillisAgo, redis]
           properties:
             id: {type: string}
@@ -3717,23 +3743,23 @@ components:
         invalidated, tooLarge, unread, failed, history, shadows, advice]
       properties:
         name: {type: string}
-        policy: {type: string, description: Decides which answers are removed when the region is full.}
+        policy: {type: string, description: The eviction policy.}
         level: {type: string, enum: [local, bounded, strict]}
-        bytes: {type: integer, description: Bytes kept in memory.}
+        bytes: {type: integer, description: Bytes in memory.}
         boundBytes: {type: integer}
-        stagedBytes: {type: integer, description: Bytes of prefetched answers that nobody has read yet.}
+        stagedBytes: {type: integer, description: Bytes of prefetched results that have not been read yet.}
         answers: {type: integer}
         ttlSeconds: {type: [integer, 'null']}
-        redis: {type: boolean, description: Whether answers are kept in Redis as well.}
-        warming: {type: boolean, description: Whether answers are prefetched.}
+        redis: {type: boolean, description: Whether results are also stored in Redis.}
+        warming: {type: boolean, description: Whether results are prefetched.}
         hits:
           type: object
-          description: Requests answered without the database.
+          description: Requests served without the database.
           required: [heap, redis, warmed]
           properties:
             heap: {type: integer}
             redis: {type: integer}
-            warmed: {type: integer, description: First reads of prefetched answers.}
+            warmed: {type: integer, description: First reads of prefetched results.}
         misses: {type: integer}
         hitRatio: {type: [number, 'null']}
         byteHitRatio: {type: [number, 'null']}
@@ -3743,8 +3769,8 @@ components:
         databaseSecondsSaved: {type: number}
         evictions: {type: integer}
         expired: {type: integer}
-        invalidated: {type: integer, description: Removed because a commit changed the answer.}
-        tooLarge: {type: integer, description: Served and not kept.}
+        invalidated: {type: integer, description: Removed because a commit changed the result.}
+        tooLarge: {type: integer, description: Served but too large to cache.}
         unread: {type: integer, description: Prefetched and never read.}
         failed: {type: integer}
         history:
@@ -3759,7 +3785,7 @@ components:
               hitRatio: {type: [number, 'null']}
         shadows:
           type: array
-          description: Hit ratio that every policy would have had, from a sample of keys.
+          description: The hit ratio that each policy would have had, based on a sample of keys.
           items:
             type: object
             required: [policy, hitRatio, byteHitRatio, databaseSecondsSaved]
@@ -3841,10 +3867,10 @@ components:
         totalBytes: {type: integer}
         records: {type: integer}
         recordsPerSecond: {type: number}
-        etaSeconds: {type: number, description: -1 when unknown.}
+        etaSeconds: {type: number, description: -1 if unknown.}
         waitingFor:
           type: [string, 'null']
-          description: What it waits for, such as "the disk is full, about 2.1 GB more are needed".
+          description: What the import is waiting for, such as "the disk is full; about 2.1 GB more is needed".
         stages:
           type: object
           required: [read, validate, transform, enrich, cache, persist, index]
@@ -3886,5 +3912,5 @@ components:
       properties:
         type: {type: string, const: changed}
         generation: {type: integer}
-        from: {type: [string, 'null'], format: date, description: First changed day; null when only features without time changed.}
-        to: {type: [string, 'null'], format: date, description: The day after the last changed one.}
+        from: {type: [string, 'null'], format: date, description: 'The first changed day, or null if only features without a time changed.'}
+        to: {type: [string, 'null'], format: date, description: The day after the last changed day.}
