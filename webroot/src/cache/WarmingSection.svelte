@@ -14,7 +14,7 @@
 </script>
 
 <section aria-labelledby="warmer" data-testid="warmer">
-  <h2 id="warmer">{s.warming}<span class="small dim" data-testid="warmer-status">{warmer.status}</span></h2>
+  <h2 id="warmer">{s.warming}<span class="small dim" data-testid="warmer-status">{s.warmingStatus[warmer.status]}</span></h2>
   <div>
     <div class="head">
       <p lang="en">{warmer.sentence}</p>

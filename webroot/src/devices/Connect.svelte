@@ -1,6 +1,7 @@
 <script lang="ts">
   import X from '@lucide/svelte/icons/x'
   import { untrack } from 'svelte'
+  import { command } from '../api/command'
   import type { App, Issued, LiveDevice } from '../api/devices'
   import { appName, isPhoneApp } from '../logic/live'
   import Rich from '../parts/Rich.svelte'
@@ -65,7 +66,7 @@
       <div><p class="dim num">{s.step(step)}</p>{#key step}<h2 tabindex="-1" {@attach arrive}>{title}</h2>{/key}</div>
       <button class="button plain icon tool" aria-label={w.close} onclick={close}><X size={20} strokeWidth={1.75} /></button>
     </header>
-    {#if devices.address?.reach === 'machine' && step % 2 && app !== 'api'}<Trouble><Rich text={s.onlyHere(!!lake.session?.open)} /></Trouble>{/if}
+    {#if devices.address?.reach === 'machine' && !heard && app !== 'api'}<Trouble><Rich text={s.onlyHere(!!lake.session?.open, command('up'))} /></Trouble>{/if}
     {#if !issued}
       <KeyForm {app} id={again?.id} {onissued} oncancel={close} />
     {:else if showsCode}

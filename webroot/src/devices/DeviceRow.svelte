@@ -6,6 +6,7 @@
   import Server from '@lucide/svelte/icons/server'
   import Smartphone from '@lucide/svelte/icons/smartphone'
   import type { LiveDevice } from '../api/devices'
+  import { percentText } from '../logic/format'
   import { heardText, isPhoneApp, LOW_BATTERY, troubleOf } from '../logic/live'
   import { devices } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'
@@ -35,7 +36,7 @@
     <span class="town num" class:low={d.battery && d.battery.percent <= LOW_BATTERY}>
       {#if d.battery}
         {@const Battery = d.battery.percent > 66 ? BatteryFull : d.battery.percent > 25 ? BatteryMedium : BatteryLow}
-        <Battery size={20} strokeWidth={1.75} aria-hidden="true" /><span class="visually-hidden">{s.battery}</span>{d.battery.percent}&nbsp;%
+        <Battery size={20} strokeWidth={1.75} aria-hidden="true" /><span class="visually-hidden">{s.battery}</span>{percentText(d.battery.percent)}
       {/if}
     </span>
     <ChevronRight size={18} strokeWidth={1.75} color="var(--accent)" aria-hidden="true" />

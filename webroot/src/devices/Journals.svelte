@@ -72,7 +72,7 @@
 {/each}
 {#if found?.more}<p class="line"><button class="link" onclick={() => pages++}>{s.earlier}</button></p>{/if}
 {#if open}
-  <ConfirmDialog bind:open={forgetting} title={s.forgetTitle(device.name, fullDay(dayOf(open)))} confirm={w.live.forget} onconfirm={() => tell(api.forgetDay(id, open).then((r) => w.live.forgotten(r.removed)))}>
+  <ConfirmDialog bind:open={forgetting} title={s.forgetTitle(device.name, fullDay(dayOf(open)))} confirm={s.forget} onconfirm={() => tell(api.forgetDay(id, open).then((r) => w.live.forgotten(r.removed)))}>
     {s.forgetText} {w.live.final}
   </ConfirmDialog>
 {/if}

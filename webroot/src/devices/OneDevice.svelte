@@ -1,6 +1,6 @@
 <script lang="ts">
   import * as api from '../api/devices'
-  import { count, spanText } from '../logic/format'
+  import { count, percentText, spanText } from '../logic/format'
   import { ago, appName, troubleOf, when } from '../logic/live'
   import Choice from '../parts/Choice.svelte'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
@@ -102,7 +102,7 @@
       <table class="facts">
         <tbody>
           <tr><th class="dim">{s.sendsWith}</th><td>{gateway?.name ?? appName(d.app)}</td></tr>
-          {#if d.battery}<tr><th class="dim">{s.battery}</th><td>{d.battery.percent}&nbsp;%</td></tr>{/if}
+          {#if d.battery}<tr><th class="dim">{s.battery}</th><td>{percentText(d.battery.percent)}</td></tr>{/if}
           {#if d.usualSilenceSeconds}<tr><th class="dim">{s.usualSilence}</th><td>{spanText(d.usualSilenceSeconds * 1000)}</td></tr>{/if}
           <tr><th class="dim">{s.kept}</th><td>{count(d.counts.stored)}</td></tr>
         </tbody>

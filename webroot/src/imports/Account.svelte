@@ -56,8 +56,7 @@
 
 <div class="account">
   {#if isNamed}<h3>{importTitle(ledger)}</h3>{/if}
-  {#if ledger.status === 'undone'}<p class="dim">{w.add.nothingLeft}</p>
-  {:else if ledger.read}<BalanceBar balance={ledger} what="{importTitle(ledger)}, {bytes(size)}" />{/if}
+  {#if ledger.read}<BalanceBar balance={ledger} what="{importTitle(ledger)}, {bytes(size)}" />{/if}
   {#if files.length > MANY}
     <details><summary>{w.add.allFiles(files.length)}</summary>{@render fileRows()}</details>
   {:else if files.length}{@render fileRows()}{/if}
@@ -70,7 +69,7 @@
   {#if canUndo(ledger) && parts.length}
     <details data-testid="kinds"><summary>{w.add.kindsOf}</summary><KindRows rows={parts} without={separateKinds(ledger.without)} id={ledger.id} /></details>
   {/if}
-  {#if ledger.status !== 'undone'}{#each earlier as e (e.id)}<p class="dim">{w.add.replaced(dateTime(e.started))}</p>{/each}{/if}
+  {#each earlier as e (e.id)}<p class="dim">{w.add.replaced(dateTime(e.started))}</p>{/each}
   <p class="actions">
     {#if canUndo(ledger)}
       <button class="button" onclick={() => (confirming = true)} disabled={busy} data-testid="undo"><Undo2 size={18} strokeWidth={1.75} aria-hidden="true" />{w.add.takeBack}</button>

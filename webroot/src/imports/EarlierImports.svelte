@@ -16,10 +16,7 @@
   let opened = $state<Record<string, boolean>>({})
   const rows = $derived(importRows(list, imports.archives))
   const isOpen = (row: ImportRow) => opened[row.id] ?? row.imports.some((f) => String(f.ledger.id) === selected)
-  const isUndone = (row: ImportRow) => row.imports.every((f) => f.ledger.status === 'undone')
-  /** What was taken back comes last. */
-  const sorted = $derived(rows.toSorted((a, b) => Number(isUndone(a)) - Number(isUndone(b))))
-  const shown = $derived(all ? sorted : sorted.filter((row, i) => i < SHOWN || isOpen(row)))
+  const shown = $derived(all ? rows : rows.filter((row, i) => i < SHOWN || isOpen(row)))
 
   function stateOf({ archive, imports: [first, ...others], imports: together }: ImportRow): string {
     const status = first && !others.length ? w.add.status[first.ledger.status] : undefined

@@ -36,7 +36,7 @@
         {#each tables as t (t.title)}
           <div>
             <h3>{t.title}</h3>
-            <dl>{#each t.rows as [key, n] (key)}<dt>{t.isOwn ? key : words(key)}</dt><dd class="num">{count(n)}</dd>{/each}</dl>
+            <dl>{#each t.rows as [key, n] (key)}<dt>{t.isOwn ? key : key === 'fix' ? w.fix.points : words(key)}</dt><dd class="num">{count(n)}</dd>{/each}</dl>
           </div>
         {/each}
       </div>

@@ -7,13 +7,13 @@ const ledger = (id: string) => ({ ledger: { id, files: [{ path: `${id}.gpx` }] }
 
 test('parts that several imports brought are one row', () => {
   const rows = importRows([ledger('c'), ledger('b'), ledger('a')], [archive({ imports: ['a', 'c'] })])
-  expect(rows.map((r) => [r.title, ...r.imports.map((f) => f.ledger.id)])).toEqual([['Google Takeout of 19 June 2026', 'c', 'a'], ['b.gpx', 'b']])
+  expect(rows.map((r) => [r.title, ...r.imports.map((f) => f.ledger.id)])).toEqual([['Google Takeout from 19 June 2026', 'c', 'a'], ['b.gpx', 'b']])
 })
 
 test('missing parts are named, and the last one is nobody’s knowledge', () => {
-  expect(partsText(archive({ parts: [1, 3], missing: [2] }))).toBe('Part 2 is missing. Download it from the same page of Google.')
-  expect(partsText(archive({ parts: [3], missing: [1, 2] }))).toBe('Parts 1 to 2 are missing. Download them from the same page of Google.')
-  expect(partsText(archive({ parts: [1, 2, 3] }))).toBe('Parts 1 to 3 are here. Whether there are more, only the page of Google says.')
+  expect(partsText(archive({ parts: [1, 3], missing: [2] }))).toBe('Part 2 is missing. Download it from the same Google Takeout page.')
+  expect(partsText(archive({ parts: [3], missing: [1, 2] }))).toBe('Parts 1 to 2 are missing. Download them from the same Google Takeout page.')
+  expect(partsText(archive({ parts: [1, 2, 3] }))).toBe('Parts 1 to 3 imported. Check the Google Takeout download page for further parts.')
 })
 
 test('numbers in a row are a range', () => expect(ranges([1, 2, 3, 5, 7, 8])).toBe('1 to 3, 5, 7 to 8'))

@@ -17,7 +17,7 @@ const tiles = (over: Partial<Region> = {}): Region => ({
 })
 
 describe('figures', () => {
-  test.each([[null, '–'], [0, '0 %'], [1, '100 %'], [0.9999, '99.9 %'], [0.00001, '0.1 %'], [0.712, '71.2 %'], [0.5, '50 %']])('the share %s is %s', (share, text) => expect(plain(percent(share))).toBe(text))
+  test.each([[null, '–'], [0, '0%'], [1, '100%'], [0.9999, '99.9%'], [0.00001, '0.1%'], [0.712, '71.2%'], [0.5, '50%']])('the share %s is %s', (share, text) => expect(plain(percent(share))).toBe(text))
   test.each([[0, '0 s'], [0.0002, '< 1 ms'], [0.043, '43 ms'], [3.21, '3.2 s'], [130, '2 min 10 s']])('%s seconds are %s', (s, text) => expect(plain(shortDuration(s))).toBe(text))
   test.each([[null, '–'], [6.31, '6.3 ms'], [43.7, '44 ms'], [1500, '1.5 s']])('a load of %s ms is %s', (ms, text) => expect(plain(millis(ms))).toBe(text))
   test.each([[11.84, '+11.8'], [-0.5, '−0.5'], [0, '+0']])('%s points are %s', (pp, text) => expect(points(pp)).toBe(text))
@@ -36,7 +36,7 @@ describe('bars', () => {
   test('every request has one origin', () => {
     const r = tiles()
     expect(answerOrigins(r).reduce((sum, p) => sum + p.value, 0)).toBe(requests(r))
-    expect(answerOrigins(r).map((p) => `${p.label} ${p.text}`)).toEqual(['memory 70', 'warmed 9', 'Redis 6', 'database 15'])
+    expect(answerOrigins(r).map((p) => `${p.label} ${p.text}`)).toEqual(['memory 70', 'prefetched 9', 'Redis 6', 'database 15'])
   })
   test('staged answers are not counted twice', () => {
     expect(memoryParts(tiles()).map((p) => plain(p.text))).toEqual(['2 MiB', '1 MiB'])
@@ -69,7 +69,7 @@ describe('an hour', () => {
     expect(lastHour([])).toHaveLength(60)
   })
   test('has a description for screen readers', () => {
-    expect(plain(hourText([minute(10, 0.5), minute(30, 1)]))).toBe('40 requests in the last hour, 87.5 % of them hits, at most 30 in a minute')
+    expect(plain(hourText([minute(10, 0.5), minute(30, 1)]))).toBe('40 requests in the last hour, 87.5% hit ratio, peak of 30 per minute')
   })
 })
 
@@ -78,7 +78,7 @@ describe('policies', () => {
   const shadows = [shadow('lru', 0.712, 100), shadow('lfu', 0.7, 90), shadow('decayed-lfu', 0.75, 130), shadow('cost', 0.771, 150), shadow('arc', null)]
   test('each shows the hit ratio it would have', () => {
     const r = tiles({ shadows, ...busy })
-    expect(['lru', 'cost', 'arc', 'new-one'].map((p) => plain(policyOption(r, p)))).toEqual(['LRU · would hit 71.2 %', 'COST · in use, 77.1 %', 'ARC', 'new-one'])
+    expect(['lru', 'cost', 'arc', 'new-one'].map((p) => plain(policyOption(r, p)))).toEqual(['LRU · estimated 71.2%', 'COST · in use, 77.1%', 'ARC', 'new-one'])
   })
   test('the best is first and those without figures are left out', () => {
     expect(rankedShadows(tiles({ shadows, ...busy })).map((s) => s.policy)).toEqual(['cost', 'decayed-lfu', 'lru', 'lfu'])
@@ -104,7 +104,7 @@ describe('settings', () => {
     expect(ttlChoices(5400).map(([s]) => s)).toEqual([0, 60, 600, 3600, 5400, 21_600, 86_400])
   })
   test.each([['32', 32 * MIB], ['1,5', 1.5 * MIB], [' 0.5 ', MIB / 2]])('%s MiB are %s bytes', (typed, bytes) => expect(parseMebibytes(typed)).toBe(bytes))
-  test.each(['', 'lots', '0', '-3', '1e999', '3 MB'])('"%s" is no size, and a sentence says so', (typed) => expect(parseMebibytes(typed)).toMatch(/^A size .*\.$/))
+  test.each(['', 'lots', '0', '-3', '1e999', '3 MB'])('"%s" is no size, and a sentence says so', (typed) => expect(parseMebibytes(typed)).toMatch(/^(Enter a size in MiB, such as 32|The size must be greater than 0)\.$/))
   test('a memory bound is shown as it was typed', () => expect([32 * MIB, 1.5 * MIB].map(mebibytes)).toEqual([32, 1.5]))
   test('a change shows before it is answered', () => {
     expect(withChange(tiles(), { bytes: 64 * MIB, policy: 'lru' })).toMatchObject({ boundBytes: 64 * MIB, bytes: 3 * MIB, policy: 'lru' })
@@ -129,6 +129,6 @@ describe('asking why', () => {
 
 test('a process shows how it learns of changes', () => {
   const node = (hints: 'redis' | 'postgres' | 'none') => ({ id: '0', hints, caughtUpMillisAgo: null, redis: { status: 'none' as const, detail: '' } })
-  expect((['redis', 'postgres', 'none'] as const).map((h) => hintsText(node(h)))).toEqual(['hears of changes through Redis', 'hears of changes through PostgreSQL', 'looks for changes by itself'])
-  expect([null, 903].map((ms) => plain(caughtUpText(ms)))).toEqual(['not caught up yet', 'caught up 903 ms ago'])
+  expect((['redis', 'postgres', 'none'] as const).map((h) => hintsText(node(h)))).toEqual(['receives changes via Redis', 'receives changes via PostgreSQL', 'polls for changes'])
+  expect([null, 903].map((ms) => plain(caughtUpText(ms)))).toEqual(['not synchronised yet', 'last synchronised 903 ms ago'])
 })

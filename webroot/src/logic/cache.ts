@@ -1,6 +1,6 @@
 import type { AnswerEvent, CacheNode, Explanation, Minute, Region, RegionSettings, Shadow } from '../api/cache'
 import { w } from '../words'
-import { count, decimal, duration } from './format'
+import { count, decimal, duration, percentText } from './format'
 
 const NBSP = '\u00a0'
 const MIB = 1024 * 1024
@@ -9,7 +9,7 @@ const MIB = 1024 * 1024
 export function percent(share: number | null): string {
   if (share === null) return '–'
   const shown = share >= 1 ? 100 : share <= 0 ? 0 : Math.min(99.9, Math.max(0.1, share * 100))
-  return `${decimal(shown, 1)}${NBSP}%`
+  return percentText(shown, 1)
 }
 
 /** A duration that may be far below a second. */

@@ -1,9 +1,9 @@
 import { afterEach, describe, expect, test } from 'vitest'
 import {
-  bytes, clock, count, date, dayOf, dayRange, duration, fileName, distanceText, fullDay, hereOn, isoOf, longDay, monthNames, plural, recentDay, recentTime, roughly, spanText, today,
+  bytes, clock, count, date, dayOf, dayRange, duration, fileName, distanceText, fullDay, hereOn, isoOf, longDay, monthNames, percentText, plural, recentDay, recentTime, roughly, spanText, today,
   weekdayAndDay, weekdayLetters, words,
 } from './format'
-import { localeOf, setLocale } from './locale'
+import { locale, localeOf, setLocale } from './locale'
 
 const plain = (s: string) => s.replaceAll('\u00a0', ' ')
 
@@ -62,7 +62,16 @@ describe('days', () => {
   })
 })
 
-test('lengths of time as people say them', () => expect([0, 55, 60, 165, 485, 1500].map((minutes) => plain(spanText(minutes * 60_000)))).toEqual(['1 min', '55 min', '1 h', '2 h 45', '8 h 05', '25 h']))
+test('a percent sign follows the language, not the country', () => {
+  const before = locale
+  const texts = ['en-GB', 'en-DE', 'de-DE'].map((tag) => {
+    setLocale({ ...before, tag })
+    return plain(percentText(11))
+  })
+  setLocale(before)
+  expect(texts).toEqual(['11%', '11%', '11 %'])
+})
+test('lengths of time as people say them', () => expect([0, 55, 60, 165, 485, 1500].map((minutes) => plain(spanText(minutes * 60_000)))).toEqual(['1 min', '55 min', '1 h', '2 h 45 min', '8 h 5 min', '25 h']))
 test('large numbers in a sentence are rounded', () => expect([7988, 1_503_218].map(roughly)).toEqual(['7,988', '1.5 million']))
 
 test('a day lasts from midnight to midnight where the browser is', () => {

@@ -25,6 +25,9 @@ export const count = (n: number): string => numberFormat(0).format(n)
 /** A number with so many decimals at most. */
 export const decimal = (n: number, digits: number): string => numberFormat(digits).format(n)
 
+/** A percentage: 11% in English, 11 % in German. */
+export const percentText = (percent: number, digits = 0): string => `${decimal(percent, digits)}${locale.tag.startsWith('en') ? '' : NBSP}%`
+
 export function bytes(n: number): string {
   if (n < 1000) return `${n}${NBSP}B`
   const units = ['kB', 'MB', 'GB', 'TB']
@@ -59,12 +62,12 @@ export function distanceText(metres: number): string {
   return `${numberFormat(n < 10 ? 1 : 0).format(n)}${NBSP}${locale.miles ? 'mi' : 'km'}`
 }
 
-/** A length of time as people say it: 55 min, 2 h 45, 8 h. */
+/** A length of time as people say it: 55 min, 2 h 45 min, 8 h. */
 export function spanText(milliseconds: number): string {
   const minutes = Math.max(1, Math.round(milliseconds / 60_000))
   if (minutes < 60) return `${minutes}${NBSP}min`
   const rest = minutes % 60
-  return `${count(Math.floor(minutes / 60))}${NBSP}h${rest ? ` ${String(rest).padStart(2, '0')}` : ''}`
+  return `${count(Math.floor(minutes / 60))}${NBSP}h${rest ? ` ${rest}${NBSP}min` : ''}`
 }
 
 const utc = (options: Intl.DateTimeFormatOptions) => dateFormat({ timeZone: 'UTC', ...options })

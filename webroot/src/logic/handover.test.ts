@@ -16,14 +16,14 @@ const handed = ['a.gpx', 'b.zip', 'c.gpx'].map((name) => ({ name, bytes: 100 }))
 describe('several files', () => {
   test('each has its own state while they are read one after the other', () => {
     const now: ImportState = { handed, ledger: ledger([file('a.gpx', { read: 9, observations: { fix: 9 } }), file('b.zip')]), progress: progress({ file: 'b.zip!/x.gpx', bytes: 162 }) }
-    expect(filesOf(now).map((f) => [f.name, f.state, f.text, f.share])).toEqual([['a.gpx', 'in', '9 points', 1], ['b.zip', 'reading', '', 0.62], ['c.gpx', 'waits', 'waits', 0]])
+    expect(filesOf(now).map((f) => [f.name, f.state, f.text, f.share])).toEqual([['a.gpx', 'in', '9 points', 1], ['b.zip', 'reading', '', 0.62], ['c.gpx', 'waits', 'queued', 0]])
   })
   test('one that somebody else handed in is named as soon as it is read', () =>
     expect(filesOf({ handed: [], progress: progress({ file: 'x.zip!/a.gpx', bytes: 30 }) }).map((f) => [f.name, f.state, f.share])).toEqual([['x.zip', 'reading', 0.1]]))
   test('a bad one says what is wrong, without advice on formats', () => {
     const files = [file('a.pdf', { status: 'failed', message: 'This is a PDF. Expected a Google Takeout.' }), file('b.gpx', { status: 'failed', bytes: 0 }), file('c.json', { partial: true }), file('d.gpx', { read: 1 })]
     expect(filesOf({ handed: [], ledger: ledger(files, { status: 'done' }) }).map((f) => [f.state, f.text])).toEqual([
-      ['bad', 'This is a PDF.'], ['bad', 'The file is empty. Its download may have failed.'], ['bad', 'The file is damaged or cut off. Everything that could be read is in.'], ['in', '1 entry'],
+      ['bad', 'This is a PDF.'], ['bad', 'The file is empty. Try downloading it again.'], ['bad', 'The file is damaged or incomplete. The readable part was imported.'], ['in', '1 record'],
     ])
   })
   test('they share one progress, in which reading takes longer than handing over', () => {

@@ -8,6 +8,6 @@ test('observations are counted by what people call them', () => {
   expect(kindCounts(kinds, { activity_sample: 30 })[0]).toEqual({ name: 'places', count: 30 })
 })
 
-test('names stand in a sentence', () => expect([['mail'], ['mail', 'photos']].map(kindNames)).toEqual(['mail', 'mail and photos']))
+test('names stand in a sentence', () => expect([['mail'], ['mail', 'photos']].map(kindNames)).toEqual(['emails', 'emails and photos']))
 
 test('the calendar is listed as appointments and contacts', () => expect(separateKinds(['mail', 'calendar', 'contacts'])).toEqual(['mail', 'appointments', 'contacts']))

@@ -31,7 +31,7 @@ describe('imports', () => {
   test('an import has the name of its files', () => {
     expect(importTitle(ledger({ files: [file('a/x.zip!T/R.json'), file('a/x.zip!T/S.json')] }))).toBe('x.zip')
     expect(importTitle(ledger({ files: [file('x-1.zip!R.json'), file('x-2.zip!S.json')] }))).toBe('x-1.zip and 1 more')
-    expect(importTitle(ledger({ sample: true }))).toBe('The example life')
+    expect(importTitle(ledger({ sample: true }))).toBe('Sample data')
   })
   test('an archive that only contains files is not listed itself', () => {
     const f = (path: string, read: number, message: string | null = null) => ({ path, read, message }) as Ledger['files'][number]
@@ -58,8 +58,8 @@ describe('reading again', () => {
   test('the import that took the place of others stands for them', () =>
     expect(ids([ledger({ id: 'c', replaces: 'b' }), ledger({ id: 'x' }), ledger({ id: 'b', replaces: 'a', status: 'replaced' }), ledger({ id: 'a', status: 'replaced' })])).toEqual(['c < b < a', 'x']))
   test('an import that still stands is not folded away', () => expect(ids([ledger({ id: 'b', replaces: 'a' }), ledger({ id: 'a' })])).toEqual(['b', 'a']))
-  test('what was undone together stays together', () =>
-    expect(ids([ledger({ id: 'b', replaces: 'a', status: 'undone' }), ledger({ id: 'a', status: 'undone' })])).toEqual(['b < a']))
+  test('undone imports are not listed, nor those that they replaced', () =>
+    expect(ids([ledger({ id: 'b', replaces: 'a', status: 'undone' }), ledger({ id: 'a', status: 'replaced' }), ledger({ id: 'c', status: 'undone' }), ledger({ id: 'd' })])).toEqual(['d']))
   test('what a newer reading found less of is told in words', () =>
     expect(fewerText([{ kind: 'stay', before: 1240, after: 38 }, { kind: 'odd-thing', before: 2, after: 1 }])).toBe('38 stays instead of 1,240, 1 odd thing instead of 2'))
 })

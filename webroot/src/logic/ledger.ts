@@ -53,18 +53,15 @@ export interface FoldedImport {
   earlier: Ledger[]
 }
 
-/** Folds imports whose files were read again under the import that has done so. So nothing counts twice. */
+/** Folds imports whose files were read again under the import that has done so. So nothing counts twice. Undone imports are dropped. */
 export function foldReplaced(ledgers: Ledger[]): FoldedImport[] {
   const replacedBy = new Map(ledgers.map((l) => [l.replaces, l]))
-  const isFolded = (l: Ledger): boolean => {
-    const newer = replacedBy.get(l.id)
-    return !!newer && (l.status === 'replaced' || (l.status === 'undone' && newer.status === 'undone'))
-  }
+  const isFolded = (l: Ledger): boolean => l.status === 'replaced' && replacedBy.has(l.id)
   const earlier = (l: Ledger): Ledger[] => {
     const replaced = ledgers.find((o) => o.id === l.replaces)
     return replaced && replacedBy.get(replaced.id) === l && isFolded(replaced) ? [replaced, ...earlier(replaced)] : []
   }
-  return ledgers.filter((l) => !isFolded(l)).map((ledger) => ({ ledger, earlier: earlier(ledger) }))
+  return ledgers.filter((l) => l.status !== 'undone' && !isFolded(l)).map((ledger) => ({ ledger, earlier: earlier(ledger) }))
 }
 
 /** "38 stays instead of 40, 1 path instead of 2". */

@@ -4,7 +4,7 @@ import type { Day } from '../api/types'
 import { isoOf } from './format'
 import { areAlike, offsetIn } from './geo'
 import { sourceName } from './handover'
-import { dayAt, freeName, headlineOf, heardText, located, moved, openWayOf, qrPath, stayAt, troubleOf, withOpenWay } from './live'
+import { connectedText, dayAt, freeName, headlineOf, heardText, located, moved, openWayOf, qrPath, stayAt, troubleOf, withOpenWay } from './live'
 import { choicesOf } from './mapping'
 import { nameLiveSources } from './sources'
 import type { Part } from './story'
@@ -55,18 +55,18 @@ test('a way that goes on is told from its last silence, which stays a gap', () =
 
 test('the last message is told as people say it, also if the clock of the browser is behind', () => {
   const all = [device(-3), device(2), device(200, { silent: true }), device(3000, { silent: true }), device(0, { lastMessage: null })]
-  expect(all.map((d) => heardText(d, NOW))).toEqual(['just now', '2 minutes ago', 'silent for 3 hours', 'silent for 2 days', 'no message yet'])
+  expect(all.map((d) => heardText(d, NOW))).toEqual(['just now', '2 minutes ago', 'no data for 3 hours', 'no data for 2 days', 'waiting for the first message'])
 })
 
 test.each<[string, Partial<LiveDevice>]>([
   ['probably off', { silent: true, battery: { time: before(600), percent: 6 } }],
-  ['may not reach', { silent: true, battery: { time: before(6000), percent: 6 } }],
-  ['usually rests for 2', { silent: true, usualSilenceSeconds: 7200 }],
-  ['key ended', { silent: true, keyState: 'expired', expires: before(500) }],
-  ['key ends', { expires: before(-500) }],
+  ['may be unable to reach', { silent: true, battery: { time: before(6000), percent: 6 } }],
+  ['at least every 2', { silent: true, usualSilenceSeconds: 7200 }],
+  ['key expired', { silent: true, keyState: 'expired', expires: before(500) }],
+  ['key expires', { expires: before(-500) }],
   ['no key', { silent: true, keyState: 'none' }],
-  ['may not reach', { silent: true, keyState: 'none', gateway: 'traccar' }],
-  ['could not be read', { counts: { read: 3, stored: 1, duplicate: 0, superseded: 0, rejected: 2 } }],
+  ['may be unable to reach', { silent: true, keyState: 'none', gateway: 'traccar' }],
+  ['were rejected', { counts: { read: 3, stored: 1, duplicate: 0, superseded: 0, rejected: 2 } }],
 ])('a device in trouble says why: %s', (reason, state) => expect(troubleOf(device(600, state), NOW)).toContain(reason))
 
 test('a low battery, one bad record and a key with weeks to go are no trouble', () => {
@@ -75,13 +75,20 @@ test('a low battery, one bad record and a key with weeks to go are no trouble', 
 
 test('neither the phone of somebody else nor a late point says where you are', () => {
   const other = device(0, { own: false, position: position(0, 'Oslo') })
-  expect(headlineOf([other, device(1, { position: position(900, 'Bruges') }), device(2)], NOW)).toEqual(['*Your phone* tells where you are', 'Last message 2 minutes ago, from Ghent.'])
-  expect(headlineOf([other], NOW)).toEqual(['*Your phone* can tell where you are', 'Last message just now.'])
+  expect(headlineOf([other, device(1, { position: position(900, 'Bruges') }), device(2)], NOW)).toEqual(['*Your phone* is sending its location', 'Last message 2 minutes ago, from Ghent.'])
+  expect(headlineOf([other], NOW)).toEqual(['Track your location with *your phone*', 'Last message just now.'])
 })
 
 test('the points of somebody else are no part of your way', () => {
   const day = { fixes: { columns: ['time', 'lon', 'lat', 'source'], rows: [[0, 3, 51, 'live.phone'], [1000, 10, 60, 'live.van']] } } as Day
   expect(trackOf(day, ['live.van'])).toMatchObject({ points: 1, metres: 0, bounds: [3, 51, 3, 51] })
+})
+
+test('a device that has sent nothing is waiting, not connected', () => {
+  const unheard = device(0, { id: 'new', lastMessage: null })
+  expect([[], [unheard], [device(1), unheard, unheard], [unheard, device(1, { gateway: 'new' })]].map(connectedText)).toEqual([
+    'No devices connected.', '1 device waiting for the first message.', '1 device connected. 2 devices waiting for the first message.', '2 devices connected.',
+  ])
 })
 
 test('a new device is offered a name that is free', () => {

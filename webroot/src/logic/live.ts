@@ -127,6 +127,13 @@ export function headlineOf(all: LiveDevice[], now: number): [title: string, lead
   return [!own ? t.none : own.silent ? t.silent : t.telling, w.live.lastMessage(ago(latest.lastMessage, now), own?.position?.town ?? '')]
 }
 
+/** How many devices are connected, and how many have not sent anything yet. */
+export function connectedText(all: LiveDevice[]): string {
+  const connected = all.filter((d) => d.lastMessage || all.some((other) => other.gateway === d.id)).length
+  const waiting = all.length - connected
+  return [...(connected || !waiting ? [w.live.connected(connected)] : []), ...(waiting ? [w.live.waiting(waiting)] : [])].join(' ')
+}
+
 /** Why a record was left out, and what that means. */
 export const reasonOf = (code: string): [name: string, meaning: string] => w.live.reasons[code] ?? w.add.reasons[code] ?? [words(code), '']
 

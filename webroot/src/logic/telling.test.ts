@@ -12,33 +12,33 @@ const ended = (more: Partial<Ledger>, points = 1_503_218): Ledger =>
 
 describe('while files are read', () => {
   test('it says how much of how much, and how long it takes in words', () =>
-    expect(stateOf(now({}), true)).toEqual({ about: 'Reading Google Timeline', sign: '', title: '935,000 of about 1.5 million entries', text: 'About two minutes left. You can go on looking at your life.' }))
+    expect(stateOf(now({}), true)).toEqual({ about: 'Importing Google Timeline', sign: '', title: '935,000 of about 1.5 million records', text: 'About 2 minutes left. You can keep browsing in the meantime.' }))
   test('several files are counted, and those that need the person', () => {
     const title = (...states: FileState['state'][]) => stateOf(now({ files: files(...states) }), true).title
-    expect(title('in', 'in', 'bad', 'reading')).toBe('Two are in, one needs you')
-    expect(title('reading', 'waits')).toBe('None is in yet')
-    expect(title('in', 'reading')).toBe('One is in')
-    expect(title('bad', 'reading')).toBe('One needs you')
+    expect(title('in', 'in', 'bad', 'reading')).toBe('2 files imported, 1 failed')
+    expect(title('reading', 'waits')).toBe('0 files imported')
+    expect(title('in', 'reading')).toBe('1 file imported')
+    expect(title('bad', 'reading')).toBe('0 files imported, 1 failed')
   })
   test('while they are sent, the page has to stay open', () => {
     const told = stateOf(now({ phase: 'sending', files: files('sending').map((f) => ({ ...f, bytes: 1e8 })), secondsLeft: undefined }), true)
-    expect([told.title.replace(/\s/g, ' '), told.text]).toEqual(['50 MB of 100 MB', 'Keep this page open until the files are here.'])
+    expect([told.title.replace(/\s/g, ' '), told.text]).toEqual(['50 MB of 100 MB', 'Keep this page open until the upload finishes.'])
   })
   test('it rests when somebody has paused it', () =>
-    expect(stateOf(now({ phase: 'paused' }), true)).toMatchObject({ about: 'Google Timeline, paused', title: '935,000 entries were read', text: 'It goes on when you want it to. You may stop the lake until then.' }))
+    expect(stateOf(now({ phase: 'paused' }), true)).toMatchObject({ about: 'Paused: Google Timeline', title: '935,000 records read so far', text: 'You can resume at any time, even after restarting the server.' }))
   test('on a full disk it says that all is safe and what is missing', () =>
     expect(stateOf(now({ phase: 'waiting', missingRoom: '6.2 GB' }), true)).toEqual({
-      about: 'The disk is full', sign: 'bad', title: 'Reading waits. Everything so far is safe.', text: 'About 6.2 GB are missing. Reading goes on by itself as soon as there is room.',
+      about: 'The disk is full', sign: 'bad', title: 'Import on hold. Your progress is saved.', text: 'About 6.2 GB more is needed. The import resumes automatically when space is available.',
     }))
 })
 
 describe('the end is one sentence', () => {
   const end = (ledgers: Ledger[], all = files('in'), years?: string) => endOf(now({ phase: 'over', ledgers, files: all }), 0, years)
-  test('nothing lost', () => expect(end([ended({})], files('in'), '2016 to 2019')).toMatchObject({ about: 'Google Timeline is in', sign: 'ok', title: '1.5 million points, 2016 to 2019. Nothing lost.' }))
-  test('lines left out are counted', () => expect(end([ended({ rejected: 1204 })]).title).toBe('1.5 million points. 1,204 lines left out.'))
-  test('all of it was known', () => expect(end([ended({ duplicate: 1_503_218, stored: 0 })]).title).toBe('1.5 million points. Everything in it was here already.'))
-  test('it never says that nothing is lost when a file is bad', () => expect(end([ended({})], files('in', 'in', 'bad'))).toMatchObject({ about: 'Two files are in', title: '1.5 million points.' }))
-  test('what was read before somebody stopped it is in', () => expect(end([ended({ status: 'cancelled' }, 7988)])).toMatchObject({ about: 'Stopped', title: '7,988 points are in. The rest was left out.' }))
-  test('a file that cannot be read', () => expect(end([ended({ status: 'failed' }, 0)], files('bad'))).toMatchObject({ sign: 'bad', title: 'There was nothing to read in it.' }))
-  test('files of an earlier visit need the person', () => expect(endOf(now({ phase: 'none', files: [] }), 1, undefined).title).toBe('One file needs you'))
+  test('nothing lost', () => expect(end([ended({})], files('in'), '2016 to 2019')).toMatchObject({ about: 'Imported Google Timeline', sign: 'ok', title: '1.5 million points, 2016 to 2019. No errors.' }))
+  test('lines left out are counted', () => expect(end([ended({ rejected: 1204 })]).title).toBe('1.5 million points. 1,204 records rejected.'))
+  test('all of it was known', () => expect(end([ended({ duplicate: 1_503_218, stored: 0 })]).title).toBe('1.5 million points. All records were already imported.'))
+  test('it never says that nothing is lost when a file is bad', () => expect(end([ended({})], files('in', 'in', 'bad'))).toMatchObject({ about: 'Imported 2 files', title: '1.5 million points.' }))
+  test('what was read before somebody stopped it is in', () => expect(end([ended({ status: 'cancelled' }, 7988)])).toMatchObject({ about: 'Import stopped', title: 'Imported 7,988 points. The rest was skipped.' }))
+  test('a file that cannot be read', () => expect(end([ended({ status: 'failed' }, 0)], files('bad'))).toMatchObject({ sign: 'bad', title: 'No records found.' }))
+  test('files of an earlier visit need the person', () => expect(endOf(now({ phase: 'none', files: [] }), 1, undefined).title).toBe('1 file needs attention'))
 })

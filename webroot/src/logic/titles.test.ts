@@ -39,11 +39,11 @@ describe('a day is called', () => {
   const end = (town: string, lon = 12.5) => ({ name: town, town, lon, lat: 41.9 })
   const way = (from: string, to: string, metres: number) => moveOf(at(from), at(to), 'ferry', metres)
   test.each<[string, string, DiaryDay['stays'], DiaryDay['moves']]>([
-    ['Nothing recorded', '2020-01-01', [], []],
+    ['No data', '2020-01-01', [], []],
     ['At home', '2020-01-01', [home('00:00', '23:00')], []],
     ['Office and Gym, 12 km', '2020-01-01', [home('00:00', '08:00'), stay('09:00', '15:00', 'Office', 'Utrecht'), stay('16:00', '17:00', 'Gym', 'Utrecht'), home('18:00', '23:00')], [way('08:00', '09:00', 12_000)]],
     ['From Utrecht to Rome, 1,600 km', '2020-01-04', [home('00:00', '08:00'), hotel('20:00', '23:00')], [way('08:00', '20:00', 1.6e6)]],
-    ['Home from Rome, 1,600 km', '2020-01-06', [hotel('00:00', '08:00'), home('20:00', '23:00')], [way('08:00', '20:00', 1.6e6)]],
+    ['Back home from Rome, 1,600 km', '2020-01-06', [hotel('00:00', '08:00'), home('20:00', '23:00')], [way('08:00', '20:00', 1.6e6)]],
     ['In Rome', '2020-01-05', [hotel('00:00', '23:00')], []],
     ['In Rome, 900 km', '2020-01-04', [], [way('00:00', '23:59', 900_000)]],
     ['Ferry, 900 km', '2030-01-04', [], [way('00:00', '23:59', 900_000)]],
@@ -65,7 +65,7 @@ describe('a day is called', () => {
       plain(todayTitle(life, life.first, [...partsOf(diaryOf('2020-01-01', at('00:00'), '2020-01-02T00:00:00Z', stays, moves)), ...open]))
     const night = home('00:00', '08:00')
     expect(told([night], [])).toBe('At home')
-    expect(told([night], [], { kind: 'gap', from: 0, to: 1, zone: 'UTC', metres: 11_000 })).toBe('On the way, 11 km so far')
+    expect(told([night], [], { kind: 'gap', from: 0, to: 1, zone: 'UTC', metres: 11_000 })).toBe('On the move, 11 km so far')
     expect(told([night, stay('09:00', '10:00', 'Office', 'Utrecht')], [way('08:00', '09:00', 12_000)])).toBe('Office, 12 km so far')
   })
 })

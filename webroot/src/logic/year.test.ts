@@ -9,12 +9,12 @@ const life = lifeOf('2018-12-01', [
 
 describe('a year in a sentence', () => {
   test('has its home, the town of many trips, the longest trip and Christmas', () =>
-    expect(yearSentence(life, 2019)).toBe('At home in *Utrecht*, and twice in *Ghent*. 12 nights in *Bologna*. Christmas in *Bologna*.'))
+    expect(yearSentence(life, 2019)).toBe('You lived in *Utrecht* and visited *Ghent* twice. You spent 12 nights in *Bologna*. You were in *Bologna* for Christmas.'))
   test('adds up nights in the same town, and names the country of several', () => {
     const summer = lifeOf('2020-01-01', [[UTRECHT, 60], [ROME, 2], [NAPLES, 3], [ROME, 2], [UTRECHT, 200]])
-    expect(yearSentence(summer, 2020)).toBe('At home in *Utrecht*. 7 nights in Italy, four of them in *Rome*.')
+    expect(yearSentence(summer, 2020)).toBe('You lived in *Utrecht*. You spent 7 nights in Italy, four of them in *Rome*.')
   })
-  test('is short when one stayed at home', () => expect(yearSentence(life, 2018)).toBe('At home in *Utrecht*.'))
+  test('is short when one stayed at home', () => expect(yearSentence(life, 2018)).toBe('You lived in *Utrecht*.'))
 })
 
 test('a year has only the days that belong to the life', () => expect([2018, 2019].map((y) => periodOf(life, y)).map((p) => p.to - p.from + 1)).toEqual([31, 365]))

@@ -5,9 +5,11 @@
   import type { View } from '../logic/url'
   import { lake } from '../state/lake.svelte'
   import { streets } from '../state/streets.svelte'
+  import { toasts } from '../state/toasts.svelte'
   import { attributions } from '../streets/maps'
   import { w } from '../words'
   import Dots from './Dots.svelte'
+  import Loading from './Loading.svelte'
   import { openMap } from './open'
   import type { Dot, LakeMap, MapEvents, Scene } from './scene'
 
@@ -31,16 +33,38 @@
   let drawn = $state.raw<View | undefined>()
   let el: HTMLDivElement
 
+  /** How often tiles are requested again when the server is busy, and after how many milliseconds. */
+  const [RETRIES, RETRY_DELAY] = [3, 2000]
+  let retries = 0
+  let retry = $state<ReturnType<typeof setTimeout> | undefined>()
+  /** Whether the map has been drawn completely once. Later panning and zooming show no notice. */
+  let hasLoaded = $state(false)
+
+  function idle(is: boolean) {
+    if (is && !retry) [hasLoaded, retries] = [true, 0]
+    events.idle?.(is)
+  }
+
+  function reload() {
+    retry = undefined
+    hasLoaded = false
+    map?.reload()
+  }
+
   /** While the lake is away, the page says so already. */
   function failed(status = 500) {
-    if (lake.online) lake.report(new ApiError(status, w.map.failed), () => map?.reload())
+    if (!lake.online || retry) return
+    if (status === 503 && retries++ < RETRIES) retry = setTimeout(reload, RETRY_DELAY)
+    else lake.report(new ApiError(status, w.map.failed), () => map?.reload())
   }
 
   onMount(() => {
-    const opened = openMap(el, start, scene, { ...events, failed, drawn: (view) => (drawn = view), simple: () => (isSimple = true) }, label, streets.load())
+    const opened = openMap(el, start, scene, { ...events, idle, failed, drawn: (view) => (drawn = view), simple: () => (isSimple = true) }, label, streets.load())
     map = opened
     return () => {
       map = undefined
+      clearTimeout(retry)
+      toasts.withdraw(w.map.failed)
       opened.destroy()
     }
   })
@@ -71,6 +95,7 @@
 <div class="map" bind:this={el} data-testid={isSimple ? 'simple-map' : 'map'} onpointerdowncapture={touch} onwheelcapture={touch} onkeydowncapture={touch}></div>
 {#if drawn && dots.length}<Dots {dots} view={drawn} />{/if}
 {#if drawn}{@render overlay?.(drawn)}{/if}
+{#if (!hasLoaded || retry) && lake.online}<Loading />{/if}
 {#if credits.length}<p class="credit">{credits.join(', ')}</p>{/if}
 {#if isSimple}<p class="visually-hidden" role="status">{w.map.simple}</p>{/if}
 

@@ -25,7 +25,7 @@ function makeCanvas(el: HTMLElement, label: string): HTMLCanvasElement {
 export function canvasMap(el: HTMLElement, start: View, first: Scene, events: MapEvents, label: string): LakeMap {
   const canvas = makeCanvas(el, label)
   const g = canvas.getContext('2d')
-  if (!g) throw new Error('This browser can draw no map.')
+  if (!g) throw new Error('This browser does not support Canvas 2D, which the map needs.')
   const tiles = new CanvasTiles(() => events.failed?.())
   let view = start
   let scene = first

@@ -117,7 +117,9 @@
   const homeTown = $derived(life?.towns[life.home(day)]?.name)
   const trip = $derived(life?.trip(day))
   const track = $derived(shown?.track)
-  const title = $derived(!shown ? '' : parts.length || !(track || here || entries.length) ? (here ? todayTitle : dayTitle)(life, shown.day, parts) : (workoutTitle(entries) ?? (here ? here.town || w.atSea : w.day.noPlaces)))
+  /** Until the day arrives, the previous one must not show under its date. */
+  const isLoading = $derived(shown?.day !== day)
+  const title = $derived(!shown || isLoading ? w.day.loading : parts.length || !(track || here || entries.length) ? (here ? todayTitle : dayTitle)(life, shown.day, parts) : (workoutTitle(entries) ?? (here ? here.town || w.atSea : w.day.noPlaces)))
   const hours = $derived(shown?.diary ? Math.round((Date.parse(shown.diary.end) - Date.parse(shown.diary.start)) / 3_600_000) : 24)
   const isPhone = $derived(width <= 700)
 
@@ -127,7 +129,7 @@
     return { ends: track?.ends ?? known.ends, ways: [...known.ways, ...((track ?? openWay)?.pieces ?? []).map((p) => ({ ...p, mode: 'cycle' as const }))] }
   })
   const marks = $derived(picked ? { rings: [{ at: picked, radius: 9 }], lines: [] } : ringAt(parts, discs, moment))
-  const scene = $derived<Scene>({ ...EMPTY_SCENE, ...ways, discs, marks, names: true, theme: look.theme, tiles: { show: 'ways', url: `${location.origin}/api/ways/{z}/{x}/{y}.mvt`, faint: true } })
+  const scene = $derived<Scene>({ ...EMPTY_SCENE, ...(!isLoading && { ...ways, discs, marks }), names: true, theme: look.theme, tiles: { show: 'ways', url: `${location.origin}/api/ways/{z}/{x}/{y}.mvt`, faint: true } })
   const padding = $derived(isPhone ? { top: 44, right: 96, bottom: Math.round(height * 0.56) + 24, left: 32 } : { top: 56, right: 130, bottom: 48, left: 90 })
   const lived = $derived(track ? track.bounds : boundsOfDay(parts))
   const bounds = $derived(editor.focus?.bounds ?? (here ? including(lived, lonLat(here)) : lived))
@@ -198,7 +200,7 @@
 
 <svelte:window {onkeydown} />
 
-<div class="with-map" bind:clientWidth={width} bind:clientHeight={height} data-idle={idle && shown?.day === day}>
+<div class="with-map" bind:clientWidth={width} bind:clientHeight={height} data-idle={idle && !isLoading}>
   <Sheet label={fullDay(day)}>
     <p class="above">
       <span><b>{weekdayName(day)}</b> {longDay(day)}</span>
@@ -209,13 +211,15 @@
     {#if calendarOpen && life}
       <div class="card pick"><Calendar {life} {day} onpick={(d) => { calendarOpen = false; go(d) }} /></div>
     {/if}
-    <h1 data-day={shown && isoOf(shown.day)}>{title}</h1>
-    {#if hours !== 24 && parts.length}<p class="lead">{w.day.hours(hours)}</p>{/if}
+    <h1 class:dim={isLoading} data-day={shown && isoOf(shown.day)}>{title}</h1>
+    {#if hours !== 24 && parts.length && !isLoading}<p class="lead">{w.day.hours(hours)}</p>{/if}
     {#if trip && life}<p class="dim trip"><a class="link" href={href('trip', isoOf(trip.from))}>{w.day.partOf(tripTitle(life, trip))}</a></p>{/if}
-    {#if isPhone && parts.length && !editor.panel}
+    {#if isPhone && parts.length && !editor.panel && !isLoading}
       <svg class="hours" width="100%" height="66" viewBox="0 0 {width - 40} 66" role="img" aria-label={w.day.ribbon} onpointermove={pointAtHour} onpointerdown={pointAtHour}><Hours {parts} width={width - 40} home={homeTown} moment={marked} /></svg>
     {/if}
-    {#if editor.panel && span}
+    {#if isLoading}
+      <div class="skeleton"></div>
+    {:else if editor.panel && span}
       {#key editor.panel}<EditPanel {editor} panel={editor.panel} {span} />{/key}
     {:else if parts.length}
       <Story {parts} home={homeTown} {moment} onpoint={point} open={acting} onopen={act} {tellers} {entries} entry={entry?.entry} onentry={openEntry} />
@@ -231,7 +235,7 @@
       {#if here}<Here {here} />{/if}
       {#if entries.length}<Entries {entries} since={Date.parse(start)} isWay={false} {zone} open={entry?.entry} onopen={(e, row) => openEntry(e, zone, row)} />{/if}
     {/if}
-    {#if shown && span && !editor.panel}
+    {#if shown && span && !editor.panel && !isLoading}
       {#if told?.steps && told.day === shown.day}<p class="dim steps num">{w.entries.steps(told.steps)}</p>{/if}
       <DayTools {editor} {span} {parts} />
       <Notes anchor={{ subject: 'day', date: isoOf(shown.day) }} />
@@ -251,7 +255,7 @@
           {#each monthAxis(yearRow.px) as m, k (k)}<text class:on={k === 0} x={m.x} y="12">{k ? m.name : year}</text>{/each}
         </LifeRibbon>
         <svg width={dockWidth} height="42" viewBox="0 0 {dockWidth} 42" aria-hidden="true"><path class="wedge" d="M{column} 0L0 42H{dockWidth}L{column + yearRow.px} 0z" /></svg>
-        {#if parts.length}
+        {#if parts.length && !isLoading}
           <svg class="hours" width={dockWidth} height="66" viewBox="0 0 {dockWidth} 66" role="img" aria-label={w.day.ribbon} onpointermove={pointAtHour}><Hours {parts} width={dockWidth} home={homeTown} moment={marked} /></svg>
         {/if}
       </section>
@@ -267,6 +271,10 @@
   .lead,
   .trip {
     margin: -8px 0 var(--s16);
+  }
+
+  .skeleton {
+    height: 160px;
   }
 
   .steps {

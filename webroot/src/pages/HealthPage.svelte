@@ -40,7 +40,7 @@
   })
   const pipeline = $derived(stages(health.metrics))
   const longest = $derived(Math.max(1e-9, ...pipeline.map((p) => p.seconds)))
-  const log = $derived(imports.list.flatMap((i) => (i.ledger?.finished ? [i.ledger] : [])).slice(0, LOG))
+  const log = $derived(imports.list.flatMap((i) => (i.ledger?.finished && i.ledger.status !== 'undone' ? [i.ledger] : [])).slice(0, LOG))
   const time = (at: string) => (new Date(at).toDateString() === new Date().toDateString() ? clock(at) : recentDay(at))
 
   async function runAgain() {

@@ -14,6 +14,7 @@
   import { type Period, startOfYear, yearOf } from '../logic/life'
   import { lonLat } from '../logic/live'
   import { lineLayout } from '../logic/ribbon'
+  import Loading from '../map/Loading.svelte'
   import { placeDiscs } from '../places/discs'
   import MapView from '../map/MapView.svelte'
   import { EMPTY_SCENE, type LakeMap, ownDot, type Scene, type Tiles } from '../map/scene'
@@ -99,7 +100,7 @@
         moved: (v) => { view = v; router.update({ view: v }) },
         picked: (at, id, p) => (spot = isFar && id ? undefined : { at, place: id, ...p }, isFar && id && router.navigate({ page: 'places', id })),
       }} />
-    {/if}
+    {:else}<Loading />{/if}
     <div class="layers">
       {#each TILES as { name, icon: Icon } (name)}
         <button class="chip" aria-pressed={show === name} onclick={() => (chosen = show === name ? 'nothing' : name)} data-testid={name}><Icon size={18} strokeWidth={1.75} aria-hidden="true" />{w.map[name]}</button>

@@ -7,6 +7,7 @@
   import { locale } from '../logic/locale'
   import { byYear, usualHours } from '../logic/places'
   import { yearColumn } from '../logic/ribbon'
+  import Loading from '../map/Loading.svelte'
   import MapView from '../map/MapView.svelte'
   import { EMPTY_SCENE, type LakeMap, type Scene } from '../map/scene'
   import Sheet from '../parts/Sheet.svelte'
@@ -118,7 +119,7 @@
   <div class="map-side">
     {#if width && place && places.all}
       <MapView {scene} start={view} bind:map label={w.place.map} events={{ idle: (is) => (idle = is), picked: (_, other) => other && router.navigate({ page: 'place', id: other }) }} />
-    {/if}
+    {:else if !isUnknown}<Loading />{/if}
   </div>
 </div>
 

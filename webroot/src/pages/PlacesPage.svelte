@@ -5,6 +5,7 @@
   import { boundsOf, type LonLat, viewOf } from '../logic/geo'
   import { byTown, type Order, type TownPlaces } from '../logic/places'
   import { townId } from '../logic/titles'
+  import Loading from '../map/Loading.svelte'
   import MapView from '../map/MapView.svelte'
   import { EMPTY_SCENE, type LakeMap, type Scene } from '../map/scene'
   import Sheet from '../parts/Sheet.svelte'
@@ -93,7 +94,7 @@
   <div class="map-side" bind:clientWidth={mapWidth}>
     {#if width && places.all}
       <MapView {scene} start={view} bind:map label={w.places.map} events={{ idle: (is) => (idle = is), picked: (_, id) => id && router.navigate({ page: 'place', id }) }} />
-    {/if}
+    {:else}<Loading />{/if}
   </div>
 </div>
 

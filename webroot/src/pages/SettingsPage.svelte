@@ -55,7 +55,7 @@
     const at = (health.metrics.get('lake_backup_last_timestamp_seconds') ?? 0) * 1000
     return at ? s.when(recentDay(at), clock(at)) : ''
   })
-  const lead = $derived(amiss ? amiss.text : `${life ? s.kept(life.days, longDay(life.first)) : s.keptNone} ${lastBackup && s.lastBackup(lastBackup)}`)
+  const lead = $derived(amiss ? amiss.text : `${life ? s.kept(life.days, longDay(life.first)) : s.keptNone} ${lake.summary?.sample ? s.keptSample : ''} ${lastBackup && s.lastBackup(lastBackup)}`)
   /** Parts of the system that matter to everybody, with what is said while they are well. */
   const parts = $derived(
     [['backups', s.facts.backup, s.facts.everyNight], ['derived', s.facts.derived, s.facts.upToDate]].flatMap(([name, title, well]) => {

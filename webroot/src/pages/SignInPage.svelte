@@ -1,5 +1,6 @@
 <script lang="ts">
   import Lock from '@lucide/svelte/icons/lock'
+  import { command } from '../api/command'
   import { ApiError, errorText, generations } from '../api/http'
   import * as api from '../api/lake'
   import { Life } from '../logic/life'
@@ -59,12 +60,12 @@
       <label class="field">
         <Lock size={18} strokeWidth={1.75} aria-hidden="true" />
         <!-- svelte-ignore a11y_autofocus -->
-        <input type="password" aria-label={s.token} bind:value={token} autocomplete="current-password" autofocus required aria-describedby={error ? 'token-error' : undefined} aria-invalid={!!error} />
+        <input type="password" aria-label={s.token} placeholder={s.token} bind:value={token} autocomplete="current-password" autofocus required aria-describedby={error ? 'token-error' : undefined} aria-invalid={!!error} />
       </label>
-      <button class="button primary" aria-label={s.openLake} disabled={busy}>{busy ? s.opening : s.open}</button>
+      <button class="button primary" disabled={busy}>{busy ? s.opening : s.open}</button>
     </form>
     {#if error}<p class="wrong" id="token-error" role="alert">{error}</p>{/if}
-    <p class="dim help">{lake.linkRefused ? `${s.usedText} ` : ''}<Rich text={s.help('./lake link')} /></p>
+    <p class="dim help">{lake.linkRefused ? `${s.usedText} ` : ''}<Rich text={s.help(command('link'))} /></p>
   </div>
   <div class="ribbon" bind:clientWidth={width} aria-hidden="true">
     <svg {width} height={ROWS * ROW}>

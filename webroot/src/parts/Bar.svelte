@@ -1,5 +1,4 @@
 <script lang="ts">
-  import CircleUserRound from '@lucide/svelte/icons/circle-user-round'
   import Images from '@lucide/svelte/icons/images'
   import MapIcon from '@lucide/svelte/icons/map'
   import Plus from '@lucide/svelte/icons/plus'
@@ -34,11 +33,13 @@
     { page: 'map', name: w.bar.map, href: formatRoute(router.lastMap), icon: MapIcon },
     { page: 'memories', name: w.bar.memories, href: '#/memories', icon: Images },
     { page: 'add', name: w.bar.add, href: '#/add', icon: Plus },
-    { page: 'settings', name: w.bar.you, href: '#/settings', icon: CircleUserRound },
+    { page: 'settings', name: w.bar.you, href: '#/settings', icon: Settings },
   ])
   const current = (is: boolean) => (is ? 'page' : undefined)
   const isNew = $derived(lake.isEmpty)
 </script>
+
+{#snippet sample()}{#if lake.summary?.sample}<a class="sample small" href="#/add" data-testid="sample-mark">{w.bar.sample}</a>{/if}{/snippet}
 
 <header class:new={isNew}>
   <a class="mark" href="#/life" aria-label="Datapunk Lake"><Mark />{#if isNew}<b>Datapunk Lake</b>{/if}</a>
@@ -46,6 +47,7 @@
     <nav aria-label={w.bar.main}>
       {#each links as l (l.page)}<a href={l.href} aria-current={current(here === l.page)}>{l.name}</a>{/each}
     </nav>
+    {@render sample()}
     <SearchField />
     <a class="button add" href="#/add" aria-label={w.bar.addData} aria-current={current(here === 'add')} class:disabled={!lake.online}>
       <Plus size={18} strokeWidth={1.75} /><span>{w.bar.addData}</span>
@@ -55,6 +57,7 @@
   <a class="button plain icon tool settings" href="#/settings" aria-label={w.bar.settings} aria-current={current(here === 'settings')}><Settings size={20} strokeWidth={1.75} /></a>
 </header>
 <nav class="tabs" aria-label={w.bar.main}>
+  {@render sample()}
   {#each tabs as { page, name, href, icon: Icon } (page)}
     <a {href} aria-current={current(tab === page)}><Icon size={22} strokeWidth={1.75} aria-hidden="true" />{name}</a>
   {/each}
@@ -105,6 +108,18 @@
     box-shadow: inset 0 -2px var(--text);
     color: var(--text);
     font-weight: 620;
+  }
+
+  .sample {
+    padding: 2px var(--s8);
+    background: var(--press);
+    font-weight: 620;
+    white-space: nowrap;
+  }
+
+  header .sample {
+    margin-inline: var(--s8);
+    border-radius: var(--r);
   }
 
   .add {
@@ -173,14 +188,20 @@
     .tabs {
       display: grid;
       grid-template-columns: repeat(5, 1fr);
-      height: var(--tabs);
-      padding-bottom: env(safe-area-inset-bottom);
       border-top: 1px solid var(--line);
       background: var(--ground);
     }
 
-    .tabs a {
+    .tabs .sample {
+      grid-column: 1 / -1;
+      height: 24px;
+      text-align: center;
+    }
+
+    .tabs a:not(.sample) {
       display: grid;
+      height: calc(var(--tabs) - 1px);
+      padding-bottom: env(safe-area-inset-bottom);
       place-content: center;
       justify-items: center;
       gap: 2px;
@@ -188,7 +209,7 @@
       font: 500 var(--t13);
     }
 
-    .tabs [aria-current] {
+    .tabs a[aria-current] {
       box-shadow: inset 0 2px var(--text);
       color: var(--text);
       font-weight: 620;

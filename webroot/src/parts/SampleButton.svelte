@@ -20,4 +20,4 @@
   }
 </script>
 
-<button class="button" onclick={start} disabled={busy} data-testid="try-sample">{w.start.example}</button>
+<button class="button" onclick={start} disabled={busy} aria-busy={busy} data-testid="try-sample">{busy ? w.start.preparing : w.start.example}</button>

@@ -2,7 +2,7 @@
   import Smartphone from '@lucide/svelte/icons/smartphone'
   import { type Carried, type Device, sourceOf } from '../api/settings'
   import { deviceName } from '../logic/devices'
-  import { troubleOf } from '../logic/live'
+  import { connectedText, troubleOf } from '../logic/live'
   import { correct } from '../state/corrections.svelte'
   import { devices as live } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'
@@ -49,7 +49,7 @@
     {#if !years}<button class="link" disabled={busy === d.id} aria-label="{s.itWasMe}: {deviceName(d)}" onclick={() => carry(d)}>{s.itWasMe}</button>{/if}
   {/snippet}
   <div class="line">
-    <span>{w.live.connected(live.all?.length ?? 0)} {#if troubled.length}<span class="dim">{w.live.lookAt(w.list(troubled))}</span>{/if}</span>
+    <span>{connectedText(live.all ?? [])} {#if troubled.length}<span class="dim">{w.live.lookAt(w.list(troubled))}</span>{/if}</span>
     <a class="link" href="#/devices">{live.all?.length ? s.show : w.live.connect.title}</a>
   </div>
 </Section>

@@ -39,6 +39,11 @@ class Toasts {
     this.#add({ kind: 'error', text, action })
   }
 
+  /** Removes the message with this text, once what it is about is no longer shown. */
+  withdraw(text: string): void {
+    for (const t of this.list) if (t.text === text) this.dismiss(t.id)
+  }
+
   dismiss(id: number): void {
     this.hold(id)
     this.list = this.list.filter((t) => t.id !== id)

@@ -4,7 +4,8 @@ import { en } from './en'
 
 /** Texts that are the same in German, and functions that only put values together. */
 const SAME = [
-  'add.percent', 'Apple Health', 'Bus', 'Café Jules', 'day.inTown', 'day.title', 'Details', 'entries.kcal', 'entries.metres', 'entries.workout', 'Garmin', 'Google Earth (KML)', 'Google Takeout', 'GPSLogger', 'Index', 'live.name', 'Mails', 'OwnTracks', 'Pipeline', 'Polarsteps', 'Redis', 'Samsung Health', 'settings.healthPage.version', 'Strava', 'System', 'Taxi', 'Version',
+  '*Datapunk Lake*', 'add.percent', 'App', 'Apple Health', 'Apps', 'Bus', 'Cache', 'Café Jules', 'day.inTown', 'Details', 'entries.kcal', 'entries.metres', 'entries.workout', 'Format', 'Garmin', 'Gateway', 'Google Takeout', 'GPSLogger',
+  'Index', 'KML (Google Earth)', 'Name', 'OwnTracks', 'Pipeline', 'Polarsteps', 'Redis', 'Samsung Health', 'search.itsCountry', 'search.itsTown', 'settings.healthPage.version', 'Strava', 'System', 'Taxi', 'URL', 'Version',
 ]
 
 /** The text of each entry by its name; of a function it is the source. */

@@ -49,7 +49,7 @@ class CachePageIT extends BrowserTestCase {
             Locator tiles = session.byTestId("region-tiles");
             assertFalse(session.byTestId("verdict").innerText().isBlank());
             assertNotEquals("–", tiles.getByTestId("hit-ratio").innerText());
-            String origins = tiles.getByLabel("Where answers came from").getAttribute("aria-label");
+            String origins = tiles.getByLabel("Served from").getAttribute("aria-label");
             assertTrue(origins.matches(".*memory [1-9].*database [1-9].*"), origins);
             session.byTestId("node").getByText("Process").waitFor();
         }
@@ -130,7 +130,7 @@ class CachePageIT extends BrowserTestCase {
     void anybodyButTheOwnerIsRefusedWithASentence() {
         try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP).expecting("status of 403")) {
             session.page.route("**/api/cache", route -> route.fulfill(new Route.FulfillOptions().setStatus(403)));
-            session.go(CACHE).awaitText("Only the owner of this lake can look into its cache.");
+            session.go(CACHE).awaitText("Only the owner of this lake can view the cache.");
             session.assertAccessible();
         }
     }

@@ -58,7 +58,7 @@ class DeleteAndExportIT extends BrowserTestCase {
                     .waitFor();
 
             session.go("#/settings").button("Export").click();
-            session.page.getByLabel("Every point").check();
+            session.page.getByLabel("All points").check();
             Download download = session.page.waitForDownload(
                     () -> session.byTestId("save-export").click());
             Path export = folder.resolve("points.csv");
@@ -76,18 +76,20 @@ class DeleteAndExportIT extends BrowserTestCase {
                     .click();
             session.page.getByRole(AriaRole.MENUITEM).last().click();
             Locator preview = session.byTestId("deletion-preview");
-            preview.getByText("Kept. It still contains these positions.").waitFor();
-            assertTrue(preview.innerText().contains("1 photo or other item loses its position."), preview::innerText);
+            preview.getByText("Kept. It still contains these locations.").waitFor();
+            assertTrue(
+                    preview.innerText().contains("The location will be removed from 1 photo or other record."),
+                    preview::innerText);
             session.awaitText("(Asia/Tokyo)");
             session.assertAccessible();
             session.screenshot("deletion");
 
             session.page.getByLabel("Remove all").check();
-            preview.getByText("Will be removed with everything in it.").waitFor();
+            preview.getByText("Will be removed with all its contents.").waitFor();
             session.page.setViewportSize(390, 844);
             session.screenshot("deletion-phone");
             session.byTestId("do").click();
-            session.awaitText("The positions are still in points.csv.");
+            session.awaitText("The locations are still in points.csv.");
             assertTrue(client.summary().getLong("fixes") < POINTS - 50);
             Await.until(
                     "the upload is gone",

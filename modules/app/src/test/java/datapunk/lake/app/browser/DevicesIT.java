@@ -34,6 +34,8 @@ import org.junit.jupiter.api.Test;
 
 /** From an empty lake to a phone on the map, and back. */
 class DevicesIT extends BrowserTestCase {
+    private static final String UNREACHABLE = "Phones cannot reach this server yet";
+
     DevicesIT() {
         super(data -> RestartableLake.withoutToken(data, 12));
     }
@@ -43,16 +45,18 @@ class DevicesIT extends BrowserTestCase {
         try (BrowserSession session = chromium.open(lake.url(), Screen.PHONE)) {
             session.go("").awaitText("Connect a phone").click();
             session.button("GPSLogger").click();
-            session.awaitText("No phone can reach this lake yet");
+            session.awaitText(UNREACHABLE);
             session.button("Next").click();
+            session.byTestId("code").waitFor();
+            session.awaitText(UNREACHABLE);
             var phone = new Phone(session, scan(session.byTestId("code").screenshot()));
             session.button("Next").click();
             session.awaitText("Waiting for the first point");
 
             assertEquals(200, phone.send(55.6761, 80));
-            session.awaitText("Copenhagen, within 39 ft");
+            session.awaitText("Copenhagen, accurate to 39 ft");
             session.assertAccessible();
-            session.awaitText("See it on Life").click();
+            session.awaitText("View timeline").click();
             session.byTestId("now").waitFor();
 
             movesOnTheMap(session, phone);
@@ -76,12 +80,12 @@ class DevicesIT extends BrowserTestCase {
         session.page.keyboard().press("ControlOrMeta+a");
         session.page.keyboard().type("Nora");
         phone.send(55.6862, 77);
-        session.awaitText("77 %");
+        session.awaitText("77%");
         session.page.keyboard().type("'s phone\n");
         session.page.locator("h1").getByText("Nora's phone").waitFor();
         session.byTestId("journal").click();
-        session.awaitText("Outside of the world");
-        session.awaitText("Every entry is accounted for.");
+        session.awaitText("out of range");
+        session.awaitText("Every record is accounted for.");
         session.assertAccessible();
     }
 
@@ -104,10 +108,10 @@ class DevicesIT extends BrowserTestCase {
     }
 
     private static void isForgotten(BrowserSession session, Phone phone) {
-        confirm(session, "Revoke", "It has no key");
+        confirm(session, "Revoke", "No key");
         assertEquals(401, phone.send(55.6863, 76));
-        confirm(session, "Forget this day", "entries removed");
-        confirm(session, "Forget this device", "can tell where you are");
+        confirm(session, "Delete day", "records deleted");
+        confirm(session, "Remove device", "No devices connected yet");
     }
 
     private static void confirm(BrowserSession session, String action, String outcome) {

@@ -64,7 +64,9 @@ class DroppedFileIT extends BrowserTestCase {
         session.page.locator("[data-testid=ledger] button").first().click();
         session.byTestId("undo").click();
         session.byTestId("confirm").click();
-        session.awaitText("Taken back");
+        session.awaitText("Import undone");
+        session.awaitTrue(
+                "() => ![...document.querySelectorAll('[data-testid=ledger]')].some(l => l.dataset.status !== 'failed')");
         session.go("#/life").byTestId("empty").waitFor();
     }
 

@@ -85,7 +85,7 @@ class EditingPageIT extends BrowserTestCase {
     void aGapIsFilledOnAPhoneAndAnEmptyDayGetsAStay() {
         try (BrowserSession session = chromium.open(lake.url(), Screen.PHONE).expecting("400")) {
             session.go(DAY).byTestId("story").locator("li.gap > button").nth(1).click();
-            session.page.getByLabel("Type of entry").getByText("Move").click();
+            session.page.getByLabel("Record type").getByText("Move").click();
             session.byTestId("add-start").fill(DayToEdit.DATE + "T16:40");
             session.byTestId("do").click();
             session.awaitText("the limit for walk is 15 km/h");

@@ -88,7 +88,7 @@ class FirstTrackIT extends BrowserTestCase {
             session.go("#/life").awaitText("Got older data?");
             session.awaitText("Your first day");
             session.awaitText("6 Dec 2025");
-            assertFalse(session.page.locator("main").innerText().contains("At home"));
+            assertFalse(session.page.locator("main").innerText().contains("Lived in"));
             session.screenshot("life-of-a-walk");
             session.go("#/map");
             session.awaitTrue("() => window.lakeMap?.getLayer('tile-way') && lakeMap.getZoom() > 13.5"

@@ -19,12 +19,12 @@ class LakeAwayIT extends BrowserTestCase {
                 .expecting("ERR_CONNECTION_RESET")) {
             session.go("").byTestId("empty").waitFor();
             lake.stop();
-            Locator banner = session.awaitText("The lake does not answer.");
+            Locator banner = session.awaitText("The server is unavailable.");
             session.assertAccessible();
             session.byTestId("empty").waitFor();
             lake.start();
             banner.waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
-            session.button("Look at an example life").click();
+            session.button("Try sample data").click();
             session.byTestId("told").waitFor();
         }
     }

@@ -91,7 +91,7 @@ class ManyFilesIT extends BrowserTestCase {
             ledger(session, "done", "History.json");
             session.go("#/day/2023-03-01").awaitText("Tides");
             session.awaitText("Waves");
-            session.awaitText("No places known");
+            session.awaitText("No places recorded");
         }
     }
 
@@ -107,9 +107,9 @@ class ManyFilesIT extends BrowserTestCase {
             });
             session.page.route("**/api/uploads/*?offset=8388608", route -> route.abort());
             session.go("#/add").byTestId("files").setInputFiles(file);
-            session.awaitText("goes on by itself");
+            session.awaitText("will resume automatically");
             session.page.reload();
-            session.awaitText("Choose it again");
+            session.awaitText("Choose file again");
             session.page.unroute("**/api/uploads/*?offset=8388608");
             sent.clear();
             session.byTestId("files").setInputFiles(file);
@@ -141,9 +141,10 @@ class ManyFilesIT extends BrowserTestCase {
             lake.becomeUpdated();
             session.page.reload();
             Locator better = session.byTestId("read-better");
-            better.getByText("can now be read better").waitFor();
+            better.getByText("Improved import available").waitFor();
             session.screenshot("read-better");
-            better.getByText("Read again").click();
+            better.getByText("Re-read", new Locator.GetByTextOptions().setExact(true))
+                    .click();
             better.waitFor(GONE);
             // waitForFunction would take the promise itself for true.
             session.page.waitForCondition(() -> (Boolean) session.page.evaluate("""
@@ -154,7 +155,7 @@ class ManyFilesIT extends BrowserTestCase {
                     .locator("li[data-testid=ledger]")
                     .filter(new Locator.FilterOptions().setHasText("early.gpx"));
             account.first().click();
-            account.getByText("took the place of what was read on").first().waitFor();
+            account.getByText("Replaces the import from").first().waitFor();
             assertEquals(1, account.count());
             session.screenshot("read-again");
         }

@@ -36,6 +36,14 @@ class PagesIT extends BrowserTestCase {
             "() => Math.max(document.documentElement.scrollWidth, document.querySelector('main').scrollWidth) - innerWidth";
     private static final String WAYS =
             "() => lakeMap.queryRenderedFeatures().filter(f => f.source === '%s').length > 0";
+    private static final String PLACE_IS_ABOVE_THE_SHEET = """
+            () => {
+              const place = lakeMap.queryRenderedFeatures({layers: ['disc']})
+                .find(disc => location.hash.endsWith('/' + disc.properties.id))
+              const visible = document.querySelector('[data-testid=sheet]').getBoundingClientRect().top
+              return place && Math.abs(lakeMap.project(place.geometry.coordinates).y - visible / 2) < 30
+            }
+            """;
     static final Path STREETS = Path.of("../web/src/test/resources/datapunk/lake/web/streets/town-protomaps.pmtiles")
             .toAbsolutePath()
             .normalize();
@@ -123,7 +131,7 @@ class PagesIT extends BrowserTestCase {
                     .byTestId("tellers")
                     .getByText("New phone")
                     .waitFor();
-            session.byTestId("story").getByText("told by Watch").waitFor();
+            session.byTestId("story").getByText("recorded by Watch").waitFor();
             session.byTestId("story").locator("button:has-text('Heart rate')").press("Enter");
             session.byTestId("entry-card").press("Escape");
             session.awaitTrue("() => document.activeElement.textContent.includes('Heart rate')");
@@ -172,7 +180,7 @@ class PagesIT extends BrowserTestCase {
             session.go("#/map@5.13,52.08,13");
             session.awaitTrue(WAYS.formatted("tiles"));
             session.byTestId("days").click();
-            session.awaitText("Days you passed here");
+            session.awaitText("Days you were here");
             session.awaitIdle();
             session.awaitTrue("() => lakeMap.queryRenderedFeatures({layers: ['days']}).length > 50");
         }
@@ -187,6 +195,7 @@ class PagesIT extends BrowserTestCase {
             session.awaitTrue("() => location.hash.startsWith('#/place/')");
             session.awaitIdle().awaitTrue("() => lakeMap.getStyle()?.sources.tiles?.tiles[0].includes('place=')");
             assertEquals(false, session.page.evaluate("() => !!lakeMap.getLayer('tile-plane')"));
+            session.awaitTrue(PLACE_IS_ABOVE_THE_SHEET);
         }
     }
 
@@ -215,7 +224,7 @@ class PagesIT extends BrowserTestCase {
         try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
             session.go("#/years/2025");
             Download picture = session.page.waitForDownload(
-                    () -> session.button("Save as picture").click());
+                    () -> session.button("Save as image").click());
             assertEquals("2025.png", picture.suggestedFilename());
             assertTrue(Files.size(picture.path()) > 50_000);
         }
@@ -225,9 +234,9 @@ class PagesIT extends BrowserTestCase {
     void aStreetMapThatIsDroppedIsOnTheMapUntilItIsRemoved() {
         try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
             session.go("#/life").drop(STREETS);
-            session.awaitText("is on the map now");
+            session.awaitText("added to the map");
             session.go("#/settings").button("Remove: town-protomaps.pmtiles").click();
-            session.awaitText("is removed");
+            session.awaitText(".pmtiles removed");
         }
     }
 
@@ -309,6 +318,12 @@ class PagesIT extends BrowserTestCase {
             for (String page : PAGES) {
                 session.go(page).assertAccessible();
                 assertEquals(0, session.number(WIDER_THAN_THE_SCREEN), page);
+                assertEquals(
+                        1,
+                        session.page
+                                .locator("[data-testid=sample-mark]:visible")
+                                .count(),
+                        page);
             }
             if (screen == Screen.PHONE) {
                 BoundingBox tabs = session.page.locator("nav.tabs").boundingBox();

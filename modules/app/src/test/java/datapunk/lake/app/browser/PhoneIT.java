@@ -17,7 +17,7 @@ class PhoneIT extends BrowserTestCase {
     void aLifeIsBegunSearchedCorrectedAndKept() {
         try (BrowserSession session = chromium.open(lake.url(), Screen.PHONE)) {
             session.go("").byTestId("empty").waitFor();
-            session.button("Look at an example life").click();
+            session.button("Try sample data").click();
             session.byTestId("told").waitFor();
             findsADay(session);
             renamesAPlace(session);
@@ -28,7 +28,7 @@ class PhoneIT extends BrowserTestCase {
 
     private static void findsADay(BrowserSession session) {
         session.page.locator("nav.tabs").getByText("Memories").click();
-        session.button("Search your life").click();
+        session.button("Search places or dates").click();
         session.page.getByRole(AriaRole.SEARCHBOX).last().fill("14 june 2025");
         session.byTestId("find").click();
         session.awaitTrue("() => location.hash === '#/day/2025-06-14'");
@@ -50,14 +50,14 @@ class PhoneIT extends BrowserTestCase {
     private static void savesAYear(BrowserSession session) {
         session.go("#/years/2025");
         Download picture = session.page.waitForDownload(
-                () -> session.button("Save as picture").click());
+                () -> session.button("Save as image").click());
         assertEquals("2025.png", picture.suggestedFilename());
     }
 
     private static void addsAStreetMap(BrowserSession session) {
         session.go("#/settings").byTestId("street-files").setInputFiles(PagesIT.STREETS);
-        session.awaitText("is on the map now");
+        session.awaitText("added to the map");
         session.button("Remove: town-protomaps.pmtiles").click();
-        session.awaitText("is removed");
+        session.awaitText(".pmtiles removed");
     }
 }

@@ -41,7 +41,7 @@ class ReadOptionsPageIT extends BrowserTestCase {
             form.getByLabel("Time zone").fill("Asia/Tokyo");
             form.getByLabel("Date order").selectOption("mdy");
             session.button("Apply").click();
-            session.awaitText("Read with: Month/day/year, Asia/Tokyo");
+            session.awaitText("Import options: Month/day/year, Asia/Tokyo");
             session.page
                     .locator("[data-testid=ledger] h2")
                     .getByText("1 point,")

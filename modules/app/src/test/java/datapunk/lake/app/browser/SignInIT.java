@@ -3,6 +3,7 @@ package datapunk.lake.app.browser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import datapunk.lake.model.program.CommandName;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -22,10 +23,10 @@ class SignInIT extends BrowserTestCase {
         try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP).expecting(REFUSED)) {
             session.go("");
             session.page.getByLabel("Access token").fill("not-the-token");
-            session.button("Open the lake").click();
-            session.awaitText("This token does not open the lake");
+            session.button("Sign in").click();
+            session.awaitText("Invalid access token");
             session.page.getByLabel("Access token").fill(lake.token());
-            session.button("Open the lake").click();
+            session.button("Sign in").click();
             session.byTestId("empty").waitFor();
             String stored = (String) session.page.evaluate(STORED);
             assertFalse(stored.contains(lake.token()), "the browser keeps a session, not the token");
@@ -49,7 +50,7 @@ class SignInIT extends BrowserTestCase {
         for (Screen screen : List.of(Screen.DESKTOP, Screen.DESKTOP.light(), Screen.PHONE, Screen.PHONE.dark())) {
             try (BrowserSession other = chromium.open(lake.url(), screen).expecting(REFUSED)) {
                 other.page.navigate(link);
-                other.awaitText("This link no longer opens the lake");
+                other.awaitText("This sign-in link is no longer valid");
                 assertFalse(other.page.url().contains("code="), other.page::url);
                 other.screenshot("link-used-" + screen.width() + "-" + screen.scheme());
             }
@@ -87,15 +88,27 @@ class SignInIT extends BrowserTestCase {
             phone.assertAccessible();
             phone.screenshot("sessions-phone");
             desktop.page
-                    .locator("[data-testid=browsers] button:not([aria-label$='this one'])")
+                    .locator("[data-testid=browsers] button:not([aria-label$='this browser'])")
                     .click();
             phone.page.getByLabel("Access token").waitFor();
             phone.page.navigate("about:blank");
             phone.page.navigate(lake.link());
             phone.byTestId("empty").waitFor();
-            phone.go("#/sessions").button("Sign out everywhere, also here").click();
+            phone.go("#/sessions").button("Sign out of all browsers").click();
             phone.page.getByLabel("Access token").waitFor();
             desktop.page.getByLabel("Access token").waitFor();
+        }
+    }
+
+    @Test
+    void theHintNamesTheCommandOfTheServerWithoutItsFolders() {
+        String before = CommandName.typed();
+        System.setProperty(CommandName.PROPERTY, "java -jar /home/nora/lake.jar");
+        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP).expecting(REFUSED)) {
+            session.go("").awaitText("run java -jar lake.jar link on the server");
+            assertFalse(session.page.content().contains("nora"));
+        } finally {
+            System.setProperty(CommandName.PROPERTY, before);
         }
     }
 

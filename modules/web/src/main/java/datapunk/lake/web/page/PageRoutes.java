@@ -1,5 +1,6 @@
 package datapunk.lake.web.page;
 
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.Router;
@@ -26,6 +27,9 @@ public final class PageRoutes {
             The <a href="/api/openapi.yaml">API</a> is available.</p></body></html>
             """;
 
+    /** The tag from which the page takes the command for its hints. */
+    private static final String COMMAND_TAG = "<meta name=\"lake-command\" content=\"%s\"";
+
     private final String root;
     private final boolean pageExists;
 
@@ -44,6 +48,7 @@ public final class PageRoutes {
         router.routeWithRegex(HttpMethod.GET, ".*").handler(this::caching);
         router.routeWithRegex(HttpMethod.GET, "/licences/java\\.json").handler(PageRoutes::libraries);
         router.routeWithRegex(HttpMethod.HEAD, ".*").handler(this::caching);
+        router.routeWithRegex(HttpMethod.GET, "/(index\\.html)?").handler(this::index);
         router.route("/*")
                 .handler(StaticHandler.create(FileSystemAccess.RELATIVE, root)
                         .setCachingEnabled(false)
@@ -83,8 +88,26 @@ public final class PageRoutes {
             ctx.fail(404);
             return;
         }
-        ctx.response().putHeader(HttpHeaders.CONTENT_TYPE, "text/html; charset=utf-8");
-        ctx.response().sendFile(root + "/index.html").onFailure(ctx::fail);
+        index(ctx);
+    }
+
+    private void index(RoutingContext ctx) {
+        ctx.vertx()
+                .fileSystem()
+                .readFile(root + "/index.html")
+                .compose(html -> ctx.response()
+                        .putHeader(HttpHeaders.CONTENT_TYPE, "text/html; charset=utf-8")
+                        .end(withCommand(html.toString(), CommandName.withoutDirectories())))
+                .onFailure(ctx::fail);
+    }
+
+    /** The page with this command in place of the default one. */
+    static String withCommand(String html, String command) {
+        String escaped = command.replace("&", "&amp;")
+                .replace("\"", "&quot;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;");
+        return html.replace(COMMAND_TAG.formatted("./lake"), COMMAND_TAG.formatted(escaped));
     }
 
     /** Whether a path may be a view of the page, not a missing file. */

@@ -37,6 +37,13 @@ class PageRoutesTest {
     }
 
     @Test
+    void theCommandIsEscapedInThePage() {
+        assertEquals(
+                "<meta name=\"lake-command\" content=\"&quot;&gt;&lt;b&gt;&amp;$1\" />",
+                PageRoutes.withCommand("<meta name=\"lake-command\" content=\"./lake\" />", "\"><b>&$1"));
+    }
+
+    @Test
     void thePolicyNamesOnlyThePageItself() {
         String policy = SecurityHeaders.policy("localhost:8080");
         assertTrue(policy.contains("connect-src 'self' ws://localhost:8080 wss://localhost:8080;"), policy);
