@@ -85,7 +85,17 @@ export function glMap(el: HTMLElement, view: View, first: Scene, events: MapEven
     if (labelled !== before) void source.setData(data as never)
     return labelled !== before
   }
+  /** Tiles of our own source that failed to load. */
+  const failedTiles: { x: number; y: number; z: number }[] = []
+  /** `setTiles` alone never requests a failed tile again: MapLibre leaves it loading for ever. */
+  function loadTiles(url: string): void {
+    const source = map.getSource<ml.VectorTileSource>('tiles')
+    if (source && failedTiles.length) map.refreshTiles('tiles', failedTiles.splice(0))
+    source?.setTiles([url])
+  }
   map.on('error', (e) => {
+    const { sourceId, tile } = e as { sourceId?: string; tile?: ml.Tile }
+    if (sourceId === 'tiles' && tile) failedTiles.push(tile.tileID.canonical)
     const status = (e.error as { status?: number } | undefined)?.status
     if (status !== undefined || 'sourceId' in e) events.failed?.(status)
   })
@@ -123,14 +133,14 @@ export function glMap(el: HTMLElement, view: View, first: Scene, events: MapEven
         relabel()
         return
       }
-      if (next.tiles && before.tiles?.url !== next.tiles.url) map.getSource<ml.VectorTileSource>('tiles')?.setTiles([next.tiles.url])
+      if (next.tiles && before.tiles?.url !== next.tiles.url) loadTiles(next.tiles.url)
       for (const [name, source] of Object.entries(SOURCES)) {
         if (PART[name]?.(before) !== PART[name]?.(next)) void map.getSource<ml.GeoJSONSource>(name)?.setData(source(next).data as never)
       }
       if (before.discs !== next.discs || before.ways !== next.ways || before.lines !== next.lines) relabel()
     },
     reload() {
-      if (scene.tiles) map.getSource<ml.VectorTileSource>('tiles')?.setTiles([scene.tiles.url])
+      if (scene.tiles) loadTiles(scene.tiles.url)
     },
     show: (v) => void map.jumpTo({ center: [v.lon, v.lat], zoom: v.zoom }),
     fit: (b, padding, maxZoom = 15) => void map.fitBounds(b, { padding, maxZoom, duration: reducedMotion() ? 0 : 500 }),

@@ -111,7 +111,7 @@ class DevicesIT extends BrowserTestCase {
         confirm(session, "Revoke", "No key");
         assertEquals(401, phone.send(55.6863, 76));
         confirm(session, "Delete day", "records deleted");
-        confirm(session, "Remove device", "No devices connected yet");
+        confirm(session, "Remove device", "Track your location with your phone");
     }
 
     private static void confirm(BrowserSession session, String action, String outcome) {
