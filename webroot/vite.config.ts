@@ -1,9 +1,9 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte'
-import { defineConfig } from 'vite'
+import { defineConfig, loadEnv } from 'vite'
 import { pageLicences } from './licences/page.js'
 
 /** Where `npm run dev` finds a running lake. */
-const lake = 'http://127.0.0.1:8080'
+const lake = loadEnv('development', '.', 'LAKE_DEV_')['LAKE_DEV_API'] ?? 'http://127.0.0.1:8080'
 
 const licences = pageLicences()
 

@@ -11,7 +11,7 @@
 </script>
 
 {#snippet line(name: string, kind: string, group: TestGroup)}
-  <p class="num"><span>{name}</span> <span class="dim">{group.hitRatio === null ? percent(null) : s.hit(percent(group.hitRatio))} {s.ofRequests(group.requests)}</span></p>
+  <p class="num"><span>{name}</span> <span class="dim">{group.hitRatio === null ? s.noRequests : `${s.hit(percent(group.hitRatio))} ${s.ofRequests(group.requests)}`}</span></p>
   <div class="progress" aria-hidden="true"><i class={kind} style:width="{(group.hitRatio ?? 0) * 100}%"></i></div>
 {/snippet}
 

@@ -63,7 +63,7 @@ export function foundText(files: (Pick<LedgerFile, 'read' | 'observations'> & { 
 export function problemOf(f: LedgerFile): string {
   if (f.partial) return w.add.cutOff
   if (f.status !== 'failed') return ''
-  return f.bytes ? w.add.unreadable((f.message ?? '').replace(/ (Expected an?|Supported) .*$/, '')) : w.add.empty
+  return f.bytes ? w.add.unreadable((f.message ?? '').replace(/ Expected an? .*$/, '')) : w.add.empty
 }
 
 /** The files of an import, in the order in which they are read. */

@@ -252,7 +252,7 @@
 
     .chip {
       flex: none;
-      padding: 0 10px;
+      padding: 0 var(--s8);
     }
 
     .now {

@@ -99,6 +99,10 @@
 </div>
 
 <style>
+  .above > span {
+    white-space: normal;
+  }
+
   h2 {
     margin: var(--s16) 0 var(--s4);
   }

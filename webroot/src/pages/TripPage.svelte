@@ -141,8 +141,9 @@
     z-index: 1;
     top: -16px;
     display: flex;
+    flex-wrap: wrap;
     align-items: baseline;
-    gap: var(--s8);
+    gap: 0 var(--s8);
     padding: var(--s4) var(--s24) var(--s4) 48px;
     background: var(--ground);
   }

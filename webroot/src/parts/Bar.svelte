@@ -124,6 +124,7 @@
 
   .add {
     position: relative;
+    flex: none;
     margin-inline-start: var(--s8);
   }
 

@@ -12,6 +12,7 @@ export const system: typeof import('./en-system').system = {
     parts: {
       backups: ['Sicherungen', 'Sicherungen'], cache: ['Cache', 'Cache'], derived: ['Orte und Reisen', 'Orte und Reisen'], ingest: ['Importe', 'Importe'],
       postgres: ['Datenbank', 'Datenbank'], redis: ['Redis', 'Redis'], monitor: ['Überwachung', 'Überwachung'],
+      limits: ['Ratenbegrenzung', 'Ratenbegrenzung'], live: ['Live-Tracking', 'Live-Tracking'], mqtt: ['MQTT-Broker', 'MQTT-Broker'], 'mqtt-link': ['MQTT-Client', 'MQTT-Client'], pubsub: ['Pub/Sub', 'Pub/Sub'], tls: ['TLS-Zertifikat', 'TLS-Zertifikat'],
     },
     status: { up: 'läuft', degraded: 'eingeschränkt', down: 'ausgefallen' },
     answersIn: (time) => `antwortet in ${time}`,
@@ -20,9 +21,9 @@ export const system: typeof import('./en-system').system = {
     againTitle: 'Alle abgeleiteten Daten aus den gespeicherten Datensätzen neu berechnen',
     begun: 'Neuberechnung gestartet. Deine Zeitleiste bleibt währenddessen verfügbar.',
     stages: { read: 'Lesen', validate: 'Prüfen', transform: 'Umwandeln', enrich: 'Anreichern', cache: 'Cache', persist: 'Speichern', index: 'Index', days: 'Tage' },
-    columns: { records: 'Datensätze', time: 'Zeit seit dem Start', size: 'Größe', hits: 'Trefferquote', kept: 'Lebensdauer' },
+    columns: { records: 'Datensätze', time: 'Zeit seit dem Start', size: 'Größe', hits: 'Treffer', kept: 'Lebensdauer' },
     more: 'Details',
-    untilChange: 'bis sich Daten ändern',
+    untilChange: 'bis Änderung',
     log: 'Letzte Importe',
     logNone: 'Noch keine Importe.',
     json: 'Als JSON herunterladen',
@@ -47,7 +48,7 @@ export const system: typeof import('./en-system').system = {
     notCaughtUp: 'noch nicht synchronisiert',
     caughtUp: (time) => `zuletzt vor ${time} synchronisiert`,
 
-    regions: { tiles: ['Kacheln', 'Kartenkacheln'], queries: ['Abfragen', 'Tage, Statistiken, Suchen'] },
+    regions: { tiles: ['Kacheln', 'Kartendaten'], queries: ['Abfragen', 'Tage, Statistiken, Suchen'] },
     hitsOf: (requests) => `Trefferquote, ${plural(requests, 'Anfrage', 'Anfragen')}`,
     byBytes: (share) => `${share} nach Bytes`,
     noRequests: 'noch keine Anfragen',

@@ -13,6 +13,7 @@ export const system = {
     parts: {
       backups: ['Backups', 'backups'], cache: ['Cache', 'cache'], derived: ['Places and trips', 'places and trips'], ingest: ['Imports', 'imports'],
       postgres: ['Database', 'database'], redis: ['Redis', 'Redis'], monitor: ['Monitoring', 'monitoring'],
+      limits: ['Rate limits', 'rate limits'], live: ['Live tracking', 'live tracking'], mqtt: ['MQTT broker', 'MQTT broker'], 'mqtt-link': ['MQTT client', 'MQTT client'], pubsub: ['Pub/Sub', 'Pub/Sub'], tls: ['TLS certificate', 'TLS certificate'],
     } as Record<string, [name: string, inSentence: string]>,
     status: { up: 'up', degraded: 'degraded', down: 'down' } as Record<string, string>,
     answersIn: (time: string) => `responds in ${time}`,
@@ -23,7 +24,7 @@ export const system = {
     stages: { read: 'Read', validate: 'Validate', transform: 'Transform', enrich: 'Enrich', cache: 'Cache', persist: 'Persist', index: 'Index', days: 'Days' },
     columns: { records: 'Records', time: 'Time since startup', size: 'Size', hits: 'Hit ratio', kept: 'Lifetime' },
     more: 'Details',
-    untilChange: 'until data changes',
+    untilChange: 'until changed',
     log: 'Recent imports',
     logNone: 'No imports yet.',
     json: 'Download as JSON',
@@ -48,7 +49,7 @@ export const system = {
     notCaughtUp: 'not synchronised yet',
     caughtUp: (time: string) => `last synchronised ${time} ago`,
 
-    regions: { tiles: ['Tiles', 'map tiles'], queries: ['Queries', 'days, statistics, searches'] } as Record<string, [string, string]>,
+    regions: { tiles: ['Tiles', 'map data'], queries: ['Queries', 'days, statistics, searches'] } as Record<string, [string, string]>,
     hitsOf: (requests: number) => `hit ratio, ${plural(requests, 'request')}`,
     byBytes: (share: string) => `${share} by bytes`,
     noRequests: 'no requests yet',

@@ -279,7 +279,7 @@ export const en = {
     count: (places: number, towns: number) => `${many(places, 'place')} in ${many(towns, 'town')} visited`,
     sort: 'Sort by',
     visited: 'Most visited',
-    time: 'Most time spent',
+    time: 'Most time',
     latest: 'Most recent',
     byName: 'Name',
     others: 'Other towns',
