@@ -27,13 +27,8 @@ import org.junit.jupiter.api.Test;
  */
 class DocsTest {
     private static final Path DOCS = SourceFiles.MODULES.resolveSibling("docs");
-    private static final List<String> HEADINGS = List.of(
-            "What this module is for",
-            "API",
-            "May use",
-            "How data moves",
-            "Where to start reading",
-            "How it is proven");
+    private static final List<String> HEADINGS =
+            List.of("Purpose", "API", "Dependencies", "Data flow", "Where to start", "Tests");
 
     private static void agrees(String page, String drawn) throws IOException {
         Path file = DOCS.resolve(page);
