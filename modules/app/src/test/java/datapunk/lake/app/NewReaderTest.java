@@ -47,7 +47,7 @@ class NewReaderTest {
         Path services = Files.createDirectories(sources.resolve("main/resources/META-INF/services"));
         Files.createDirectories(sources.resolve("test/resources/samples"));
 
-        assertTrue(run(folder, "Made Up").contains("lower case"));
+        assertTrue(run(folder, "Made Up").contains("lower-case"));
         String said = run(folder, "made-up");
         assertTrue(said.contains("docs/adding-a-format.md"), said);
         assertTrue(run(folder, "made-up").contains("already"));

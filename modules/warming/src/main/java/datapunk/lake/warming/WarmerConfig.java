@@ -26,7 +26,7 @@ public record WarmerConfig(boolean moves, boolean background, Thresholds thresho
 
         public Thresholds {
             if (!(moves > 0 && moves < 1 && background > 0 && background < 1)) {
-                throw new IllegalArgumentException("thresholds of the warmer must lie between 0 and 1");
+                throw new IllegalArgumentException("warming thresholds must be between 0 and 1");
             }
         }
     }

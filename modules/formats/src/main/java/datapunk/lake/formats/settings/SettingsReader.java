@@ -63,7 +63,7 @@ public final class SettingsReader implements FormatReader {
                 "Google location settings",
                 "Google Takeout, “Location History (Timeline)”",
                 "device names and models",
-                "nothing that contains a location");
+                "the other settings, which contain no locations");
     }
 
     @Override
