@@ -1,8 +1,5 @@
 package datapunk.lake.app;
 
-import com.sun.source.tree.ClassTree;
-import com.sun.source.tree.VariableTree;
-import com.sun.source.util.TreePathScanner;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
@@ -10,7 +7,6 @@ import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaFieldAccess;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import datapunk.lake.app.SourceFiles.Source;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Topic;
@@ -20,9 +16,7 @@ import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -30,7 +24,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** All calls and topics of the bus, with the classes that use them, read from the compiled classes. */
-final class BusEndpoints {
+public final class BusEndpoints {
     private static final String ROOT = "datapunk.lake.";
 
     private BusEndpoints() {}
@@ -44,7 +38,7 @@ final class BusEndpoints {
      * @param providers classes that answer the call or publish to the topic
      * @param consumers classes that make the call or subscribe to the topic
      */
-    record Endpoint(
+    public record Endpoint(
             String address,
             String constant,
             List<String> types,
@@ -53,18 +47,18 @@ final class BusEndpoints {
             SortedSet<String> consumers) {
 
         /** The module in the address. */
-        String owner() {
+        public String owner() {
             return address.split("\\.")[0];
         }
 
         /** Whether this is a call, not a topic. */
-        boolean isCall() {
+        public boolean isCall() {
             return deadline.isPresent();
         }
     }
 
     /** All calls and topics of these classes, by address. */
-    static List<Endpoint> of(JavaClasses classes) {
+    public static List<Endpoint> of(JavaClasses classes) {
         var endpoints = new ArrayList<Endpoint>();
         for (JavaClass type : classes) {
             for (JavaField field : type.getFields()) {
@@ -139,32 +133,5 @@ final class BusEndpoints {
         String module = type.getPackageName().substring(ROOT.length()).split("\\.")[0];
         return address.startsWith(module + ".")
                 || type.getName().equals(constant.getDeclaringClass().getName());
-    }
-
-    /** The doc comment of each constant, by class and field. */
-    static Map<String, String> comments(List<Source> sources) {
-        var comments = new HashMap<String, String>();
-        for (Source source : sources) {
-            new TreePathScanner<Void, Void>() {
-                @Override
-                public Void visitVariable(VariableTree variable, Void nothing) {
-                    if (getCurrentPath().getParentPath().getLeaf() instanceof ClassTree holder) {
-                        String name = holder.getSimpleName() + "." + variable.getName();
-                        source.comment(getCurrentPath()).ifPresent(said -> comments.put(name, firstSentence(said)));
-                    }
-                    return super.visitVariable(variable, nothing);
-                }
-            }.scan(source.unit(), null);
-        }
-        return comments;
-    }
-
-    private static String firstSentence(String comment) {
-        String text = comment.strip()
-                .replaceAll("\\s+", " ")
-                .replaceAll("\\{@(?:code|link) ([^}]*)}", "`$1`")
-                .replaceAll("`#?(\\w+)#?(\\w*)`", "`$1$2`");
-        int end = text.indexOf(". ");
-        return end < 0 ? text : text.substring(0, end + 1);
     }
 }

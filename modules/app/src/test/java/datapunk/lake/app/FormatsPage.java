@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** The page of all formats, drawn from what their readers say about themselves and what was measured last. */
-final class FormatsPage {
+public final class FormatsPage {
     private FormatsPage() {}
 
     /**
@@ -17,10 +17,10 @@ final class FormatsPage {
      * @param recordsPerSecond records that one core reads in a second
      * @param ratio the same divided by what the plain parser of the format does on the same bytes
      */
-    record Speed(long recordsPerSecond, double ratio) {}
+    public record Speed(long recordsPerSecond, double ratio) {}
 
     /** Draws the page. @param speeds by format; a format may have none */
-    static String draw(List<FormatReader> readers, Map<String, Speed> speeds) {
+    public static String draw(List<FormatReader> readers, Map<String, Speed> speeds) {
         var page = new StringBuilder("""
                 # Formats
 

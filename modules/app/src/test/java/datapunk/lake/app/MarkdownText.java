@@ -1,19 +1,19 @@
 package datapunk.lake.app;
 
 /** Markdown in lines of at most {@value #LINE} characters. */
-final class MarkdownText {
+public final class MarkdownText {
     /** Longest line of a document. */
     static final int LINE = 100;
 
     private MarkdownText() {}
 
     /** A paragraph. */
-    static String paragraph(String text) {
+    public static String paragraph(String text) {
         return wrapped(text, "");
     }
 
     /** An item of a list. */
-    static String item(String text) {
+    public static String item(String text) {
         return "- " + wrapped(text, "  ");
     }
 

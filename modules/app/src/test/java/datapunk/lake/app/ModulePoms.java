@@ -13,16 +13,16 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
 /** The modules as described in their poms. */
-final class ModulePoms {
+public final class ModulePoms {
     private static final String PREFIX = "lake-";
 
     private ModulePoms() {}
 
     /** A module. @param uses modules that its main code can use by its own pom */
-    record ModulePom(String name, String description, SortedSet<String> uses) {}
+    public record ModulePom(String name, String description, SortedSet<String> uses) {}
 
     /** All modules in the order in which they are built. */
-    static List<ModulePom> all() {
+    public static List<ModulePom> all() {
         var poms = new ArrayList<ModulePom>();
         NodeList modules = pom(SourceFiles.MODULES.resolveSibling("pom.xml")).getElementsByTagName("module");
         for (int i = 0; i < modules.getLength(); i++) {

@@ -20,9 +20,9 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
 /** Parsed sources: those of all modules, or one that was made up to break a rule. */
-final class SourceFiles {
+public final class SourceFiles {
     /** The folder of all modules. */
-    static final Path MODULES = Path.of("").toAbsolutePath().getParent();
+    public static final Path MODULES = Path.of("").toAbsolutePath().getParent();
 
     private SourceFiles() {}
 
@@ -50,7 +50,7 @@ final class SourceFiles {
     }
 
     /** Files of all modules. @param kind main or test */
-    static List<Path> files(String kind) {
+    public static List<Path> files(String kind) {
         try (Stream<Path> files = Files.walk(MODULES)) {
             return files.filter(f -> f.toString().contains("/src/" + kind + "/java/"))
                     .filter(f -> f.toString().endsWith(".java"))

@@ -3,7 +3,9 @@ package datapunk.lake.app.cli;
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.config.LakeConfig;
+import datapunk.lake.app.run.Logs;
 import datapunk.lake.app.run.ShutdownHook;
+import datapunk.lake.app.run.StartMode;
 import datapunk.lake.backup.dump.PostgresClient;
 import datapunk.lake.pg.DatabaseAddress;
 import datapunk.lake.servers.PrivatePostgres;
@@ -33,6 +35,9 @@ final class DbCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         LakeConfig config = new GlobalOptions().config();
+        if (Files.isDirectory(config.data())) {
+            Logs.toFiles(config.data(), config.logLevel(), StartMode.JOINING);
+        }
         var ended = new CompletableFuture<Boolean>();
         // Ctrl-C cancels a query in psql but also reaches this process, which must keep the server running.
         try (var _ = new ShutdownHook(ended::join)) {

@@ -10,21 +10,10 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
-import picocli.CommandLine.Help.Ansi;
 
 /** `./lake --help` prints a file, so that it needs no Java and no build; the file says what the program says. */
 class HelpTest {
     private static final Path FILE = Path.of("help.txt");
-
-    @Test
-    void theFileIsTheHelpOfTheProgram() throws IOException {
-        String help = new CommandLine(new LakeCommand()).getUsageMessage(Ansi.OFF);
-        if (Boolean.getBoolean("lake.docs.write")) {
-            Files.writeString(FILE, help);
-        }
-        assertEquals(help, Files.readString(FILE), "help.txt has drifted; run this test with -Dlake.docs.write=true");
-    }
 
     @Test
     void theLauncherHelpsWithoutJavaAndWithoutABuild(@TempDir Path folder) throws IOException, InterruptedException {

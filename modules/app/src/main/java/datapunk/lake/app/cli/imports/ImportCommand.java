@@ -117,7 +117,7 @@ public final class ImportCommand implements Callable<Integer> {
         out.say("No lake is running. Starting one for this import.");
         try (var lake = RunningLake.start(config, Version.text(), new StepPrinter(out::say));
                 var shutdownHook = new ShutdownHook(lake::close)) {
-            lake.token().ifPresent(token -> out.say("  Your access token, shown only once: " + token));
+            lake.token().ifPresent(token -> out.say("  Your access token, shown only this once: " + token));
             RunningProcess runningProcess = lake.process();
             try (var client = new LakeClient(runningProcess.url(), runningProcess.key())) {
                 int code = load(client, ImportRun.CONTINUES_AT_START);
