@@ -1,5 +1,6 @@
 package datapunk.lake.app.docs;
 
+import java.util.stream.Collectors;
 import datapunk.lake.app.MarkdownText;
 import datapunk.lake.app.cli.LakeCommand;
 import datapunk.lake.app.config.DefaultSettings;
@@ -36,7 +37,8 @@ final class ReferencePages {
         for (CommandLine command :
                 parent.getSubcommands().values().stream().distinct().toList()) {
             String name = command.getCommandSpec().qualifiedName().substring("lake ".length());
-            String usage = help(command).replaceAll("(?m)^ +-[hV], --(help|version) .*\\n( {12,}.*\\n)*", "");
+            String footer = parent.getCommandSpec().root().commandLine().getHelp().footer();
+ String usage = help(command).replace(footer, "").replaceAll("(?m)^ +-[hV], --(help|version) .*\\n( {12,}.*\\n)*", "");
             page.append("\n%s %s\n\n```text\n%s```\n".formatted(level, name, usage));
             subcommands(command, level + "#", page);
         }
@@ -53,18 +55,12 @@ final class ReferencePages {
         List<String> comment = new ArrayList<>();
         for (String line : DefaultSettings.text().lines().toList()) {
             if (line.startsWith("#lake.")) {
-                String[] entry = line.substring(1).split("=", 2);
-                String value = defaults.get(entry[0]);
-                page.append(description(comment))
-                        .append(MarkdownText.item("`%s` (`%s`), %s"
-                                .formatted(
-                                        entry[0],
-                                        entry[0].toUpperCase(Locale.ROOT).replace('.', '_'),
-                                        !value.isEmpty()
-                                                ? "default `" + value + "`"
-                                                : entry[1].isEmpty()
-                                                        ? "not set by default"
-                                                        : "for example `" + entry[1] + "`")));
+                String key = line.substring(1, line.indexOf('='));
+                if (!comment.isEmpty()) {
+                    String heading = key.matches("lake\\.cache\\.\\w+\\.\\w+") ? "Cache regions" : key;
+                    page.append("\n## " + heading + "\n\n" + description(comment) + "\n");
+                }
+                page.append(setting(key, defaults.get(key), line.substring(line.indexOf('=') + 1)));
                 comment.clear();
             } else if (line.isEmpty()) {
                 comment.clear();
@@ -75,20 +71,24 @@ final class ReferencePages {
         return page.toString();
     }
 
-    /** Indented lines of a comment are a table. */
+    private static String setting(String key, String value, String example) {
+        String variable = key.toUpperCase(Locale.ROOT).replace('.', '_');
+        return MarkdownText.item("`%s`, `%s`: %s%s"
+                .formatted(
+                        key,
+                        variable,
+                        value.isEmpty() ? "not set by default" : "default `" + value + "`",
+                        example.equals(value) ? "" : "; for example `" + example + "`"));
+    }
+
+    /** Indented lines of a comment become a list. */
     private static String description(List<String> comment) {
-        if (comment.isEmpty()) {
-            return "";
-        }
-        var text = new StringBuilder("\n");
-        text.append(MarkdownText.paragraph(String.join(
-                        " ",
-                        comment.stream().filter(line -> !line.startsWith(" ")).toList())
-                .replaceAll("\\w+://[^\\s,)]*[^\\s,.)]|~", "`$0`")));
-        text.append("\n");
-        comment.stream()
-                .filter(line -> line.startsWith(" "))
-                .forEach(line -> text.append(MarkdownText.item(line.strip().replaceFirst("(\\S+) +", "*$1*: "))));
-        return text.toString();
+        Map<Boolean, List<String>> indented = comment.stream().collect(Collectors.partitioningBy(line -> line.startsWith(" ")));
+        String prose = MarkdownText.paragraph(
+                String.join(" ", indented.get(false)).replaceAll("\\w+://[^\\s,)]*[^\\s,.)]", "`$0`"));
+        String list = indented.get(true).stream()
+                .map(line -> MarkdownText.item(line.strip().replaceFirst("(\\S+) +", "*$1*: ")))
+                .collect(Collectors.joining());
+        return list.isEmpty() ? prose : prose + "\n" + list + "\nDefaults:\n";
     }
 }

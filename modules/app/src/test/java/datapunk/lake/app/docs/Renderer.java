@@ -23,6 +23,9 @@ import java.util.stream.IntStream;
 final class Renderer {
     private static final Pattern ERROR_LINE = Pattern.compile("on line (\\d+)");
 
+    /** A shape, because not every browser applies the dark mode filter to a CSS background. */
+    private static final String BACKGROUND = "<rect class='background' x='-100%' y='-100%' width='300%' height='300%'/>";
+
     private final Path root;
     private final Path tool;
     private final String style;
@@ -59,6 +62,7 @@ final class Renderer {
         if (result.ok()) {
             for (int i = 0; i < diagrams.size(); i++) {
                 String svg = Files.readString(work.resolve("out-" + (i + 1) + ".svg"));
+                svg = svg.replaceFirst("<svg [^>]*>", "$0" + BACKGROUND);
                 Files.writeString(root.resolve(diagrams.get(i).image()), svg + stamp(diagrams.get(i)));
                 progress.accept("Rendered " + diagrams.get(i).image());
             }
@@ -85,6 +89,7 @@ final class Renderer {
         return Shell.run(
                 tool.resolve("node_modules/.bin/mmdc").toString(),
                 "--quiet",
+                "--backgroundColor=transparent",
                 "--input=" + Files.writeString(work.resolve("in.md"), blocks),
                 "--output=" + work.resolve("out.md"),
                 "--configFile=" + tool.resolve("mermaid.json"),

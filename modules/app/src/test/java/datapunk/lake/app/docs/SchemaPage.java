@@ -52,6 +52,10 @@ final class SchemaPage {
                 table and have the type of its `id`. In addition, `shard_key` refers to `account`.
 
                 ```mermaid
+                ---
+                config:
+                  layout: elk
+                ---
                 erDiagram
                   accTitle: References between tables
                   direction LR

@@ -61,8 +61,13 @@ final class StructurePages {
                 published by its owner to all subscribers. Each constant's Javadoc describes its meaning.
 
                 Solid arrows show how many different calls a module makes to another. Dotted arrows are topics.
+                `bus` stands for client classes that several modules share.
 
                 ```mermaid
+                ---
+                config:
+                  layout: elk
+                ---
                 flowchart TD
                   accTitle: Calls and topics between modules
                 """);
