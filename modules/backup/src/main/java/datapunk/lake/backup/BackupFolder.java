@@ -108,6 +108,15 @@ public record BackupFolder(Path path) {
         return new Backup(folder, Manifest.read(folder));
     }
 
+    /** A name for a new backup. Two can have the same time: within a second, or when the clocks go back. */
+    String unusedName(String time) {
+        String name = PREFIX + time;
+        for (int n = 2; Files.exists(path.resolve(name)); n++) {
+            name = PREFIX + time + "-" + n;
+        }
+        return name;
+    }
+
     /** Why no backup can be written into it, if so. A folder inside the data folder is created when it is needed. */
     public Optional<String> problem(Path data) {
         return path.startsWith(data) && Files.notExists(path) ? Optional.empty() : problem();

@@ -53,7 +53,7 @@ public final class BackupWriter {
         try (var lock = folder.lock()) {
             Instant now = Instant.now();
             String name =
-                    BackupFolder.PREFIX + TIME.withZone(ZoneId.systemDefault()).format(now);
+                    folder.unusedName(TIME.withZone(ZoneId.systemDefault()).format(now));
             Path unfinished = folder.path().resolve(name + BackupFolder.UNFINISHED);
             boolean finished = false;
             try {

@@ -130,4 +130,13 @@ class BackupFolderTest {
         }
         folder.deleteOld(1);
     }
+
+    @Test
+    void backupsOfTheSameSecondGetDifferentNames(@TempDir Path disk) throws IOException {
+        var backups = new BackupFolder(disk);
+        for (String expected : List.of("lake-t", "lake-t-2", "lake-t-3")) {
+            assertEquals(expected, backups.unusedName("t"));
+            Files.createDirectory(disk.resolve(expected));
+        }
+    }
 }
