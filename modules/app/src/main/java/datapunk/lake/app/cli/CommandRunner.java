@@ -1,9 +1,11 @@
 package datapunk.lake.app.cli;
 
 import datapunk.lake.app.cli.options.UsageException;
+import datapunk.lake.app.config.SystemLocale;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
+import java.nio.file.InvalidPathException;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -60,6 +62,9 @@ public final class CommandRunner {
                         && !unmatched.getUnmatched().isEmpty()
                 ? unknown(unmatched)
                 : String.valueOf(error.getMessage());
+        if (error.getCause() instanceof InvalidPathException) {
+            message = SystemLocale.fileNameWarning().orElse(message);
+        }
         return message + "\nFor usage, run: " + CommandName.with(help.strip());
     }
 

@@ -2,6 +2,7 @@ package datapunk.lake.app.run;
 
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.config.ServerUrls;
+import datapunk.lake.app.config.SystemLocale;
 import datapunk.lake.backup.BackedUpLake;
 import datapunk.lake.backup.BackupConfig;
 import datapunk.lake.backup.BackupModule;
@@ -87,6 +88,7 @@ public final class RunningLake implements AutoCloseable {
             closeToOthers(config.data(), steps);
             FreePort.check(config);
             FreePort.warning(config).ifPresent(warning -> steps.print("  Notice: " + warning));
+            SystemLocale.fileNameWarning().ifPresent(warning -> notice(warning, steps));
             Backends backends = Backends.start(config, steps);
             closeables.push(backends);
             var backedUp = new BackedUpLake(

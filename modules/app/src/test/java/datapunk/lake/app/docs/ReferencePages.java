@@ -1,6 +1,5 @@
 package datapunk.lake.app.docs;
 
-import java.util.stream.Collectors;
 import datapunk.lake.app.MarkdownText;
 import datapunk.lake.app.cli.LakeCommand;
 import datapunk.lake.app.config.DefaultSettings;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 
 /** The references of commands and settings. */
@@ -37,8 +37,11 @@ final class ReferencePages {
         for (CommandLine command :
                 parent.getSubcommands().values().stream().distinct().toList()) {
             String name = command.getCommandSpec().qualifiedName().substring("lake ".length());
-            String footer = parent.getCommandSpec().root().commandLine().getHelp().footer();
- String usage = help(command).replace(footer, "").replaceAll("(?m)^ +-[hV], --(help|version) .*\\n( {12,}.*\\n)*", "");
+            String footer =
+                    parent.getCommandSpec().root().commandLine().getHelp().footer();
+            String usage = help(command)
+                    .replace(footer, "")
+                    .replaceAll("(?m)^ +-[hV], --(help|version) .*\\n( {12,}.*\\n)*", "");
             page.append("\n%s %s\n\n```text\n%s```\n".formatted(level, name, usage));
             subcommands(command, level + "#", page);
         }
@@ -83,7 +86,8 @@ final class ReferencePages {
 
     /** Indented lines of a comment become a list. */
     private static String description(List<String> comment) {
-        Map<Boolean, List<String>> indented = comment.stream().collect(Collectors.partitioningBy(line -> line.startsWith(" ")));
+        Map<Boolean, List<String>> indented =
+                comment.stream().collect(Collectors.partitioningBy(line -> line.startsWith(" ")));
         String prose = MarkdownText.paragraph(
                 String.join(" ", indented.get(false)).replaceAll("\\w+://[^\\s,)]*[^\\s,.)]", "`$0`"));
         String list = indented.get(true).stream()

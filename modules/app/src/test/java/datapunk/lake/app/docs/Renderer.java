@@ -24,7 +24,8 @@ final class Renderer {
     private static final Pattern ERROR_LINE = Pattern.compile("on line (\\d+)");
 
     /** A shape, because not every browser applies the dark mode filter to a CSS background. */
-    private static final String BACKGROUND = "<rect class='background' x='-100%' y='-100%' width='300%' height='300%'/>";
+    private static final String BACKGROUND =
+            "<rect class='background' x='-100%' y='-100%' width='300%' height='300%'/>";
 
     private final Path root;
     private final Path tool;

@@ -46,6 +46,7 @@ class StandaloneJarIT {
             assertContains("lake.jar link", shell.start(start, "Sign in with"));
 
             assertContains("Great Buddha", shell.run(0, LAKE + "day 2019-10-27"));
+            assertContains(" – ", shell.run(0, "LANG= " + LAKE + "day 2019-10-27"));
             assertContains("postgis", shell.run(0, LAKE + "db -- -Atc 'select extname from pg_extension'"));
             assertContains("read-only", shell.run(1, LAKE + "db -- -c 'delete from block'"));
             assertContains(
@@ -65,6 +66,7 @@ class StandaloneJarIT {
             assertContains(LAKE + "import", shell.run(0, LAKE + "imports"));
             assertContains(LAKE + "devices add", shell.run(0, LAKE + "devices"));
             assertContains("-Xmx", shell.run(0, "LAKE_HEAP=1g " + LAKE + "status"));
+            assertContains("Set LANG=", shell.run(2, "LANG= " + LAKE + "import \"$(printf 'K\\\\303\\\\266ln')\""));
             assertContains("Commands:", shell.run(0, LAKE));
             shell.run(0, LAKE + "stop");
         }
