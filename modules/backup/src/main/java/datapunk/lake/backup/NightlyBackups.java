@@ -105,8 +105,8 @@ final class NightlyBackups implements Runnable {
 
     private void look() {
         Instant now = Instant.now();
-        checkPrograms(now);
         try {
+            checkPrograms(now);
             readFolder();
             if (config.keep() > 0 && now.isAfter(notBefore) && Nights.isDue(last(), now, ZoneId.systemDefault())) {
                 write(now);
