@@ -75,9 +75,9 @@ class DocsProblemsTest {
     @Test
     void aSyntaxErrorNamesTheLineOfThePage() {
         var diagram =
-                new Diagram(Path.of("a.md"), 10, "---\ntitle: x\n---\ngraph LR\n  %% note\n  a -> b\n", Path.of("x"));
+                new Diagram(Path.of("a.md"), 10, "---\ntitle: x\n---\ngraph LR\n\n  %% note\n  a -> b\n", Path.of("x"));
         assertEquals(
-                "a.md:15: Error: Parse error:\n  Expecting",
+                "a.md:16: Error: Parse error:\n  Expecting",
                 Renderer.error(diagram, "Error: Parse error on line 2:\nExpecting\n    at parse"));
     }
 

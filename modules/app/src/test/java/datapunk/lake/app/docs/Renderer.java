@@ -34,7 +34,8 @@ final class Renderer {
     Renderer(Path root) throws IOException {
         this.root = root;
         this.tool = root.resolve("tools/docs");
-        this.style = Files.readString(tool.resolve("theme.css"))
+        this.style = BACKGROUND
+                + Files.readString(tool.resolve("theme.css"))
                 + Files.readString(tool.resolve("mermaid.json"))
                 + Files.readString(tool.resolve("package.json"));
     }
@@ -98,7 +99,7 @@ final class Renderer {
                 "--puppeteerConfigFile=" + Files.writeString(work.resolve("browser.json"), browser.encode()));
     }
 
-    /** Mermaid's message with the line of the page. Mermaid counts neither front matter nor comment lines. */
+    /** Mermaid's message with the line of the page. Mermaid skips front matter, comments and blank lines before them. */
     static String error(Diagram diagram, String output) {
         List<String> lines = diagram.source().lines().toList();
         int first = diagram.source().startsWith("---")
@@ -111,7 +112,8 @@ final class Renderer {
                 .findFirst()
                 .orElse(1);
         int offset = IntStream.range(first, lines.size())
-                .filter(i -> !lines.get(i).strip().startsWith("%%"))
+                .filter(i ->
+                        !String.join("", lines.subList(i, lines.size())).strip().startsWith("%%"))
                 .limit(reported)
                 .max()
                 .orElse(0);
