@@ -34,7 +34,7 @@ export const edit = {
     count: points,
     show: 'Show on map',
     reasons: {
-      jump: 'Too far from the points before and after to be plausible.',
+      jump: 'Too far from the neighbouring points to be reached in time.',
       stale: 'The device repeated an old location while moving.',
       excluded: 'Excluded by you.',
     } as Record<string, string>,
