@@ -84,7 +84,7 @@ final class NightlyBackups implements Runnable {
                         ? "Nightly backups are off (lake.backup.keep is 0)."
                         : "The next backup runs at night if data has changed.";
         Optional<String> obstacle =
-                programProblem.or(() -> folder.problem(lake.data())).map(why -> "Cannot create backups. " + why);
+                programProblem.or(() -> folder.problem(lake.data())).map(why -> "Backups are unavailable. " + why);
         if (config.keep() == 0 || elsewhere) {
             plan += obstacle.map(why -> " " + why).orElse("");
             obstacle = Optional.empty();

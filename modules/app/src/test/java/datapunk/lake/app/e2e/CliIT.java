@@ -143,7 +143,9 @@ class CliIT {
                 JsonObject status = program.run("status", "--json").json();
                 assertEquals(port, status.getInteger("port"));
                 assertEquals(0, status.getJsonObject("summary").getLong("fixes"));
-                sentence(program.run("up"), "already runs on " + data);
+                var second = program.run("up");
+                assertEquals(1, second.code(), second::toString);
+                assertTrue(second.err().contains("lake: A lake is already running on " + data), second::toString);
                 String link = program.run("link", "--json").json().getString("url");
                 assertTrue(link.matches("http://localhost:" + port + "/#code=[\\w-]{22}"), link);
                 String imported = program.run("import", good().toString()).out();
@@ -257,7 +259,8 @@ class CliIT {
                 List.of("demo", "up", "link", "stop", "status", "import", "imports", "undo", "cache", "doctor")));
         for (String command : commands) {
             String help = run(0, command, "--help");
-            assertTrue(help.contains("--json"), help);
+            // The output of db is that of psql.
+            assertEquals(!command.equals("db"), help.contains("--json"), help);
             assertTrue(help.contains("--help"), help);
             run(2, command, "--no-such-option");
         }

@@ -157,7 +157,7 @@ class ExternalServersIT {
         try (var program = new LakeProgram(folder.resolve("doctor"), databaseUrl("lake", key))) {
             CommandResult result = program.run("doctor");
             assertEquals(1, result.code(), result::toString);
-            assertTrue(result.out().contains("No backup is possible. pg_dump failed"), result::out);
+            assertTrue(result.out().contains("Backups are unavailable. pg_dump failed"), result::out);
         }
     }
 
@@ -167,10 +167,10 @@ class ExternalServersIT {
                                 folder.resolve("bare"), TestServers.database().url())
                         .withVariable("LAKE_PG_BIN", folder.toString());
                 var lake = program.up()) {
-            assertTrue(LakeProgram.text(lake.output()).contains("Cannot create backups."));
+            assertTrue(LakeProgram.text(lake.output()).contains("Backups are unavailable."));
             Await.until(
                     "Health says so",
-                    () -> program.run("status", "--json").out().contains("Cannot create backups."));
+                    () -> program.run("status", "--json").out().contains("Backups are unavailable."));
             CommandResult doctor = program.run("doctor");
             assertEquals(1, doctor.code());
             assertTrue(doctor.out().contains("LAKE_PG_BIN"), doctor::out);

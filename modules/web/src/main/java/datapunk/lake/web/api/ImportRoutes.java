@@ -30,6 +30,7 @@ import io.vertx.ext.web.handler.BodyHandler;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -133,9 +134,10 @@ public final class ImportRoutes {
 
     private void startSample(RoutingContext ctx) {
         Supplier<Path> archive = sample.orElseThrow(() -> Fault.missing(
-                        "sample-missing", "This lake was built without the sample life; import files of yours.")
+                        "sample-missing", "Sample data is not available in this build. Import your own files.")
                 .exception());
-        sendStarted(ctx, ctx.vertx().executeBlocking(archive::get, false).compose(zip -> {
+        sendStarted(ctx, ctx.vertx().executeBlocking(archive::get, false).compose(made -> {
+            Path zip = Objects.requireNonNull(made);
             var files = List.of(new InputPath(zip, zip.getFileName().toString(), false));
             return start(new StartImport(Caller.of(ctx).owner(), files, true, true));
         }));
