@@ -37,6 +37,9 @@ class NewReaderTest {
     @Test
     void theBeginningOfAReaderCompilesAndRecognisesItsSample(@TempDir Path folder) throws Exception {
         Files.copy(PROJECT.resolve("lake"), folder.resolve("lake"));
+        Files.copy(
+                PROJECT.resolve("modules/app/checkout.sh"),
+                Files.createDirectories(folder.resolve("modules/app")).resolve("checkout.sh"));
         Path tools = Files.createDirectories(folder.resolve("tools/reader"));
         try (Stream<Path> templates = Files.list(PROJECT.resolve("tools/reader"))) {
             for (Path template : templates.toList()) {
