@@ -194,8 +194,8 @@ class PlausibilityProperties {
         var learner = new PlacesLearner(2 * 4096);
         learner.addStops(track);
         assertEquals(
-                "Found 3 different places, but the heap holds 2. Raise LAKE_HEAP, or undo the import that"
-                        + " added them.",
+                "Found 3 distinct places, but only 2 fit in memory. Raise LAKE_HEAP (or -Xmx), or undo the import"
+                        + " that added them.",
                 assertThrows(IllegalStateException.class, () -> learner.addVisits(track))
                         .getMessage());
     }

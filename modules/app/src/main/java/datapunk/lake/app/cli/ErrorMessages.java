@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.util.Objects;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -27,7 +28,7 @@ final class ErrorMessages {
                     ServerException _,
                     IllegalArgumentException _ -> String.valueOf(error.getMessage());
             case FaultException e -> e.fault().detail();
-            case UncheckedIOException e when e.getCause() instanceof IOException cause -> disk(cause);
+            case UncheckedIOException e -> disk(Objects.requireNonNull(e.getCause()));
             case IOException e -> disk(e);
             default -> {
                 Logger.getLogger(ErrorMessages.class.getName()).log(Level.SEVERE, "event=command-failed", error);

@@ -97,13 +97,13 @@ final class UpCommand implements Callable<Integer> {
         Optional<RunningProcess> running = RunningProcess.of(config.data());
         if (startMode == StartMode.FIRST && running.isPresent()) {
             RunningProcess p = running.get();
-            throw new CommandException("A lake is already running on " + config.data() + " (process " + p.pid() + ")."
+            throw new CommandException("A lake is already running in " + config.data() + " (process " + p.pid() + ")."
                     + "\n  Open it:        " + CommandName.with("link")
                     + "\n  Stop it:        " + CommandName.with("stop")
                     + "\n  Add a process:  " + CommandName.with("up --join"));
         }
         Logs.toFiles(config.data(), config.logLevel(), running.isPresent() ? startMode : StartMode.FIRST);
-        out.say((running.isPresent() ? "Joining the lake on " : "Starting Datapunk Lake on ") + config.data());
+        out.say((running.isPresent() ? "Joining the lake in " : "Starting Datapunk Lake in ") + config.data());
         long begun = System.nanoTime();
         RunningLake lake = RunningLake.start(config, startMode, Version.text(), new StepPrinter(out::say));
         long stopping;

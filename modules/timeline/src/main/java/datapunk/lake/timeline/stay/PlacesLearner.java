@@ -50,7 +50,7 @@ public final class PlacesLearner {
         }
         if (spots.spots().size() > mostSpots) {
             throw new IllegalStateException("Found " + spots.spots().size() + " distinct places, but only " + mostSpots
-                    + " fit in memory. Raise LAKE_HEAP, or undo the import that added them.");
+                    + " fit in memory. Raise LAKE_HEAP (or -Xmx), or undo the import that added them.");
         }
         return spots;
     }

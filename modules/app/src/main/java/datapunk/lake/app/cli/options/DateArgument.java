@@ -3,6 +3,7 @@ package datapunk.lake.app.cli.options;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.ResolverStyle;
@@ -21,7 +22,7 @@ public final class DateArgument {
 
     /** The date, with relative dates in this computer's time zone. */
     public static LocalDate parse(String text) {
-        return parse(text, Clock.systemDefaultZone());
+        return parse(text, Clock.system(ZoneId.systemDefault()));
     }
 
     /**

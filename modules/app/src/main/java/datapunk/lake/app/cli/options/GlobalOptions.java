@@ -57,7 +57,7 @@ public final class GlobalOptions {
     public RunningProcess requireProcess() {
         return process()
                 .orElseThrow(() -> new CommandException(
-                        "No lake is running on " + config().data() + ". Start it with: " + CommandName.with("up")));
+                        "No lake is running in " + config().data() + ". Start it with: " + CommandName.with("up")));
     }
 
     /** A client of the running lake; if there is none, an exception says how to start one. */

@@ -61,7 +61,7 @@ final class InstallCommand implements Callable<Integer> {
         }
         if (options.process().isPresent()) {
             throw new CommandException(
-                    "A lake is already running on " + config.data() + ". Stop it first: " + CommandName.with("stop"));
+                    "A lake is already running in " + config.data() + ". Stop it first: " + CommandName.with("stop"));
         }
         tryOut(config);
         unit.write(text, environment);
@@ -104,7 +104,7 @@ final class InstallCommand implements Callable<Integer> {
     /** A start in the terminal shows wrong settings, and the token of a new lake, which must not reach the journal. */
     private void tryOut(LakeConfig config) {
         Terminal out = options.terminal();
-        out.say("Testing the configuration on " + config.data());
+        out.say("Testing the configuration in " + config.data());
         try (RunningLake lake = ServiceCommand.start(config, out);
                 var _ = new ShutdownHook(lake::close)) {
             lake.token()

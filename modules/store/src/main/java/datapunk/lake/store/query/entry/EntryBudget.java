@@ -52,7 +52,7 @@ final class EntryBudget implements AutoCloseable {
         return Fault.user(
                         "too-many-entries",
                         "There are too many entries in and around this period for one response. Request a shorter"
-                                + " period, page through /api/shapes, or raise LAKE_HEAP.")
+                                + " period, page through /api/shapes, or raise LAKE_HEAP (or -Xmx).")
                 .exception();
     }
 
