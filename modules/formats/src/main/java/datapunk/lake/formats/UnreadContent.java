@@ -85,7 +85,8 @@ public final class UnreadContent {
                     "Your Timeline backups are encrypted and can only be exported on your phone: Settings >"
                             + " Location > Location services > Timeline > Export."),
             new TextPattern(
-                    "^[\\[{].*\"placeUrl\".*\"selectedChoice\"", "This file contains your answers to Google Maps questions."),
+                    "^[\\[{].*\"placeUrl\".*\"selectedChoice\"",
+                    "This file contains your answers to Google Maps questions."),
             new TextPattern("^[\\[{]", "This is a JSON file in an unsupported format." + KEEP),
             new TextPattern(
                     "^\"\\w+\"\\s*:",
