@@ -48,8 +48,8 @@ final class SchemaPage {
 
                 ## References
 
-                The schema has no foreign key constraints. The diagram shows the columns that are named after another
-                table and have the type of its `id`. In addition, `shard_key` refers to `account`.
+                The schema has no foreign key constraints. The diagram shows the columns that are named after
+                another table and have the type of its `id`. In addition, `shard_key` refers to `account`.
 
                 ```mermaid
                 ---

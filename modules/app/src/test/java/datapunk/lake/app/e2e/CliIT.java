@@ -145,7 +145,7 @@ class CliIT {
                 assertEquals(0, status.getJsonObject("summary").getLong("fixes"));
                 var second = program.run("up");
                 assertEquals(1, second.code(), second::toString);
-                assertTrue(second.err().contains("lake: A lake is already running on " + data), second::toString);
+                assertTrue(second.err().contains("lake: A lake is already running in " + data), second::toString);
                 String link = program.run("link", "--json").json().getString("url");
                 assertTrue(link.matches("http://localhost:" + port + "/#code=[\\w-]{22}"), link);
                 String imported = program.run("import", good().toString()).out();

@@ -52,7 +52,7 @@ class JoinIT {
             LakeProgram.ServingLake second = program.up("--join", "--port", "0");
             assertTrue(second.runningProcess().joined());
             String alone = program.run("up").err();
-            assertTrue(alone.contains("already running on " + data) && alone.contains("up --join"), alone);
+            assertTrue(alone.contains("already running in " + data) && alone.contains("up --join"), alone);
             assertTrue(program.run(
                             "up",
                             "--join",
