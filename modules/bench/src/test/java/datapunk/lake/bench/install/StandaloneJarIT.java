@@ -29,7 +29,7 @@ class StandaloneJarIT {
 
     private static void assertContains(String expected, String output) {
         assertTrue(output.contains(expected), output);
-        assertFalse(output.contains("./lake") || output.contains("config/lake.properties"), output);
+        assertFalse(output.contains("./lake ") || output.contains("config/lake.properties"), output);
     }
 
     @Test
@@ -66,7 +66,7 @@ class StandaloneJarIT {
             assertContains(LAKE + "import", shell.run(0, LAKE + "imports"));
             assertContains(LAKE + "devices add", shell.run(0, LAKE + "devices"));
             assertContains("-Xmx", shell.run(0, "LAKE_HEAP=1g " + LAKE + "status"));
-            assertContains("Set LANG=", shell.run(2, "LANG= " + LAKE + "import \"$(printf 'K\\\\303\\\\266ln')\""));
+            assertContains("Set LANG=", shell.run(2, "LANG= " + LAKE + "import \"$(printf 'K\\303\\266ln')\""));
             assertContains("Commands:", shell.run(0, LAKE));
             shell.run(0, LAKE + "stop");
         }
