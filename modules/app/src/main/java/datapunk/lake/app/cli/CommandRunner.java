@@ -62,7 +62,7 @@ public final class CommandRunner {
                         && !unmatched.getUnmatched().isEmpty()
                 ? unknown(unmatched)
                 : String.valueOf(error.getMessage());
-        if (error.getCause() instanceof InvalidPathException) {
+        if (message.contains(InvalidPathException.class.getName())) { // picocli does not keep it as the cause
             message = SystemLocale.fileNameWarning().orElse(message);
         }
         return message + "\nFor usage, run: " + CommandName.with(help.strip());
