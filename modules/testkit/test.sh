@@ -72,6 +72,7 @@ use_jacoco() {
 }
 
 report_coverage() {
+  mkdir -p target/coverage
   set --
   for module in modules/*; do set -- "$@" --classfiles "$module/target/classes/datapunk" --sourcefiles "$module/src/main/java"; done
   "$JAVA_HOME/bin/java" -jar "$jacoco/cli.jar" report "$jacoco/all.exec" "$@" --quiet --name "Datapunk Lake" \
