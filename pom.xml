@@ -25,6 +25,9 @@
     <module>modules/simulator</module>
     <module>modules/edge</module>
     <module>modules/monitor</module>
+    <module>modules/embedding</module>
+    <module>modules/search</module>
+    <module>modules/mcp</module>
     <module>modules/web</module>
     <module>modules/mqtt</module>
     <module>modules/pubsub</module>
@@ -69,6 +72,8 @@
     <fastexcel.version>0.20.2</fastexcel.version>
     <juniversalchardet.version>2.5.0</juniversalchardet.version>
     <xz.version>1.12</xz.version>
+    <lucene.version>10.6.0</lucene.version>
+    <mcp.version>2.2.0</mcp.version>
     <caffeine-simulator.version>3.2.4</caffeine-simulator.version>
     <lake.test.args/>
     <!-- ./lake test with the option "all" also runs the tests with this tag. -->
@@ -314,6 +319,21 @@
       <dependency>
         <groupId>datapunk.lake</groupId>
         <artifactId>lake-monitor</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>datapunk.lake</groupId>
+        <artifactId>lake-embedding</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>datapunk.lake</groupId>
+        <artifactId>lake-search</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>datapunk.lake</groupId>
+        <artifactId>lake-mcp</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -52,15 +52,35 @@ class ArchitectureTest {
             Map.entry("simulator", Set.of("cache", "warming", "bus", "geo", "model")),
             Map.entry("monitor", Set.of("bus", "model")),
             Map.entry("edge", Set.of("bus", "model")),
-            Map.entry("web", Set.of("edge", "bus", "model")),
+            Map.entry("embedding", Set.of()),
+            Map.entry("search", Set.of("embedding", "pg", "timeline", "geo", "bus", "model")),
+            Map.entry("mcp", Set.of("bus", "model")),
+            Map.entry("web", Set.of("mcp", "edge", "bus", "model")),
             Map.entry("mqtt", Set.of("edge", "bus", "model")),
             Map.entry("pubsub", Set.of("bus", "model")),
             Map.entry("backup", Set.of("store", "servers", "pg", "bus", "model")),
             Map.entry(
                     "app",
                     Set.of(
-                            "model", "bus", "formats", "geo", "store", "ingest", "cache", "monitor", "edge", "web",
-                            "servers", "sample", "pg", "backup", "mqtt", "pubsub", "boot")),
+                            "model",
+                            "bus",
+                            "formats",
+                            "geo",
+                            "store",
+                            "ingest",
+                            "cache",
+                            "monitor",
+                            "edge",
+                            "web",
+                            "servers",
+                            "sample",
+                            "pg",
+                            "backup",
+                            "mqtt",
+                            "pubsub",
+                            "boot",
+                            "search",
+                            "embedding")),
             Map.entry("testkit", Set.of("servers")),
             Map.entry(
                     "bench",
@@ -76,7 +96,7 @@ class ArchitectureTest {
                             "testkit")));
 
     /** The modules that answer calls, from the highest to the lowest layer. Calls only go down. */
-    private static final List<String> LAYERS = List.of("web", "ingest", "cache", "store", "monitor");
+    private static final List<String> LAYERS = List.of("web", "search", "ingest", "cache", "store", "monitor");
 
     private static final Pattern ADDRESS = Pattern.compile("[a-z]+\\.[a-z]+\\.[a-z]+");
 

@@ -35,7 +35,8 @@ public final class Schema {
             "V021_deleted_originals",
             "V022_file_names",
             "V023_sources_and_details",
-            "V024_editing");
+            "V024_editing",
+            "V025_search");
 
     private Schema() {}
 

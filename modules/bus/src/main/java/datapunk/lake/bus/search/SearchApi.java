@@ -1,0 +1,28 @@
+package datapunk.lake.bus.search;
+
+import datapunk.lake.bus.BusMessage;
+import datapunk.lake.bus.Call;
+import datapunk.lake.model.Owner;
+import java.time.Duration;
+
+/** The calls of {@code search}. Results are not cached, because the index advances without a new generation. */
+public final class SearchApi {
+    private static final Duration DEADLINE = Duration.ofSeconds(30);
+
+    /** Returns one page of results. An invalid request is a user fault that says what to change. */
+    public static final Call<SearchRequest, SearchResults> SEARCH = new Call<>("search.results.read", DEADLINE);
+
+    /** Returns how much of an account's data is not searchable yet. */
+    public static final Call<ReadStatus, SearchStatus> STATUS = new Call<>("search.status.read", DEADLINE);
+
+    /** Turns search by meaning on or off for an account, in all processes. */
+    public static final Call<SetMeaning, SearchStatus> SET_MEANING = new Call<>("search.meaning.set", DEADLINE);
+
+    private SearchApi() {}
+
+    /** Requests the status. */
+    public record ReadStatus(Owner owner) implements BusMessage {}
+
+    /** Sets the switch. Stored embeddings are kept. */
+    public record SetMeaning(Owner owner, boolean enabled) implements BusMessage {}
+}

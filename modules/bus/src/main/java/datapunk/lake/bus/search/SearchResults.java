@@ -1,0 +1,61 @@
+package datapunk.lake.bus.search;
+
+import datapunk.lake.bus.BusMessage;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * One page of results.
+ *
+ * @param mode the mode that was used
+ * @param text the query without the filters recognised in it
+ * @param filters the filters recognised in the query
+ * @param corrections words without a match, and the similar words that were searched instead
+ * @param notice why the requested mode could not be used
+ * @param indexing whether some data is not in the word index yet
+ */
+public record SearchResults(
+        List<SearchHit> hits,
+        Optional<String> next,
+        Counts counts,
+        SearchRequest.Mode mode,
+        String text,
+        List<ParsedFilter> filters,
+        List<Correction> corrections,
+        Optional<String> notice,
+        boolean indexing)
+        implements BusMessage {
+    public SearchResults {
+        hits = List.copyOf(hits);
+        filters = List.copyOf(filters);
+        corrections = List.copyOf(corrections);
+    }
+
+    /**
+     * The number of results on all pages.
+     *
+     * @param days the days that have a result, ascending
+     */
+    public record Counts(long total, Map<String, Long> kinds, Map<Integer, Long> years, List<LocalDate> days) {
+        public Counts {
+            kinds = Map.copyOf(kinds);
+            years = Map.copyOf(years);
+            days = List.copyOf(days);
+        }
+    }
+
+    /**
+     * A filter that was recognised in the query.
+     *
+     * @param type {@code time}, {@code kind}, {@code person} or {@code place}
+     * @param value a kind code, a name, or for a time the first and last day as {@code 2019-01-01/2019-12-31}, with
+     *     {@code ..} for an open end
+     * @param span the words of the query that it replaces
+     */
+    public record ParsedFilter(String type, String value, SearchHit.Range span) {}
+
+    /** A probable typo. */
+    public record Correction(String word, String suggestion) {}
+}

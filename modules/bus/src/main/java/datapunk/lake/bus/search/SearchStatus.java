@@ -1,0 +1,47 @@
+package datapunk.lake.bus.search;
+
+import datapunk.lake.bus.BusMessage;
+import java.util.List;
+
+/** The progress of indexing for one account. */
+public record SearchStatus(Words words, Meaning meaning) implements BusMessage {
+
+    /** Zero only if everything committed is searchable in all enabled modes. */
+    public long pending() {
+        return words.pending() + meaning.pending();
+    }
+
+    /**
+     * The word index.
+     *
+     * @param pending an estimate of the records that are not indexed yet
+     * @param problem why indexing has stopped, or empty
+     */
+    public record Words(long indexed, long pending, String problem) {}
+
+    /**
+     * Search by meaning.
+     *
+     * @param reason why it is unavailable, or empty
+     * @param languages ISO 639-1 codes of the languages that the model knows
+     * @param embedded distinct texts that have an embedding
+     * @param pending distinct texts that still need one; zero unless the state is {@code ON}
+     */
+    public record Meaning(
+            State state, String reason, String model, List<String> languages, long embedded, long pending) {
+        public Meaning {
+            languages = List.copyOf(languages);
+        }
+    }
+
+    /** Whether search by meaning works. */
+    public enum State {
+        ON,
+        /** Turned off by the account. */
+        OFF,
+        /** Turned off by the setting {@code lake.search.meaning}. */
+        DISABLED,
+        /** The runtime or the model cannot be loaded. */
+        UNAVAILABLE
+    }
+}

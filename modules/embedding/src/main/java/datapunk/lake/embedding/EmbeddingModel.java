@@ -1,0 +1,31 @@
+package datapunk.lake.embedding;
+
+import java.util.List;
+
+/**
+ * Turns text into vectors of length 1. The native runtime and the weights are loaded on first use. Thread-safe; each
+ * call uses one core and blocks. Text beyond the model's token limit is ignored.
+ */
+public interface EmbeddingModel extends AutoCloseable {
+
+    /** The name shown to users. */
+    String name();
+
+    /** Identifies the vector space: it changes with the weights, the pooling, the prefixes or the token limit. */
+    String id();
+
+    /** The length of a vector. */
+    int dimensions();
+
+    /** ISO 639-1 codes of the languages that the model knows. */
+    List<String> languages();
+
+    /** Embeds a stored text. Throws {@link ModelException} if the runtime or the weights cannot be loaded. */
+    float[] embedDocument(String text);
+
+    /** Embeds a query. Throws like {@link #embedDocument}. */
+    float[] embedQuery(String text);
+
+    @Override
+    void close();
+}
