@@ -24,10 +24,12 @@ import datapunk.lake.web.page.PageRoutes;
 import datapunk.lake.web.page.SecurityHeaders;
 import datapunk.lake.web.problem.AddressCheck;
 import datapunk.lake.web.problem.FailureHandler;
+import datapunk.lake.web.problem.UrlLimit;
 import datapunk.lake.web.receive.BodyMemory;
 import datapunk.lake.web.receive.MappingRoute;
 import datapunk.lake.web.receive.ReceiveHandler;
 import datapunk.lake.web.receive.Senders;
+import datapunk.lake.web.search.SearchRoutes;
 import datapunk.lake.web.streets.StreetMapRoutes;
 import datapunk.lake.web.streets.TileServerRoutes;
 import datapunk.lake.web.upload.UploadRoutes;
@@ -75,6 +77,7 @@ final class WebRoutes {
         new FailureHandler().guard(router);
         router.route().handler(Client.behind(config.edge().proxies()));
         router.route().handler(connections::asked);
+        router.route().handler(new UrlLimit());
         var authenticator = new Authenticator(bus, WebConfig.OWNER, config.localKey(), InstantSource.system());
         var receivers = new ReceiveHandler(
                 bus,
@@ -115,6 +118,7 @@ final class WebRoutes {
 
     private void addProtected(Router router) {
         QuestionRoutes.add(router, new AnswerSender(vertx, bus, startId));
+        new SearchRoutes(bus).add(router);
         new CorrectionRoutes(bus).add(router);
         new UploadRoutes(uploads).add(router);
         new ImportRoutes(bus, uploads, config.keepOriginals(), config.sample(), InstantSource.system()).add(router);

@@ -5,6 +5,7 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.edge.BrowserPorts;
 import datapunk.lake.edge.Certificate;
 import datapunk.lake.web.live.LiveRoute;
+import datapunk.lake.web.problem.UrlLimit;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpServerOptions;
@@ -23,7 +24,6 @@ final class WebVerticle extends VerticleBase {
     /** Longer than the deadline of the slowest call, because no bytes move while a request waits for its answer. */
     private static final int IDLE_MINUTES = 11;
 
-    private static final int MAX_LINE_BYTES = 32 * 1024;
     private static final int MAX_HEADER_BYTES = 16 * 1024;
     /** Largest part of a body, bytes; each part becomes one write of an upload. */
     private static final int MAX_BODY_PART = 256 * 1024;
@@ -86,6 +86,7 @@ final class WebVerticle extends VerticleBase {
     private Future<Integer> listen(Router router, SocketAddress address, HttpServerOptions options) {
         return vertx.createHttpServer(options)
                 .connectionHandler(guard::opened)
+                .invalidRequestHandler(UrlLimit::refuseInvalid)
                 .requestHandler(router)
                 .listen(address)
                 .compose(server -> address.port() == 0 && BrowserPorts.isBlocked(server.actualPort())
@@ -101,7 +102,7 @@ final class WebVerticle extends VerticleBase {
                 .setHandle100ContinueAutomatically(true)
                 .setHttp2ClearTextEnabled(false)
                 .setMaxChunkSize(MAX_BODY_PART)
-                .setMaxInitialLineLength(MAX_LINE_BYTES)
+                .setMaxInitialLineLength(UrlLimit.MAX_LINE_BYTES)
                 .setMaxHeaderSize(MAX_HEADER_BYTES)
                 .setMaxFormAttributeSize(8192)
                 .setMaxFormFields(64)

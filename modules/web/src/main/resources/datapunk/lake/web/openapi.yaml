@@ -16,6 +16,8 @@ tags:
     description: Points, items and measurements.
   - name: life
     description: 'The timeline derived from your data: stays, moves, places and trips.'
+  - name: search
+    description: Search by words and by meaning.
   - name: receivers
     description: |
       Endpoints for phones, trackers and programs. A success response means that the data is committed. After 429 or
@@ -472,6 +474,75 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Entry'}
         '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/search:
+    get:
+      tags: [search]
+      operationId: search
+      summary: Search all records, places, trips and notes.
+      description: Unknown parameters are refused. Responses are never cached.
+      parameters:
+        - name: q
+          in: query
+          description: |
+            The query. Any word may match, a `"phrase"` must match, `-word` excludes and `word*` is a prefix. May be
+            empty if there is a filter or `like`.
+          schema: {type: string, maxLength: 4000}
+        - {name: mode, in: query, description: 'By default, hybrid if the model knows the language of the query, otherwise words.', schema: {$ref: '#/components/schemas/SearchMode'}}
+        - {name: parse, in: query, description: 'Whether to recognise filters in `q`, such as "in Tokyo 2019". By default, only without `mode`.', schema: {type: boolean}}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 20}}
+        - {$ref: '#/components/parameters/After'}
+        - {name: sort, in: query, description: '`time` is the same as `newest`.', schema: {type: string, enum: [relevance, newest, oldest, time], default: relevance}}
+        - {$ref: '#/components/parameters/From'}
+        - {$ref: '#/components/parameters/To'}
+        - {name: zone, in: query, description: Time zone for dates in `q` and in the counts., schema: {type: string, default: UTC}}
+        - {name: kind, in: query, description: 'Comma-separated kinds of results, such as `message`, or kinds of data, such as `web`.', schema: {type: string}}
+        - {name: person, in: query, description: Part of a name or address., schema: {type: string}}
+        - {name: place, in: query, description: 'A country, region, town or named place where you were at the time.', schema: {type: string}}
+        - {name: like, in: query, description: 'The ID of a result, to find similar ones.', schema: {type: string}}
+        - {name: days, in: query, description: Whether to add `counts.days`., schema: {type: boolean, default: false}}
+      responses:
+        '200': {$ref: '#/components/responses/SearchResults'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      tags: [search]
+      operationId: searchWithBody
+      summary: Search with the parameters in a JSON body, which keeps them out of URLs and proxy logs.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              description: The parameters of `GET /api/search`. `kind` may also be an array.
+            example: {q: hotel booking, kind: [mail], limit: 5}
+      responses:
+        '200': {$ref: '#/components/responses/SearchResults'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/search/status:
+    get:
+      tags: [search]
+      operationId: searchStatus
+      summary: Get the progress of indexing.
+      responses:
+        '200': {$ref: '#/components/responses/SearchStatus'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/search/settings:
+    put:
+      tags: [search]
+      operationId: configureSearch
+      summary: Turn search by meaning on or off for the account. Stored embeddings are kept.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [meaning]
+              properties:
+                meaning: {type: boolean}
+      responses:
+        '200': {$ref: '#/components/responses/SearchStatus'}
         default: {$ref: '#/components/responses/Problem'}
   /api/stays:
     get:
@@ -2257,6 +2328,16 @@ components:
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Folders'}
+    SearchResults:
+      description: One page of results.
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/SearchResults'}
+    SearchStatus:
+      description: The progress of indexing.
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/SearchStatus'}
     Problem:
       description: Why the request failed and what to do.
       content:
@@ -3887,6 +3968,92 @@ components:
         duplicate: {type: integer}
         superseded: {type: integer}
         rejected: {type: integer}
+    SearchMode: {type: string, enum: [words, meaning, hybrid]}
+    Highlights:
+      type: array
+      description: The parts that match, each as start and end (exclusive) in UTF-16 code units.
+      items: {type: array, minItems: 2, maxItems: 2, items: {type: integer}}
+    SearchResult:
+      type: object
+      required: [id, kind, source, time, date, title, snippet, title_highlights, highlights, match]
+      properties:
+        id: {type: string, description: 'For kinds that appear on a day, also the ID in `/api/entries`.'}
+        kind: {type: string, description: 'A kind of record, such as `message`, or `trip`.'}
+        source: {type: string, description: '`lake` for a derived place or trip, and for your own note.'}
+        time: {type: [string, 'null'], format: date-time}
+        date: {type: [string, 'null'], format: date, description: 'The local day; the first day of a trip.'}
+        title: {type: string, description: 'The whole title as plain text, or empty.'}
+        snippet: {type: string, description: 'An excerpt as plain text, or empty.'}
+        title_highlights: {$ref: '#/components/schemas/Highlights'}
+        highlights: {$ref: '#/components/schemas/Highlights'}
+        match: {type: string, enum: [words, meaning, both, filter]}
+        person: {type: string, description: 'The first person, such as the sender.'}
+        town: {type: string, description: 'Where you were at the time, or where the place is.'}
+        country: {type: string, description: ISO 3166-1 alpha-2.}
+        place_id: {type: string, description: 'The ID in `/api/places` of a derived place, or of the place of a note.'}
+    SearchResults:
+      type: object
+      required: [results, next, mode, total, counts, text, filters, corrections, indexing]
+      properties:
+        results: {type: array, items: {$ref: '#/components/schemas/SearchResult'}}
+        next: {type: [string, 'null']}
+        mode: {$ref: '#/components/schemas/SearchMode'}
+        total: {type: integer, description: The number of results on all pages.}
+        counts:
+          type: object
+          required: [kinds, years]
+          properties:
+            kinds: {type: object, additionalProperties: {type: integer}}
+            years: {type: object, additionalProperties: {type: integer}}
+            days: {type: array, description: The days that have a result., items: {type: string, format: date}}
+        text: {type: string, description: The query without the filters recognised in it.}
+        filters:
+          type: array
+          description: The filters recognised in the query. To remove one, cut `start` to `end` out of `q`.
+          items:
+            type: object
+            required: [type, value, start, end]
+            properties:
+              type: {type: string, enum: [time, kind, person, place]}
+              value: {type: string, description: 'For a time, the first and last day, such as `2019-01-01/2019-12-31`, with `..` for an open end.'}
+              start: {type: integer}
+              end: {type: integer}
+        corrections:
+          type: array
+          description: Words without a match, and the similar words that were searched instead.
+          items:
+            type: object
+            required: [word, suggestion]
+            properties:
+              word: {type: string}
+              suggestion: {type: string}
+        notice: {type: string, description: Why the requested mode could not be used.}
+        indexing: {type: boolean, description: Whether some data is not in the word index yet.}
+    SearchStatus:
+      type: object
+      required: [pending, words, meaning]
+      properties:
+        pending: {type: integer, description: 0 only if everything committed is searchable in all enabled modes.}
+        words:
+          type: object
+          required: [indexed, pending]
+          properties:
+            indexed: {type: integer}
+            pending: {type: integer, description: An estimate of the records that are not indexed yet.}
+            problem: {type: string, description: Why indexing has stopped.}
+        meaning:
+          type: object
+          required: [state, model, languages, embedded, pending]
+          properties:
+            state:
+              type: string
+              enum: ['on', 'off', disabled, unavailable]
+              description: '`off` is set by the account, `disabled` by the setting `lake.search.meaning`.'
+            reason: {type: string, description: Why it is unavailable.}
+            model: {type: string}
+            languages: {type: array, description: ISO 639-1 codes., items: {type: string}}
+            embedded: {type: integer, description: Distinct texts that have an embedding.}
+            pending: {type: integer, description: Distinct texts that still need one.}
     Hello:
       type: object
       required: [type, imports]

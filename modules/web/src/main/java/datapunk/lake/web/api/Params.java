@@ -3,6 +3,7 @@ package datapunk.lake.web.api;
 import datapunk.lake.bus.Fault;
 import io.vertx.core.MultiMap;
 import io.vertx.ext.web.RoutingContext;
+import java.time.ZoneId;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -73,6 +74,15 @@ public final class Params {
         return value;
     }
 
+    /** The name of the time zone in {@code zone}; UTC by default. */
+    public String zone() {
+        String zone = text("zone").orElse("UTC");
+        if (!ZoneId.getAvailableZoneIds().contains(zone)) {
+            throw malformed("zone", "must be a time zone such as Europe/Berlin.");
+        }
+        return zone;
+    }
+
     static double number(String name, String text) {
         try {
             double value = Double.parseDouble(text.strip());
@@ -91,7 +101,8 @@ public final class Params {
                 .exception();
     }
 
-    static String brief(String text) {
+    /** The start of a text, to quote in an error. */
+    public static String brief(String text) {
         return text.length() <= 40 ? text : text.substring(0, 40) + "…";
     }
 }

@@ -11,7 +11,6 @@ import datapunk.lake.web.problem.AddressCheck;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.vertx.core.MultiMap;
 import io.vertx.ext.web.Router;
-import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -36,7 +35,7 @@ public final class QuestionRoutes {
             new Route("/api/shapes", QuestionRoutes::shapes),
             new Route("/api/entries", QuestionRoutes::entries),
             new Route("/api/entries/:id", QuestionRoutes::entry),
-            new Route("/api/entry-days", (owner, params) -> new EntryQuestions.EntryDays(owner, zone(params))),
+            new Route("/api/entry-days", (owner, params) -> new EntryQuestions.EntryDays(owner, params.zone())),
             new Route("/api/histogram", QuestionRoutes::histogram),
             new Route("/api/devices", (owner, params) -> new Question.Devices(owner)),
             new Route("/api/sources", (owner, params) -> new Question.Sources(owner)),
@@ -223,11 +222,11 @@ public final class QuestionRoutes {
     }
 
     private static Question entries(Owner owner, Params params) {
-        return new EntryQuestions.Entries(owner, PeriodParser.of(params), zone(params));
+        return new EntryQuestions.Entries(owner, PeriodParser.of(params), params.zone());
     }
 
     private static Question entry(Owner owner, Params params) {
-        return new EntryQuestions.Entry(owner, params.text("id").orElse(""), zone(params));
+        return new EntryQuestions.Entry(owner, params.text("id").orElse(""), params.zone());
     }
 
     private static String sparse(String kind) {
@@ -251,15 +250,7 @@ public final class QuestionRoutes {
                         .filter(step -> step.name().equalsIgnoreCase(by))
                         .findAny()
                         .orElseThrow(() -> Params.malformed("by", "must be none, minute, quarter, hour or day.")),
-                zone(params));
-    }
-
-    private static String zone(Params params) {
-        String zone = params.text("zone").orElse("UTC");
-        if (!ZoneId.getAvailableZoneIds().contains(zone)) {
-            throw Params.malformed("zone", "must be a time zone such as Europe/Berlin.");
-        }
-        return zone;
+                params.zone());
     }
 
     private static RuntimeException kindUnknown(Predicate<ObservationKind> wanted) {

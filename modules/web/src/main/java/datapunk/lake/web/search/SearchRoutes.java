@@ -1,0 +1,67 @@
+package datapunk.lake.web.search;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.search.SearchApi;
+import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.web.api.Params;
+import datapunk.lake.web.auth.Caller;
+import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.BodyHandler;
+import java.util.EnumSet;
+
+/** The routes under {@code /api/search}. Responses are never cached, because the index advances on its own. */
+public final class SearchRoutes {
+    private static final int BODY_LIMIT = 1 << 20;
+
+    private final Bus bus;
+
+    /** Routes that call the search module over this bus. */
+    public SearchRoutes(Bus bus) {
+        this.bus = bus;
+    }
+
+    /** Adds the routes. */
+    public void add(Router router) {
+        BodyHandler body = BodyHandler.create(false).setBodyLimit(BODY_LIMIT);
+        router.get("/api/search").handler(this::search);
+        router.post("/api/search").handler(body).handler(this::search);
+        router.get("/api/search/status").handler(this::status);
+        router.put("/api/search/settings").handler(body).handler(this::configure);
+    }
+
+    private void search(RoutingContext ctx) {
+        MultiMap values = SearchParams.of(ctx, SearchRequestParser.NAMES);
+        var request = SearchRequestParser.parse(Caller.of(ctx).owner(), EnumSet.allOf(KindGroup.class), values);
+        boolean days = SearchRequestParser.flag(new Params(values), "days", false);
+        send(ctx, bus.ask(SearchApi.SEARCH, request).map(results -> SearchJson.results(results, days)));
+    }
+
+    private void status(RoutingContext ctx) {
+        var request = new SearchApi.ReadStatus(Caller.of(ctx).owner());
+        send(ctx, bus.ask(SearchApi.STATUS, request).map(SearchJson::status));
+    }
+
+    private void configure(RoutingContext ctx) {
+        JsonObject body = SearchParams.body(ctx);
+        if (body.size() != 1 || !(body.getValue("meaning") instanceof Boolean enabled)) {
+            throw Fault.user("body-malformed", "Send {\"meaning\": true} or {\"meaning\": false}.")
+                    .exception();
+        }
+        var request = new SearchApi.SetMeaning(Caller.of(ctx).owner(), enabled);
+        send(ctx, bus.ask(SearchApi.SET_MEANING, request).map(SearchJson::status));
+    }
+
+    private static void send(RoutingContext ctx, Future<JsonObject> response) {
+        response.compose(json -> {
+                    ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+                    return ctx.json(json);
+                })
+                .onFailure(ctx::fail);
+    }
+}
