@@ -73,6 +73,11 @@
     <juniversalchardet.version>2.5.0</juniversalchardet.version>
     <xz.version>1.12</xz.version>
     <lucene.version>10.6.0</lucene.version>
+    <!-- From 1.29 on, ONNX Runtime sends telemetry. Read modules/embedding/README.md before upgrading these two. -->
+    <onnxruntime.version>1.20.0</onnxruntime.version>
+    <djl.version>0.36.0</djl.version>
+    <!-- Only for the model files that its jars contain. -->
+    <langchain4j-embeddings.version>1.19.0-beta29</langchain4j-embeddings.version>
     <mcp.version>2.2.0</mcp.version>
     <caffeine-simulator.version>3.2.4</caffeine-simulator.version>
     <lake.test.args/>
@@ -464,6 +469,11 @@
             <include>**/*Golden.java</include>
           </includes>
           <excludedGroups>${lake.test.excluded}</excludedGroups>
+          <environmentVariables>
+            <DJL_OFFLINE>true</DJL_OFFLINE>
+            <OPT_OUT_TRACKING>true</OPT_OUT_TRACKING>
+            <ORT_DISABLE_TELEMETRY>1</ORT_DISABLE_TELEMETRY>
+          </environmentVariables>
           <systemPropertyVariables>
             <vertx.logger-delegate-factory-class-name>io.vertx.core.logging.JULLogDelegateFactory</vertx.logger-delegate-factory-class-name>
           </systemPropertyVariables>

@@ -26,6 +26,7 @@ public interface EmbeddingModel extends AutoCloseable {
     /** Embeds a query. Throws like {@link #embedDocument}. */
     float[] embedQuery(String text);
 
+    /** Waits for running calls and frees the weights. Later calls throw {@link ModelException}. */
     @Override
     void close();
 }

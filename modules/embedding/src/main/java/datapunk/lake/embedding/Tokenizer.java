@@ -1,0 +1,57 @@
+package datapunk.lake.embedding;
+
+import ai.djl.huggingface.tokenizers.jni.TokenizersLibrary;
+
+/**
+ * A Hugging Face tokenizer. It calls DJL's JNI binding directly, because DJL's own tokenizer class sends telemetry
+ * unless the environment forbids it. Thread-safe until closed.
+ */
+final class Tokenizer implements AutoCloseable {
+    private static final TokenizersLibrary LIBRARY = TokenizersLibrary.LIB;
+    /** The library tokenises a whole text before truncating it, so text far beyond the token limit is cut first. */
+    private static final int MAX_CHARS_PER_TOKEN = 32;
+
+    private final long handle;
+    private final int maxChars;
+
+    /** Replaces the padding and truncation that the file specifies. Needs {@link NativeRuntime#start}. */
+    Tokenizer(String json, int maxTokens) {
+        handle = LIBRARY.createTokenizerFromString(json);
+        maxChars = maxTokens * MAX_CHARS_PER_TOKEN;
+        LIBRARY.disablePadding(handle);
+        LIBRARY.setTruncation(handle, maxTokens, "LONGEST_FIRST", 0);
+    }
+
+    /** The token ids, including special tokens. */
+    long[] encode(String text) {
+        long encoding = LIBRARY.encode(handle, prepare(text), true);
+        try {
+            return LIBRARY.getTokenIds(encoding);
+        } finally {
+            LIBRARY.deleteEncoding(encoding);
+        }
+    }
+
+    /** Collapses white space, and replaces NUL and lone surrogates, which the binding cannot convert to UTF-8. */
+    private String prepare(String text) {
+        StringBuilder prepared = new StringBuilder();
+        boolean afterSpace = false;
+        int at = 0;
+        while (at < text.length() && prepared.length() < maxChars) {
+            int point = text.codePointAt(at);
+            at += Character.charCount(point);
+            boolean space =
+                    point == 0 || Character.isWhitespace(point) || Character.getType(point) == Character.SURROGATE;
+            if (!space || !afterSpace) {
+                prepared.appendCodePoint(space ? ' ' : point);
+            }
+            afterSpace = space;
+        }
+        return prepared.toString();
+    }
+
+    @Override
+    public void close() {
+        LIBRARY.deleteTokenizer(handle);
+    }
+}
