@@ -10,6 +10,7 @@ import datapunk.lake.web.api.KindRoutes;
 import datapunk.lake.web.api.QuestionRoutes;
 import datapunk.lake.web.auth.Authenticator;
 import datapunk.lake.web.auth.Client;
+import datapunk.lake.web.auth.KeyRoutes;
 import datapunk.lake.web.auth.SameOrigin;
 import datapunk.lake.web.auth.SessionRoutes;
 import datapunk.lake.web.auth.SignInHandler;
@@ -111,6 +112,10 @@ final class WebRoutes {
     }
 
     private void guard(Router router, SignInHandler signInHandler) {
+        for (String path : List.of("/api/search", "/api/search/status")) {
+            router.get(path).handler(SignInHandler::admitKeys);
+        }
+        router.post("/api/search").handler(SignInHandler::admitKeys);
         for (String path : List.of("/api/*", "/metrics", "/ws")) {
             router.route(path).handler(signInHandler).handler(connections::signedIn);
         }
@@ -118,6 +123,7 @@ final class WebRoutes {
 
     private void addProtected(Router router) {
         QuestionRoutes.add(router, new AnswerSender(vertx, bus, startId));
+        new KeyRoutes(bus).add(router);
         new SearchRoutes(bus).add(router);
         new CorrectionRoutes(bus).add(router);
         new UploadRoutes(uploads).add(router);

@@ -199,6 +199,50 @@ paths:
         '204':
           description: The session has ended.
         default: {$ref: '#/components/responses/Problem'}
+  /api/keys:
+    get:
+      tags: [session]
+      operationId: listKeys
+      summary: List read-only API keys, oldest first.
+      responses:
+        '200':
+          description: The keys, without their secrets.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ApiKeys'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      tags: [session]
+      operationId: createKey
+      summary: Create a read-only API key for `/mcp` and for searching.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [name, kinds]
+              properties:
+                name: {type: string, minLength: 1, maxLength: 100, description: Unique within the account.}
+                kinds: {type: array, minItems: 1, items: {$ref: '#/components/schemas/DataKind'}}
+      responses:
+        '201':
+          description: The key. Only this response contains `key`.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ApiKey'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/keys/{id}:
+    delete:
+      tags: [session]
+      operationId: revokeApiKey
+      summary: Revoke an API key. Takes effect at once in all processes.
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+      responses:
+        '204':
+          description: The key is revoked.
+        default: {$ref: '#/components/responses/Problem'}
   /api/summary:
     get:
       tags: [lake]
@@ -479,6 +523,7 @@ paths:
     get:
       tags: [search]
       operationId: search
+      security: [{bearer: []}, {apiKey: []}]
       summary: Search all records, places, trips and notes.
       description: Unknown parameters are refused. Responses are never cached.
       parameters:
@@ -507,6 +552,7 @@ paths:
     post:
       tags: [search]
       operationId: searchWithBody
+      security: [{bearer: []}, {apiKey: []}]
       summary: Search with the parameters in a JSON body, which keeps them out of URLs and proxy logs.
       requestBody:
         required: true
@@ -523,7 +569,9 @@ paths:
     get:
       tags: [search]
       operationId: searchStatus
+      security: [{bearer: []}, {apiKey: []}]
       summary: Get the progress of indexing.
+      description: An API key gets no counts and no error details, and each `pending` is 0 or 1.
       responses:
         '200': {$ref: '#/components/responses/SearchStatus'}
         default: {$ref: '#/components/responses/Problem'}
@@ -2227,6 +2275,10 @@ components:
       description: |
         A device key, which can only send data. Also accepted as the Basic authentication password, in the `X-API-Key`
         or `X-API-Token` header, or as `api_key` or `token` in the query string or a form.
+    apiKey:
+      type: http
+      scheme: bearer
+      description: A read-only API key from `/api/keys`. Responses contain only the kinds of data that it may read.
     bearer:
       type: http
       scheme: bearer
@@ -3968,6 +4020,21 @@ components:
         duplicate: {type: integer}
         superseded: {type: integer}
         rejected: {type: integer}
+    ApiKey:
+      type: object
+      required: [id, name, kinds, created, last_used]
+      properties:
+        id: {type: string, format: uuid}
+        name: {type: string}
+        kinds: {type: array, items: {$ref: '#/components/schemas/DataKind'}}
+        created: {type: string, format: date-time}
+        last_used: {type: [string, 'null'], format: date-time, description: Accurate to a minute.}
+        key: {type: string, description: 'The secret, shown once.'}
+    ApiKeys:
+      type: object
+      required: [keys]
+      properties:
+        keys: {type: array, items: {$ref: '#/components/schemas/ApiKey'}}
     SearchMode: {type: string, enum: [words, meaning, hybrid]}
     Highlights:
       type: array
@@ -4036,14 +4103,14 @@ components:
         pending: {type: integer, description: 0 only if everything committed is searchable in all enabled modes.}
         words:
           type: object
-          required: [indexed, pending]
+          required: [pending]
           properties:
             indexed: {type: integer}
             pending: {type: integer, description: An estimate of the records that are not indexed yet.}
             problem: {type: string, description: Why indexing has stopped.}
         meaning:
           type: object
-          required: [state, model, languages, embedded, pending]
+          required: [state, model, languages, pending]
           properties:
             state:
               type: string

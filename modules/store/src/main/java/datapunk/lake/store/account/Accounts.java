@@ -52,7 +52,7 @@ public final class Accounts {
         }
     }
 
-    /** Replaces the token of an account and ends all its sessions; fault {@code account-unknown}. */
+    /** Replaces the token of an account and ends its sessions and API keys; fault {@code account-unknown}. */
     public Future<Account> renew(RenewToken question) {
         return run("account_renew", Tuple.of(question.owner().shard(), question.tokenHash()))
                 .recover(e -> Future.failedFuture(SqlFaults.of(e)))

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 public record LakeContents(List<String> migrations, List<Long> generations, long fixes, Map<String, Long> tables) {
     /** Tables that say which lake it is and who may look. What is in all others is data. */
     private static final Set<String> IDENTITY =
-            Set.of("account", "event_log", "generation", "lake", "migration", "session", "sign_in_code");
+            Set.of("account", "api_key", "event_log", "generation", "lake", "migration", "session", "sign_in_code");
 
     public LakeContents {
         migrations = List.copyOf(migrations);

@@ -36,7 +36,8 @@ public final class Schema {
             "V022_file_names",
             "V023_sources_and_details",
             "V024_editing",
-            "V025_search");
+            "V025_search",
+            "V026_api_keys");
 
     private Schema() {}
 

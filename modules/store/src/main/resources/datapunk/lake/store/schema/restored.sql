@@ -6,6 +6,8 @@ insert into change (shard_key, gen, everything, days, cells) select shard_key, g
 -- Whoever was signed out since the backup stays out.
 delete from session;
 delete from sign_in_code;
+-- The backup may hold keys that were revoked since.
+delete from api_key;
 -- Ids of events that were given since the backup are not given again, and nothing old is posted once more.
 delete from event;
 update webhook w set missed = missed + l.last - mark from event_log l where l.shard_key = w.shard_key;

@@ -3,6 +3,7 @@ package datapunk.lake.web.auth;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.store.KeyApi;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreApi.Account;
 import datapunk.lake.bus.store.StoreApi.FindAccount;
@@ -16,6 +17,9 @@ import java.util.concurrent.TimeoutException;
 
 /** Finds the caller behind an access token or the secret of a session. For one event loop. */
 public final class Authenticator {
+    /** The start of every read-only API key. */
+    static final String KEY_PREFIX = "lake_ro_";
+
     /** Longest wait for the database when the account was found recently and can be used without it. */
     private static final long TIMEOUT_SECONDS = 3;
 
@@ -42,6 +46,12 @@ public final class Authenticator {
         }
         String hash = token.hex();
         return account(hash).map(account -> new Caller(account, false, Optional.of(hash)));
+    }
+
+    /** The caller with this read-only API key. It is looked up every time, so that revoking it takes effect at once. */
+    Future<Caller> authenticateKey(String secret) {
+        return bus.ask(KeyApi.USE, new KeyApi.UseKey(Token.of(secret).hex()))
+                .map(key -> new Caller(key.account(), false, Optional.empty(), Optional.of(key)));
     }
 
     /**

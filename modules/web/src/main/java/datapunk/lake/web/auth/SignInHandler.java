@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * Accepts requests with an access token or the secret of a session, and every request when the lake is open. Both are
- * sent as bearer. Browsers can set no header on a WebSocket, so there it may also be a subprotocol.
+ * sent as bearer. Browsers can set no header on a WebSocket, so there it may also be a subprotocol. A read-only
+ * API key is accepted only after {@link #admitKeys}, and is never replaced by the full access of an open lake.
  */
 public final class SignInHandler implements Handler<RoutingContext> {
     /** Prefix of the subprotocol that carries a secret. */
@@ -22,6 +23,13 @@ public final class SignInHandler implements Handler<RoutingContext> {
 
     /** Earlier versions kept the access token in this cookie, which browsers also send to other ports. */
     private static final String OLD_COOKIE = "lake_session";
+
+    private static final String KEYS_ADMITTED = SignInHandler.class.getName();
+    private static final Fault KEY_FORBIDDEN = Fault.user(
+            "api-key-forbidden",
+            "A read-only API key works only on /mcp and for searching. Use the access token for this route.");
+    private static final Fault KEY_WITHOUT_SCHEME =
+            Fault.user("token-missing", "Send the API key as \"Authorization: Bearer KEY\".");
 
     private static final int MAX_TOKEN_LENGTH = 512;
 
@@ -78,10 +86,23 @@ public final class SignInHandler implements Handler<RoutingContext> {
                 || (length != null && !length.matches("\\d{1,4}"));
     }
 
+    /** Lets a read-only API key pass the sign-in that follows. The route must respect {@link Caller#allowed}. */
+    public static void admitKeys(RoutingContext ctx) {
+        ctx.put(KEYS_ADMITTED, true).next();
+    }
+
     /** The caller of a request; fails if it is not authenticated. */
     public Future<Caller> caller(RoutingContext ctx) {
-        return shownToken(ctx)
-                .map(secret -> authenticator.authenticate(secret).recover(this::orAnyone))
+        Optional<String> token = shownToken(ctx);
+        if (token.isPresent() && token.get().startsWith(Authenticator.KEY_PREFIX)) {
+            return ctx.get(KEYS_ADMITTED, false)
+                    ? authenticator.authenticateKey(token.get())
+                    : Future.failedFuture(KEY_FORBIDDEN.exception());
+        }
+        if (String.valueOf(ctx.request().getHeader(HttpHeaders.AUTHORIZATION)).contains(Authenticator.KEY_PREFIX)) {
+            return Future.failedFuture(KEY_WITHOUT_SCHEME.exception());
+        }
+        return token.map(secret -> authenticator.authenticate(secret).recover(this::orAnyone))
                 .orElseGet(() -> orAnyone(Fault.user(
                                 "token-missing",
                                 "Authentication required. Send the access token as \"Authorization: Bearer TOKEN\".")

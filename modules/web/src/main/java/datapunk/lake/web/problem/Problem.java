@@ -23,6 +23,8 @@ public record Problem(int status, String code, String detail) {
             Map.entry("key-missing", 401),
             Map.entry("key-unknown", 401),
             Map.entry("key-expired", 401),
+            Map.entry("api-key-unknown", 401),
+            Map.entry("api-key-forbidden", 403),
             Map.entry("local-key-needed", 403),
             Map.entry("owner-needed", 403),
             Map.entry("host-foreign", 403),

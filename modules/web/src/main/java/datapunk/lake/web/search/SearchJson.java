@@ -87,6 +87,18 @@ final class SearchJson {
         return JsonObject.of("pending", status.pending(), "words", words, "meaning", meaning);
     }
 
+    /** The status without its counts, which include data that the key may not read. */
+    static JsonObject statusForKey(SearchStatus status) {
+        SearchStatus.Meaning state = status.meaning();
+        JsonObject meaning = new JsonObject()
+                .put("state", code(state.state()))
+                .put("model", state.model())
+                .put("languages", new JsonArray(state.languages()))
+                .put("pending", Long.signum(state.pending()));
+        JsonObject words = JsonObject.of("pending", Long.signum(status.words().pending()));
+        return JsonObject.of("pending", Long.signum(status.pending()), "words", words, "meaning", meaning);
+    }
+
     private static JsonObject sorted(Map<?, Long> counts) {
         var json = new JsonObject();
         new TreeMap<>(counts).forEach((key, count) -> json.put(key.toString(), count));

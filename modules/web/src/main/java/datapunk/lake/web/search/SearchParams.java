@@ -1,11 +1,9 @@
 package datapunk.lake.web.search;
 
-import datapunk.lake.bus.Fault;
 import datapunk.lake.web.api.Params;
+import datapunk.lake.web.problem.JsonBody;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.vertx.core.MultiMap;
-import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
@@ -32,26 +30,9 @@ final class SearchParams {
         var params = new SearchParams(names);
         params.addUrl(ctx.request().uri());
         if (ctx.body().available()) {
-            body(ctx).forEach(field -> params.addField(field.getKey(), field.getValue()));
+            JsonBody.of(ctx).forEach(field -> params.addField(field.getKey(), field.getValue()));
         }
         return params.values;
-    }
-
-    /** The request's body, which must be a JSON object. */
-    static JsonObject body(RoutingContext ctx) {
-        try {
-            if (!ctx.body().isEmpty() && Json.decodeValue(ctx.body().buffer()) instanceof JsonObject object) {
-                return object;
-            }
-        } catch (DecodeException e) {
-            throw notAnObject();
-        }
-        throw notAnObject();
-    }
-
-    private static RuntimeException notAnObject() {
-        return Fault.user("body-malformed", "The body must be a JSON object. See /api/openapi.yaml for its fields.")
-                .exception();
     }
 
     /** Vert.x would split a query at a semicolon, and garble unescaped or invalid UTF-8 without an error. */

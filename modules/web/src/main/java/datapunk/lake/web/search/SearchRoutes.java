@@ -3,9 +3,9 @@ package datapunk.lake.web.search;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.search.SearchApi;
-import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.Caller;
+import datapunk.lake.web.problem.JsonBody;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
@@ -13,7 +13,6 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
-import java.util.EnumSet;
 
 /** The routes under {@code /api/search}. Responses are never cached, because the index advances on its own. */
 public final class SearchRoutes {
@@ -37,18 +36,20 @@ public final class SearchRoutes {
 
     private void search(RoutingContext ctx) {
         MultiMap values = SearchParams.of(ctx, SearchRequestParser.NAMES);
-        var request = SearchRequestParser.parse(Caller.of(ctx).owner(), EnumSet.allOf(KindGroup.class), values);
+        var request =
+                SearchRequestParser.parse(Caller.of(ctx).owner(), Caller.of(ctx).allowed(), values);
         boolean days = SearchRequestParser.flag(new Params(values), "days", false);
         send(ctx, bus.ask(SearchApi.SEARCH, request).map(results -> SearchJson.results(results, days)));
     }
 
     private void status(RoutingContext ctx) {
         var request = new SearchApi.ReadStatus(Caller.of(ctx).owner());
-        send(ctx, bus.ask(SearchApi.STATUS, request).map(SearchJson::status));
+        boolean restricted = Caller.of(ctx).key().isPresent();
+        send(ctx, bus.ask(SearchApi.STATUS, request).map(restricted ? SearchJson::statusForKey : SearchJson::status));
     }
 
     private void configure(RoutingContext ctx) {
-        JsonObject body = SearchParams.body(ctx);
+        JsonObject body = JsonBody.of(ctx);
         if (body.size() != 1 || !(body.getValue("meaning") instanceof Boolean enabled)) {
             throw Fault.user("body-malformed", "Send {\"meaning\": true} or {\"meaning\": false}.")
                     .exception();

@@ -1,0 +1,7 @@
+with used as (
+    update api_key set last_used = now()
+    where key_hash = $1 and (last_used is null or last_used < now() - interval '1 minute')
+)
+select k.shard_key, a.name as account, k.id, k.name, k.kinds, k.created, k.last_used
+from api_key k join account a using (shard_key)
+where k.key_hash = $1

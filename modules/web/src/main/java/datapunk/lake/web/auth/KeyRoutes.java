@@ -1,0 +1,124 @@
+package datapunk.lake.web.auth;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.store.KeyApi;
+import datapunk.lake.bus.store.KeyApi.ApiKey;
+import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.web.problem.JsonBody;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.BodyHandler;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Creates, lists and revokes read-only API keys. */
+public final class KeyRoutes {
+    private static final int BODY_LIMIT = 1 << 20;
+    private static final int KEY_BYTES = 32;
+    private static final Pattern NAME = Pattern.compile("[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}]{1,100}");
+    private static final String KINDS =
+            Stream.of(KindGroup.values()).map(KindGroup::code).collect(Collectors.joining(", "));
+
+    private final Bus bus;
+
+    /** Routes that call the store over this bus. */
+    public KeyRoutes(Bus bus) {
+        this.bus = bus;
+    }
+
+    /** Adds the routes. */
+    public void add(Router router) {
+        router.get("/api/keys").handler(this::list);
+        router.post("/api/keys")
+                .handler(BodyHandler.create(false).setBodyLimit(BODY_LIMIT))
+                .handler(this::create);
+        router.delete("/api/keys/:id").handler(this::revoke);
+    }
+
+    private void list(RoutingContext ctx) {
+        bus.ask(KeyApi.LIST, new KeyApi.ListKeys(Caller.of(ctx).owner()))
+                .map(all ->
+                        new JsonArray(all.keys().stream().map(KeyRoutes::json).toList()))
+                .onComplete(keys -> send(ctx, 200, JsonObject.of("keys", keys)), ctx::fail);
+    }
+
+    private void create(RoutingContext ctx) {
+        JsonObject body = JsonBody.of(ctx);
+        if (!Set.of("name", "kinds").containsAll(body.fieldNames())) {
+            throw malformed("A key has only the fields \"name\" and \"kinds\".");
+        }
+        String secret = Authenticator.KEY_PREFIX + Token.random(KEY_BYTES);
+        var request = new KeyApi.CreateKey(
+                Caller.of(ctx).owner(),
+                name(body),
+                kinds(body),
+                Token.of(secret).hex());
+        bus.ask(KeyApi.CREATE, request)
+                .onComplete(key -> send(ctx, 201, json(key).put("key", secret)), ctx::fail);
+    }
+
+    private void revoke(RoutingContext ctx) {
+        UUID id;
+        try {
+            id = UUID.fromString(ctx.pathParam("id"));
+        } catch (IllegalArgumentException e) {
+            throw Fault.missing("api-key-not-found", "API key not found. Use an ID from GET /api/keys.")
+                    .exception();
+        }
+        bus.ask(KeyApi.REVOKE, new KeyApi.RevokeKey(Caller.of(ctx).owner(), id))
+                .onComplete(_ -> ctx.response().setStatusCode(204).end(), ctx::fail);
+    }
+
+    private static String name(JsonObject body) {
+        if (body.getValue("name") instanceof String name
+                && NAME.matcher(name.strip()).matches()) {
+            return name.strip();
+        }
+        throw malformed("A key needs a name of 1 to 100 characters, without control characters.");
+    }
+
+    private static List<KindGroup> kinds(JsonObject body) {
+        if (!(body.getValue("kinds") instanceof JsonArray codes) || codes.isEmpty()) {
+            throw malformed("A key needs a list of the kinds of data that it may read. Choose from: " + KINDS + ".");
+        }
+        return codes.stream()
+                .map(String::valueOf)
+                .map(code -> KindGroup.of(code)
+                        .orElseThrow(() -> Fault.user(
+                                        "kind-unknown",
+                                        "Unknown kind of data \"" + code + "\". Choose from: " + KINDS + ".")
+                                .exception()))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private static RuntimeException malformed(String detail) {
+        return Fault.user("body-malformed", detail).exception();
+    }
+
+    private static JsonObject json(ApiKey key) {
+        return new JsonObject()
+                .put("id", key.id().toString())
+                .put("name", key.name())
+                .put(
+                        "kinds",
+                        new JsonArray(key.kinds().stream().map(KindGroup::code).toList()))
+                .put("created", key.created().toString())
+                .put("last_used", key.lastUsed().map(Instant::toString).orElse(null));
+    }
+
+    private static void send(RoutingContext ctx, int status, JsonObject json) {
+        ctx.response().setStatusCode(status).putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+        ctx.json(json);
+    }
+}
