@@ -134,6 +134,7 @@ if [ -z "$fast$lint_only" ]; then
   want_servers
   want_headless_browser
   have mosquitto || [ -x /usr/sbin/mosquitto ] || want mosquitto
+  have strace || ! can_install || want strace
   have mosquitto_pub || want mosquitto-clients
   have pgbouncer || [ -x /usr/sbin/pgbouncer ] || want pgbouncer
 fi

@@ -27,9 +27,10 @@ export class Licences {
   #works = []
   #texts = {}
 
-  /** Adds a work. @param ids SPDX ids @param own the texts that came with it; without any, the standard texts are taken */
-  add(name, version, ids, own) {
-    const found = own.length ? own : ids.map((id) => texts[id].licenseText)
+  /** Adds a work. @param ids SPDX ids @param own the texts that came with it; without any, the standard texts are taken
+   * @param notices the licences of other works that it contains */
+  add(name, version, ids, own, notices = []) {
+    const found = [...(own.length ? own : ids.map((id) => texts[id].licenseText)), ...notices]
     const keys = found.map((text) => {
       const key = createHash('sha256').update(text).digest('hex').slice(0, 8)
       this.#texts[key] = text.trim()

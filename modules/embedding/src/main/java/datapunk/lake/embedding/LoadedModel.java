@@ -15,14 +15,29 @@ record LoadedModel(Tokenizer tokenizer, Encoder encoder, String location) implem
         OrtEnvironment environment = NativeRuntime.start(dataFolder);
         Tokenizer tokenizer = loadTokenizer(manifest, files);
         String location = files.location(manifest.model().name());
+        LoadedModel model;
         try (Arena arena = Arena.ofConfined()) {
             Encoder encoder = new Encoder(environment, files.read(manifest.model(), arena), manifest);
-            return new LoadedModel(tokenizer, encoder, location);
+            model = new LoadedModel(tokenizer, encoder, location);
         } catch (OrtException e) {
             tokenizer.close();
             throw new ModelException("Cannot load " + location + " as an ONNX model: " + Messages.reason(e) + ".", e);
         } catch (RuntimeException e) {
             tokenizer.close();
+            throw e;
+        }
+        if (files instanceof ModelFiles.Folder) {
+            model.tryLongestText(manifest.maxTokens());
+        }
+        return model;
+    }
+
+    /** Finds a token limit that is too high at once, rather than at the first long text. */
+    private void tryLongestText(int maxTokens) {
+        try {
+            embed("a ".repeat(maxTokens));
+        } catch (ModelException e) {
+            close();
             throw e;
         }
     }
@@ -50,7 +65,8 @@ record LoadedModel(Tokenizer tokenizer, Encoder encoder, String location) implem
         } catch (OrtException | RuntimeException e) {
             throw new ModelException(
                     "Cannot run " + location + ": " + Messages.reason(e)
-                            + ". Check the manifest, and that the tokenizer belongs to this model.",
+                            + ". Check \"dimensions\" and \"max_tokens\" in the manifest, and that the tokenizer"
+                            + " belongs to this model.",
                     e);
         }
     }
