@@ -12,6 +12,8 @@ public enum Purpose {
     EVENTS("lake-events", 1000, 5),
     /** What a device waits for: its key and the staging log. */
     LIVE("lake-tail", 1000, 10),
+    /** The change feed and the embeddings. */
+    SEARCH("lake-search", 1000, 25),
     /** Leader locks. */
     LOCKS("lake-duty", 0, 2);
 

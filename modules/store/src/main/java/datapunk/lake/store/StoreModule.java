@@ -8,6 +8,7 @@ import datapunk.lake.store.change.ChangeLog;
 import datapunk.lake.store.change.ChangeLogVerticle;
 import datapunk.lake.store.change.PgHintSubscriber;
 import datapunk.lake.store.event.EventVerticle;
+import datapunk.lake.store.feed.FeedVerticle;
 import datapunk.lake.store.live.DeviceRows;
 import datapunk.lake.store.live.DeviceVerticle;
 import datapunk.lake.store.live.JournalRows;
@@ -34,6 +35,9 @@ public final class StoreModule implements LakeModule {
 
     /** Connections for what a device waits for: its key and the tail. */
     private static final int TAIL_CONNECTIONS = 3;
+
+    /** Connections for the change feed: one for indexing, the others for loading search results. */
+    private static final int FEED_CONNECTIONS = 3;
 
     private final Vertx vertx;
     private final Bus bus;
@@ -84,6 +88,9 @@ public final class StoreModule implements LakeModule {
                 .compose(id -> vertx.deployVerticle(new DutyVerticle(bus, database)))
                 .onSuccess(deployments::add)
                 .compose(id -> vertx.deployVerticle(changes))
+                .onSuccess(deployments::add)
+                .compose(id -> vertx.deployVerticle(
+                        new FeedVerticle(bus, database.pool(vertx, Purpose.SEARCH, FEED_CONNECTIONS), throttle)))
                 .onSuccess(deployments::add)
                 .compose(id -> vertx.deployVerticle(new EventVerticle(bus, eventPool)))
                 .onSuccess(deployments::add)

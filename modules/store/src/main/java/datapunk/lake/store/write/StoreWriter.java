@@ -254,7 +254,7 @@ public final class StoreWriter implements AutoCloseable {
         if (!statements.returnsRow("names_left", shard)) {
             return Optional.empty();
         }
-        statements.update("names_forget", shard, shard, shard, shard, shard, shard, shard, shard, shard);
+        statements.update("names_forget", shard, shard, shard, shard, shard, shard, shard, shard, shard, shard);
         long generation = statements.queryLong("generation_next", shard);
         return Optional.of(statements.logChange(Change.emptied(owner, generation), hint));
     }

@@ -1,0 +1,100 @@
+package datapunk.lake.bus.store.feed;
+
+import datapunk.lake.bus.BusMessage;
+import datapunk.lake.bus.Call;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.Owner;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * The calls of {@code store} that let another module follow changes to items. The caller keeps its own watermark, with
+ * its index. A day that changes while it is being read appears again in a later generation.
+ */
+public final class FeedApi {
+    private static final Duration DEADLINE = Duration.ofSeconds(30);
+
+    /** Returns the current position of the feed, and how far a watermark is behind it. */
+    public static final Call<ReadHead, Head> HEAD = new Call<>("store.feed.head", DEADLINE);
+
+    /** Returns the days that changed after a watermark, in the order of their last change. */
+    public static final Call<ReadChanges, Changes> CHANGES = new Call<>("store.feed.changes", DEADLINE);
+
+    /** Returns a page of the items of some days, ordered by day, time and ID. The last page is empty. */
+    public static final Call<ReadDays, Items> DAYS = new Call<>("store.feed.days", DEADLINE);
+
+    /** Returns items by key. Keys that no longer exist are left out. */
+    public static final Call<ReadItems, Items> ITEMS = new Call<>("store.feed.items", DEADLINE);
+
+    /** Returns where the user was, according to all stays and moves. */
+    public static final Call<ReadTrack, Track> TRACK = new Call<>("store.feed.track", DEADLINE);
+
+    private FeedApi() {}
+
+    /** A position in the feed. */
+    public record Watermark(long generation, long stream, int day) {
+        /** Before everything. */
+        public static final Watermark START = new Watermark(0, 0, 0);
+
+        /** After all changes of a generation. */
+        public static Watermark after(long generation) {
+            return new Watermark(generation, Long.MAX_VALUE, Integer.MAX_VALUE);
+        }
+    }
+
+    /** Requests the head, for a caller that follows these kinds. */
+    public record ReadHead(Owner owner, Set<ObservationKind> kinds, Watermark after) implements BusMessage {}
+
+    /**
+     * The current position.
+     *
+     * @param epoch watermarks are only valid within one epoch; a restore and emptying the lake start a new one
+     * @param backlog the items on days that changed after the watermark; an emptied day counts as one
+     * @param edits changes whenever the user adds or removes an edit
+     * @param importing whether an import is running
+     * @param foreignStreams streams of other people's devices, which are not part of the user's history
+     */
+    public record Head(
+            String epoch, long generation, long backlog, String edits, boolean importing, Set<Integer> foreignStreams)
+            implements BusMessage {
+        /** Whether the user has any edits. */
+        public boolean hasEdits() {
+            return !edits.isEmpty();
+        }
+    }
+
+    /** Requests at most {@code limit} changed days, up to and including a generation. */
+    public record ReadChanges(Owner owner, Set<ObservationKind> kinds, Watermark after, long generation, int limit)
+            implements BusMessage {}
+
+    /** Changed days. */
+    public record Changes(List<ChangedDay> days) implements BusMessage {}
+
+    /** One day of one stream, with the number of items it has now. */
+    public record ChangedDay(Watermark position, int items) {}
+
+    /** Requests items. {@code days} are ascending; without {@code texts}, only keys and versions are returned. */
+    public record ReadDays(Owner owner, int stream, List<Integer> days, Optional<ItemKey> after, boolean texts)
+            implements BusMessage {}
+
+    /** Requests items. If a user is waiting for them, imports are throttled and {@link FeedItem#userCell} is set. */
+    public record ReadItems(Owner owner, List<ItemKey> keys, boolean interactive) implements BusMessage {}
+
+    /** A few megabytes of items at most. {@code read} is how many of the requested keys they cover. */
+    public record Items(List<FeedItem> items, int read) implements BusMessage {}
+
+    /** Identifies an item. {@code start} is in UTC milliseconds, or {@link FeedItem#NO_TIME}. */
+    public record ItemKey(int stream, int day, long start, UUID id) {}
+
+    /** Requests the track. */
+    public record ReadTrack(Owner owner) implements BusMessage {}
+
+    /** Stays and the ends of moves, in order. */
+    public record Track(List<Presence> presences) implements BusMessage {}
+
+    /** The user was at a position (1e-7 degrees) from {@code start} to {@code end}, UTC milliseconds. */
+    public record Presence(long start, long end, int lon, int lat) {}
+}

@@ -1,0 +1,30 @@
+package datapunk.lake.bus.store.feed;
+
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.Texts;
+
+/**
+ * The version of an item that the lake shows.
+ *
+ * @param version a hash of the key and the content
+ * @param wallClock whether the time is what a local clock showed rather than UTC, as for all-day events
+ * @param labels names from the attributes: attachments, labels, the album
+ * @param cell the gazetteer cell of its own position, or {@link #NO_CELL}
+ * @param userCell the gazetteer cell of the user's last stay on or shortly before it, or {@link #NO_CELL}
+ */
+public record FeedItem(
+        FeedApi.ItemKey key,
+        long version,
+        ObservationKind kind,
+        String feed,
+        boolean wallClock,
+        Texts texts,
+        String labels,
+        long cell,
+        long userCell) {
+    /** The start of an item without a time. */
+    public static final long NO_TIME = Long.MIN_VALUE;
+
+    /** The position is unknown. */
+    public static final long NO_CELL = -1;
+}

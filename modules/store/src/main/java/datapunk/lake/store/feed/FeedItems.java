@@ -1,0 +1,113 @@
+package datapunk.lake.store.feed;
+
+import datapunk.lake.bus.store.Change;
+import datapunk.lake.bus.store.feed.FeedApi;
+import datapunk.lake.bus.store.feed.FeedApi.ItemKey;
+import datapunk.lake.bus.store.feed.FeedApi.Items;
+import datapunk.lake.bus.store.feed.FeedItem;
+import datapunk.lake.geo.Gazetteer;
+import datapunk.lake.geo.ZOrder;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.Texts;
+import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.SqlFaults;
+import datapunk.lake.store.query.scan.ItemScan;
+import io.vertx.core.Future;
+import io.vertx.sqlclient.Pool;
+import io.vertx.sqlclient.Row;
+import io.vertx.sqlclient.Tuple;
+import java.time.OffsetDateTime;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Reads items for the change feed, a few megabytes at a time. */
+final class FeedItems {
+    private static final UUID FIRST_ID = new UUID(0, 0);
+    private static final int MAX_KEYS = 2_000;
+    private static final int IS_CUT = 17;
+    private static final Map<String, ObservationKind> KINDS = Arrays.stream(ObservationKind.values())
+            .collect(Collectors.toMap(ObservationKind::code, Function.identity()));
+
+    private final Pool pool;
+
+    FeedItems(Pool pool) {
+        this.pool = pool;
+    }
+
+    /** A page of one stream. The timeless day cannot be requested together with others. */
+    Future<Items> ofDays(FeedApi.ReadDays request) {
+        UUID id = request.after().map(ItemKey::id).orElse(FIRST_ID);
+        Tuple values = Tuple.of(request.owner().shard(), request.stream());
+        boolean timeless = request.days().equals(List.of(Change.TIMELESS));
+        if (!timeless) {
+            int first = request.after().map(ItemKey::day).orElse(Change.TIMELESS);
+            values.addArrayOfInteger(
+                    request.days().stream().filter(day -> day >= first).toArray(Integer[]::new));
+            values.addValue(ItemScan.time(request.after().map(ItemKey::start).orElse(Long.MIN_VALUE)));
+        }
+        return rows(timeless ? "timeless" : "days", request.texts(), false, values.addUUID(id))
+                .map(rows -> new Items(rows.stream().map(FeedItems::item).toList(), 0));
+    }
+
+    Future<Items> ofKeys(FeedApi.ReadItems request) {
+        List<ItemKey> keys =
+                request.keys().subList(0, Math.min(MAX_KEYS, request.keys().size()));
+        Tuple values = Tuple.of(request.owner().shard())
+                .addArrayOfInteger(keys.stream().map(ItemKey::stream).toArray(Integer[]::new))
+                .addArrayOfInteger(keys.stream().map(ItemKey::day).toArray(Integer[]::new))
+                .addArrayOfOffsetDateTime(
+                        keys.stream().map(key -> ItemScan.time(key.start())).toArray(OffsetDateTime[]::new))
+                .addArrayOfUUID(keys.stream().map(ItemKey::id).toArray(UUID[]::new));
+        return rows("keys", true, request.interactive(), values).map(rows -> {
+            boolean isCut = !rows.isEmpty() && rows.getLast().getBoolean(IS_CUT);
+            return new Items(
+                    rows.stream().map(FeedItems::item).toList(),
+                    isCut ? rows.getLast().getInteger(0) : keys.size());
+        });
+    }
+
+    private Future<List<Row>> rows(String source, boolean texts, boolean stays, Tuple values) {
+        String sql = Sql.of(FeedItems.class, "items").formatted(Sql.of(FeedItems.class, source), texts, stays);
+        return pool.preparedQuery(sql)
+                .execute(values)
+                .map(rows -> rows.stream().toList())
+                .recover(error -> Future.failedFuture(SqlFaults.of(error)));
+    }
+
+    private static FeedItem item(Row row) {
+        OffsetDateTime time = row.getOffsetDateTime(3);
+        long start = time == null ? FeedItem.NO_TIME : time.toInstant().toEpochMilli();
+        var key = new ItemKey(row.getInteger(1), row.getInteger(2), start, row.getUUID(4));
+        Integer[] stay = row.getArrayOfIntegers(16);
+        return new FeedItem(
+                key,
+                key.id().getMostSignificantBits() + 31 * (row.getUUID(5).getMostSignificantBits() + 31 * start),
+                Objects.requireNonNull(KINDS.get(row.getString(6))),
+                row.getString(7),
+                row.getBoolean(8),
+                new Texts(text(row, 9), text(row, 10), texts(row, 11), texts(row, 12), List.of()),
+                text(row, 13),
+                row.getDouble(14) == null
+                        ? FeedItem.NO_CELL
+                        : cell((int) (row.getDouble(14) * 1e7), (int) (row.getDouble(15) * 1e7)),
+                stay == null ? FeedItem.NO_CELL : cell(stay[0], stay[1]));
+    }
+
+    private static long cell(int lon, int lat) {
+        return ZOrder.parent(ZOrder.codeOf(lon, lat), Gazetteer.LEVEL);
+    }
+
+    private static String text(Row row, int column) {
+        return Objects.requireNonNullElse(row.getString(column), "");
+    }
+
+    private static List<String> texts(Row row, int column) {
+        String[] texts = row.getArrayOfStrings(column);
+        return texts == null ? List.of() : List.of(texts);
+    }
+}

@@ -1,0 +1,90 @@
+package datapunk.lake.store.feed;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.store.feed.FeedApi;
+import datapunk.lake.bus.store.feed.FeedApi.ChangedDay;
+import datapunk.lake.bus.store.feed.FeedApi.Presence;
+import datapunk.lake.bus.store.feed.FeedApi.Watermark;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.pg.Queries;
+import datapunk.lake.store.throttle.BackgroundThrottle;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.sqlclient.Pool;
+import java.util.List;
+import java.util.Set;
+
+/** Answers the calls of {@link FeedApi}. */
+public final class FeedVerticle extends VerticleBase {
+    private final Bus bus;
+    private final Queries queries;
+    private final FeedItems items;
+    private final BackgroundThrottle throttle;
+
+    /** Reads from this pool, and throttles imports while a user waits. */
+    public FeedVerticle(Bus bus, Pool pool, BackgroundThrottle throttle) {
+        this.bus = bus;
+        this.queries = new Queries(pool, FeedVerticle.class);
+        this.items = new FeedItems(pool);
+        this.throttle = throttle;
+    }
+
+    @Override
+    public Future<?> start() {
+        bus.answer(FeedApi.HEAD, this::head);
+        bus.answer(FeedApi.CHANGES, this::changes);
+        bus.answer(FeedApi.DAYS, items::ofDays);
+        bus.answer(FeedApi.ITEMS, request -> {
+            Runnable answered = request.interactive() ? throttle.asked() : () -> {};
+            return items.ofKeys(request).onComplete(_ -> answered.run());
+        });
+        bus.answer(
+                FeedApi.TRACK,
+                request -> queries.list(
+                                "track",
+                                row -> new Presence(
+                                        row.getLong(0), row.getLong(1), row.getInteger(2), row.getInteger(3)),
+                                request.owner().shard())
+                        .map(FeedApi.Track::new));
+        return Future.succeededFuture();
+    }
+
+    private Future<FeedApi.Head> head(FeedApi.ReadHead request) {
+        Watermark after = request.after();
+        return queries.list(
+                        "head",
+                        row -> new FeedApi.Head(
+                                row.getString(0),
+                                row.getLong(1),
+                                row.getLong(2),
+                                row.getString(3),
+                                row.getBoolean(4),
+                                Set.of(row.getArrayOfIntegers(5))),
+                        request.owner().shard(),
+                        codes(request.kinds()),
+                        after.generation(),
+                        after.stream(),
+                        after.day())
+                .map(List::getFirst);
+    }
+
+    private Future<FeedApi.Changes> changes(FeedApi.ReadChanges request) {
+        Watermark after = request.after();
+        return queries.list(
+                        "changes",
+                        row -> new ChangedDay(
+                                new Watermark(row.getLong(0), row.getLong(1), row.getInteger(2)), row.getInteger(3)),
+                        request.owner().shard(),
+                        codes(request.kinds()),
+                        after.generation(),
+                        after.stream(),
+                        after.day(),
+                        request.generation(),
+                        request.limit())
+                .map(FeedApi.Changes::new);
+    }
+
+    private static String[] codes(Set<ObservationKind> kinds) {
+        return kinds.stream().map(ObservationKind::code).toArray(String[]::new);
+    }
+}

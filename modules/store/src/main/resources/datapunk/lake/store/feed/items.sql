@@ -1,0 +1,36 @@
+-- The first 4 MB of some items. Inserted: their query, whether texts are wanted, and whether the user's stay is.
+select i.n::int, i.stream, i.day, i.start, i.id, i.payload, s.kind, s.feed,
+       coalesce(i.attributes ?| array['allDay', 'floating', 'utcAssumed'], false),
+       case when %2$s then coalesce(i.title, case when s.kind = 'stay' then i.attributes #>> '{location,name}' end) end,
+       case when %2$s then coalesce(i.body, case when s.kind = 'stay' then i.attributes #>> '{location,address}' end) end,
+       case when %2$s then i.people end,
+       case when %2$s then i.links end,
+       case when not %2$s then null
+            when s.kind = 'media' then i.attributes ->> 'folder'
+            when i.attributes ?| array['attachments', 'labels'] then
+                (select string_agg(name #>> '{}', ', ')
+                 from jsonb_array_elements(jsonb_path_query_array(i.attributes, '$.attachments[*].name')
+                                           || jsonb_path_query_array(i.attributes, '$.labels[*].name')) name)
+       end,
+       st_x(i.point), st_y(i.point),
+       case when %3$s then
+           (select array[y.lon, y.lat]
+            from (select * from stay where shard_key = $1 and t_start <= i.start order by t_start desc limit 1) y
+            where y.t_end > i.start - interval '12 hours')
+       end,
+       i.is_cut
+from (
+    select i.*,
+           coalesce(i.t_start, nullif(i.t, '-infinity')) as start,
+           case when i.geom is not null and geometrytype(i.geom) = 'POINT' then i.geom end as point,
+           sum(i.bytes) over earlier - i.bytes as bytes_before,
+           sum(i.bytes) over earlier >= 4000000 as is_cut
+    from (select i.*, case when %2$s then coalesce(octet_length(i.title), 0) + coalesce(octet_length(i.body), 0)
+                                          + coalesce(pg_column_size(i.people), 0) + coalesce(pg_column_size(i.links), 0)
+                           else 0 end as bytes
+          from (%1$s) i) i
+    window earlier as (order by i.n, i.t, i.id rows unbounded preceding)
+) i
+cross join lateral (select kind, feed from stream where shard_key = $1 and id = i.stream limit 1) s
+where i.bytes_before < 4000000
+order by i.n, i.t, i.id
