@@ -2,6 +2,7 @@ package datapunk.lake.app.config;
 
 import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.edge.Proxies;
+import datapunk.lake.search.SearchConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -25,6 +26,7 @@ import java.util.logging.Level;
  * @param uploadBytes largest upload
  * @param keepOriginals whether uploaded files stay after their import
  * @param maskSecrets whether passwords, tokens and card numbers in imported text are masked
+ * @param search the embedding model, and whether it is used
  * @param backup when and where the lake backs itself up
  * @param logLevel lowest level that is logged
  */
@@ -42,6 +44,7 @@ public record LakeConfig(
         long uploadBytes,
         boolean keepOriginals,
         boolean maskSecrets,
+        SearchConfig search,
         Backup backup,
         String logLevel) {
 
@@ -100,6 +103,10 @@ public record LakeConfig(
                 s.number(Setting.UPLOAD_BYTES, 1 << 20, 1L << 42),
                 s.flag(Setting.KEEP_ORIGINALS),
                 s.flag(Setting.MASK_SECRETS),
+                new SearchConfig(
+                        data,
+                        s.flag(Setting.SEARCH_MEANING),
+                        s.text(Setting.SEARCH_MODEL).orElse("")),
                 new Backup(
                         s.path(Setting.BACKUP_FOLDER, data).orElse(data.resolve("backups")),
                         (int) s.number(Setting.BACKUP_KEEP, 0, 1000),
@@ -153,6 +160,7 @@ public record LakeConfig(
                 uploadBytes,
                 keepOriginals,
                 maskSecrets,
+                search,
                 new Backup(backup.folder(), backup.keep(), false),
                 logLevel);
     }
@@ -173,6 +181,7 @@ public record LakeConfig(
                 uploadBytes,
                 keepOriginals,
                 maskSecrets,
+                search,
                 backup,
                 logLevel);
     }
@@ -193,6 +202,7 @@ public record LakeConfig(
                 uploadBytes,
                 keepOriginals,
                 maskSecrets,
+                search,
                 backup,
                 logLevel);
     }

@@ -48,6 +48,10 @@ public enum Setting {
     KEEP_ORIGINALS("lake.originals.keep", "true"),
     /** Whether passwords, tokens and card numbers in imported text are masked. */
     MASK_SECRETS("lake.secrets.mask", "true"),
+    /** Whether embeddings are computed and used for search. */
+    SEARCH_MEANING("lake.search.meaning", "true"),
+    /** Folder of the embedding model in {@code models}; empty for the built-in one. */
+    SEARCH_MODEL("lake.search.model", ""),
     /** Folder of backups; empty for {@code backups} in the data folder. */
     BACKUP_FOLDER("lake.backup.folder", ""),
     /** Number of nightly backups that are kept; 0 for none. */

@@ -19,6 +19,7 @@ import datapunk.lake.monitor.MonitorModule;
 import datapunk.lake.mqtt.MqttModule;
 import datapunk.lake.pg.DatabaseAddress;
 import datapunk.lake.pubsub.PubSubModule;
+import datapunk.lake.search.SearchModule;
 import datapunk.lake.servers.FolderLock;
 import datapunk.lake.store.StoreConfig;
 import datapunk.lake.store.StoreModule;
@@ -168,6 +169,7 @@ public final class RunningLake implements AutoCloseable {
                 new StoreModule(vertx, bus, store),
                 new CacheModule(vertx, bus, cache),
                 new IngestModule(vertx, bus, config.data().resolve("tmp"), backends::freeBytes, config.maskSecrets()),
+                new SearchModule(vertx, bus, backends.databaseUrl(), config.search()),
                 web);
     }
 

@@ -11,6 +11,7 @@ import datapunk.lake.app.run.RunningLake;
 import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.app.run.StepPrinter;
 import datapunk.lake.edge.EdgeConfig;
+import datapunk.lake.search.SearchConfig;
 import datapunk.lake.testkit.FreePorts;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
@@ -61,6 +62,7 @@ final class RestartableLake implements AutoCloseable {
                 1L << 30,
                 true,
                 true,
+                new SearchConfig(data.toAbsolutePath(), false, ""),
                 new LakeConfig.Backup(data.toAbsolutePath().resolve("backups"), 0, true),
                 "WARNING");
     }

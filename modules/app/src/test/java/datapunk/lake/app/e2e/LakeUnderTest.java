@@ -8,6 +8,7 @@ import datapunk.lake.app.run.RunningLake;
 import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.app.run.StepPrinter;
 import datapunk.lake.edge.EdgeConfig;
+import datapunk.lake.search.SearchConfig;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;
@@ -34,6 +35,11 @@ final class LakeUnderTest implements AutoCloseable {
     final LakeClient client;
 
     private LakeUnderTest(Path data, Optional<TestDatabase> database, Optional<String> databaseUrl, String redis) {
+        this(data, database, databaseUrl, redis, false);
+    }
+
+    private LakeUnderTest(
+            Path data, Optional<TestDatabase> database, Optional<String> databaseUrl, String redis, boolean meaning) {
         this.database = database;
         var config = new LakeConfig(
                 data,
@@ -49,6 +55,7 @@ final class LakeUnderTest implements AutoCloseable {
                 1L << 32,
                 true,
                 true,
+                new SearchConfig(data, meaning, ""),
                 new LakeConfig.Backup(data.resolve("backups"), 0, true),
                 "WARNING");
         this.lake = RunningLake.start(config, "test", new StepPrinter(line -> {}));
@@ -60,6 +67,12 @@ final class LakeUnderTest implements AutoCloseable {
     /** A lake with a new database. @param data its folder */
     static LakeUnderTest fresh(Path data) {
         return over(TestServers.database(), data);
+    }
+
+    /** A new lake that also computes embeddings, which other tests have no time for. */
+    static LakeUnderTest withMeaning(Path data) {
+        TestDatabase database = TestServers.database();
+        return new LakeUnderTest(data, Optional.of(database), Optional.of(database.url()), NO_REDIS, true);
     }
 
     /** A lake with this database. */

@@ -3,7 +3,12 @@ package datapunk.lake.bus.search;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.model.Owner;
+import datapunk.lake.model.Texts;
+import datapunk.lake.model.kind.KindGroup;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
 
 /** The calls of {@code search}. Results are not cached, because the index advances without a new generation. */
 public final class SearchApi {
@@ -12,6 +17,9 @@ public final class SearchApi {
     /** Returns one page of results. An invalid request is a user fault that says what to change. */
     public static final Call<SearchRequest, SearchResults> SEARCH = new Call<>("search.results.read", DEADLINE);
 
+    /** Returns the whole text of a result; fault {@code record-unknown}. */
+    public static final Call<ReadRecord, FoundRecord> READ = new Call<>("search.record.read", DEADLINE);
+
     /** Returns how much of an account's data is not searchable yet. */
     public static final Call<ReadStatus, SearchStatus> STATUS = new Call<>("search.status.read", DEADLINE);
 
@@ -19,6 +27,13 @@ public final class SearchApi {
     public static final Call<SetMeaning, SearchStatus> SET_MEANING = new Call<>("search.meaning.set", DEADLINE);
 
     private SearchApi() {}
+
+    /** Requests a record by the ID of a result, for a caller who may read the {@code allowed} data. */
+    public record ReadRecord(Owner owner, Set<KindGroup> allowed, String id) implements BusMessage {}
+
+    /** A record, with the fields of {@link SearchHit}. */
+    public record FoundRecord(String id, String kind, String source, Optional<Instant> time, Texts texts)
+            implements BusMessage {}
 
     /** Requests the status. */
     public record ReadStatus(Owner owner) implements BusMessage {}

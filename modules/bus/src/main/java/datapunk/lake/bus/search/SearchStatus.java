@@ -24,8 +24,8 @@ public record SearchStatus(Words words, Meaning meaning) implements BusMessage {
      *
      * @param reason why it is unavailable, or empty
      * @param languages ISO 639-1 codes of the languages that the model knows
-     * @param embedded distinct texts that have an embedding
-     * @param pending distinct texts that still need one; zero unless the state is {@code ON}
+     * @param embedded records whose text has an embedding
+     * @param pending records that still need one; zero unless the state is {@code ON}
      */
     public record Meaning(
             State state, String reason, String model, List<String> languages, long embedded, long pending) {

@@ -1,0 +1,95 @@
+package datapunk.lake.search;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.model.Owner;
+import datapunk.lake.search.index.AccountIndex;
+import datapunk.lake.search.index.Feed;
+import datapunk.lake.search.vector.AccountVectors;
+import datapunk.lake.search.vector.Embedder;
+import datapunk.lake.search.vector.EmbeddingUpdate;
+import datapunk.lake.search.vector.VectorRows;
+import io.vertx.sqlclient.Pool;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.lucene.util.IOUtils;
+
+/** The index and the embeddings of each account. Accounts share nothing but the model. Thread-safe. */
+final class Accounts {
+    private final Bus bus;
+    private final Pool pool;
+    private final Path folder;
+    private final Embedder embedder;
+    private final Consumer<Owner> requestUpdate;
+    private final Map<Owner, Account> accounts = new ConcurrentHashMap<>();
+
+    /** What search has of one account. */
+    record Account(AccountIndex index, AccountVectors vectors) {}
+
+    Accounts(Bus bus, Pool pool, Path folder, Embedder embedder, Consumer<Owner> requestUpdate) {
+        this.bus = bus;
+        this.pool = pool;
+        this.folder = folder;
+        this.embedder = embedder;
+        this.requestUpdate = requestUpdate;
+    }
+
+    Account of(Owner owner) {
+        return accounts.computeIfAbsent(
+                owner,
+                _ -> new Account(
+                        new AccountIndex(new Feed(bus, owner), folder(owner), () -> requestUpdate.accept(owner)),
+                        new AccountVectors(new VectorRows(pool, owner, embedder.id()), embedder.dimensions())));
+    }
+
+    EmbeddingUpdate embeddingUpdate(Owner owner) {
+        return new EmbeddingUpdate(of(owner).index(), of(owner).vectors(), embedder);
+    }
+
+    Embedder embedder() {
+        return embedder;
+    }
+
+    /** The accounts that have been used. */
+    Set<Owner> known() {
+        return Set.copyOf(accounts.keySet());
+    }
+
+    /** Lists the accounts in the database, and deletes the indexes of others, which a restore may have left. Blocks. */
+    List<Owner> discover() throws IOException {
+        // Listed first, so that the folder of an account that another process is just creating is not among them.
+        List<Path> stale = new ArrayList<>();
+        if (Files.isDirectory(folder)) {
+            try (Stream<Path> folders = Files.list(folder)) {
+                folders.filter(path -> path.getFileName().toString().matches("-?\\d+"))
+                        .forEach(stale::add);
+            }
+        }
+        List<Owner> owners = bus.ask(StoreApi.LIST_ACCOUNTS, new StoreApi.ListAccounts()).await().accounts().stream()
+                .map(StoreApi.Account::owner)
+                .toList();
+        owners.forEach(owner -> stale.remove(folder(owner)));
+        IOUtils.rm(stale.toArray(Path[]::new));
+        return owners;
+    }
+
+    /** Closes everything, and returns the number of accounts. */
+    int close() throws IOException {
+        embedder.close();
+        accounts.values().forEach(account -> account.vectors().close());
+        IOUtils.close(accounts.values().stream().map(one -> one.index().words()).toList());
+        return accounts.size();
+    }
+
+    private Path folder(Owner owner) {
+        return folder.resolve(Integer.toString(owner.shard()));
+    }
+}

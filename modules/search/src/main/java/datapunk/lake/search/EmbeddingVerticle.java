@@ -1,0 +1,85 @@
+package datapunk.lake.search;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.store.live.DutyApi;
+import datapunk.lake.model.Owner;
+import datapunk.lake.search.vector.EmbeddingUpdate.Outcome;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/** Computes and deletes embeddings in the background. Of several processes with one model, only one computes them. */
+final class EmbeddingVerticle extends VerticleBase {
+    private static final Logger LOG = Logger.getLogger(EmbeddingVerticle.class.getName());
+    private static final Duration WHILE_WAITING = Duration.ofSeconds(2);
+    private static final Duration WHILE_IDLE = Duration.ofMinutes(1);
+    private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
+
+    /** During an import, embedding pauses this many times as long as it worked. */
+    private static final int IMPORT_PAUSE_FACTOR = 15;
+
+    private final Bus bus;
+    private final Accounts accounts;
+    private final JobQueue queue = new JobQueue("search-embed", this::run);
+    private final Map<Owner, Long> pausedUntil = new ConcurrentHashMap<>();
+
+    EmbeddingVerticle(Bus bus, Accounts accounts) {
+        this.bus = bus;
+        this.accounts = accounts;
+    }
+
+    @Override
+    public Future<?> start() {
+        return Future.succeededFuture();
+    }
+
+    /** Looks for work now. */
+    void request(Owner owner) {
+        queue.schedule(owner, Duration.ZERO);
+    }
+
+    private Duration run(Owner owner) {
+        long start = System.nanoTime();
+        try {
+            if (start - pausedUntil.getOrDefault(owner, start) < 0
+                    && accounts.of(owner).index().head().importing()) {
+                return WHILE_WAITING;
+            }
+            Outcome outcome = accounts.embeddingUpdate(owner).run(this::isLeader, queue::isStopped);
+            if (outcome == Outcome.YIELD) {
+                long now = System.nanoTime();
+                pausedUntil.put(owner, now + IMPORT_PAUSE_FACTOR * (now - start));
+            }
+            return switch (outcome) {
+                case DONE -> WHILE_IDLE;
+                case MORE -> Duration.ZERO;
+                case YIELD, WAIT -> WHILE_WAITING;
+            };
+        } catch (FaultException e) {
+            LOG.log(Level.FINE, "event=search-embedding-delayed", e);
+        } catch (IOException | RuntimeException | InternalError e) {
+            LOG.log(Level.WARNING, "event=search-embedding-failed", e);
+            accounts.of(owner).index().words().suspect();
+        }
+        return AFTER_FAILURE;
+    }
+
+    private boolean isLeader() {
+        return bus.ask(
+                        DutyApi.TAKE,
+                        new DutyApi.TakeDuty("embedding " + accounts.embedder().id()))
+                .await()
+                .held();
+    }
+
+    @Override
+    public Future<?> stop() {
+        return queue.stop(() -> {});
+    }
+}

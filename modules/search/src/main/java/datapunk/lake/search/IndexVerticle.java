@@ -1,0 +1,146 @@
+package datapunk.lake.search;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.feed.FeedApi.Head;
+import datapunk.lake.model.Owner;
+import datapunk.lake.search.index.AccountIndex;
+import datapunk.lake.search.index.WordIndex.Outcome;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/** Keeps the word indexes up to date. Nothing waits for it, except a search for a few seconds. */
+final class IndexVerticle extends VerticleBase {
+    private static final Logger LOG = Logger.getLogger(IndexVerticle.class.getName());
+    private static final Duration AFTER_CHANGE = Duration.ofMillis(500);
+    private static final Duration WHILE_LOCKED = Duration.ofMillis(100);
+    private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
+
+    /** Finds what a process on the same folder has left unfinished. */
+    private static final Duration WHILE_IDLE = Duration.ofMinutes(1);
+
+    /** While an import is running and nobody searches, the index is updated this rarely. */
+    private static final Duration DURING_IMPORT = Duration.ofMinutes(1);
+
+    /** A command such as delete may stop the lake right afterwards, so this many changes are still applied then. */
+    private static final long BACKLOG_AT_STOP = 20_000;
+
+    private static final Duration TIME_AT_STOP = Duration.ofSeconds(5);
+
+    private final Bus bus;
+    private final Accounts accounts;
+    private final Consumer<Owner> onUpdated;
+    private final JobQueue queue = new JobQueue("search-index", this::run);
+    private final Set<Owner> requested = ConcurrentHashMap.newKeySet();
+    private final Map<Owner, Long> deferredSince = new HashMap<>();
+    private final Map<Owner, String> lastSeen = new HashMap<>();
+    private Runnable unsubscribe = () -> {};
+
+    IndexVerticle(Bus bus, Accounts accounts, Consumer<Owner> onUpdated) {
+        this.bus = bus;
+        this.accounts = accounts;
+        this.onUpdated = onUpdated;
+    }
+
+    @Override
+    public Future<?> start() {
+        unsubscribe = bus.subscribe(StoreApi.CHANGED, change -> queue.schedule(change.owner(), AFTER_CHANGE));
+        return queue.call(accounts::discover)
+                .onSuccess(owners -> owners.forEach(owner -> queue.schedule(owner, AFTER_CHANGE)))
+                .onFailure(error -> LOG.log(Level.WARNING, "event=search-start-failed", error))
+                .otherwiseEmpty();
+    }
+
+    /** Updates an index now, because somebody is waiting for it. */
+    void request(Owner owner) {
+        requested.add(owner);
+        queue.schedule(owner, Duration.ZERO);
+    }
+
+    private Duration run(Owner owner) {
+        AccountIndex index = accounts.of(owner).index();
+        try {
+            Head head = index.head();
+            if (isDeferred(owner, head)) {
+                return AFTER_CHANGE;
+            }
+            Outcome outcome = index.words().update(queue::isStopped);
+            index.words().setProblem("");
+            // Points arrive all day and change no text.
+            String seen = head.epoch() + " " + head.edits();
+            if (!seen.equals(lastSeen.put(owner, seen)) || head.backlog() > 0) {
+                onUpdated.accept(owner);
+            }
+            return switch (outcome) {
+                case CURRENT -> WHILE_IDLE;
+                case MORE -> Duration.ZERO;
+                case LOCKED -> WHILE_LOCKED;
+            };
+        } catch (FaultException e) {
+            index.words().setProblem(e.fault().detail());
+        } catch (IOException | RuntimeException | InternalError e) {
+            String problem = describe(e);
+            LOG.log(
+                    problem.equals(index.words().problem()) ? Level.FINE : Level.WARNING,
+                    "event=search-index-failed",
+                    e);
+            index.words().setProblem(problem);
+            index.words().suspect();
+        }
+        return AFTER_FAILURE;
+    }
+
+    private static String describe(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (String.valueOf(cause.getMessage()).matches("(?s).*(No space left|quota exceeded).*")) {
+                return "The search index cannot be updated because the disk is full. Free some space.";
+            }
+        }
+        return "The search index cannot be updated. See the server log for details.";
+    }
+
+    private boolean isDeferred(Owner owner, Head head) {
+        long now = System.nanoTime();
+        boolean isDeferred = !requested.remove(owner)
+                && head.importing()
+                && now - deferredSince.computeIfAbsent(owner, _ -> now) < DURING_IMPORT.toNanos();
+        if (!isDeferred) {
+            deferredSince.remove(owner);
+        }
+        return isDeferred;
+    }
+
+    @Override
+    public Future<?> stop() {
+        unsubscribe.run();
+        return queue.stop(() -> accounts.known().forEach(this::finish));
+    }
+
+    /** Removes deleted text from the files and the embeddings, if that is quick. Otherwise the next start does. */
+    private void finish(Owner owner) {
+        long deadline = System.nanoTime() + TIME_AT_STOP.toNanos();
+        AccountIndex index = accounts.of(owner).index();
+        try {
+            if (!index.words().problem().isEmpty()) {
+                return;
+            }
+            long limit = index.words().openFiles() ? BACKLOG_AT_STOP : 0;
+            if (index.head().backlog() <= limit) {
+                index.words().update(() -> System.nanoTime() - deadline > 0);
+            }
+            accounts.embeddingUpdate(owner).run(() -> false, () -> true);
+        } catch (IOException | RuntimeException | InternalError e) {
+            LOG.log(Level.FINE, "event=search-stop-incomplete", e);
+        }
+    }
+}

@@ -1,0 +1,12 @@
+package datapunk.lake.search;
+
+import java.nio.file.Path;
+
+/**
+ * The settings of search.
+ *
+ * @param data the data folder
+ * @param meaning whether this process computes embeddings and searches by meaning
+ * @param model a folder in {@code models}, or empty for the built-in model
+ */
+public record SearchConfig(Path data, boolean meaning, String model) {}

@@ -1,0 +1,75 @@
+package datapunk.lake.search;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.LakeModule;
+import datapunk.lake.embedding.EmbeddingModels;
+import datapunk.lake.model.Owner;
+import datapunk.lake.pg.Database;
+import datapunk.lake.pg.Purpose;
+import datapunk.lake.search.vector.Embedder;
+import io.vertx.core.Deployable;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+
+/** Search: a Lucene index in the data folder and embeddings in PostgreSQL, both following the store. */
+public final class SearchModule implements LakeModule {
+    private static final int CONNECTIONS = 2;
+
+    private final Vertx vertx;
+    private final Database database;
+    private final Accounts accounts;
+    private final IndexVerticle index;
+    private final EmbeddingVerticle embeddings;
+    private final SearchVerticle search;
+    private final Deque<String> deployments = new ArrayDeque<>();
+
+    /** Search on this bus, for the lake in this database. */
+    public SearchModule(Vertx vertx, Bus bus, String databaseUrl, SearchConfig config) {
+        this.vertx = vertx;
+        database = Database.at(databaseUrl);
+        Embedder embedder = config.meaning()
+                ? Embedder.of(() -> EmbeddingModels.open(config.data(), config.model()))
+                : Embedder.disabled();
+        accounts = new Accounts(
+                bus,
+                database.pool(vertx, Purpose.SEARCH, CONNECTIONS),
+                config.data().resolve("search"),
+                embedder,
+                this::updateIndex);
+        embeddings = new EmbeddingVerticle(bus, accounts);
+        index = new IndexVerticle(bus, accounts, embeddings::request);
+        search = new SearchVerticle(bus, accounts, index::request, embeddings::request);
+    }
+
+    @Override
+    public String name() {
+        return "search";
+    }
+
+    @Override
+    public Future<?> start() {
+        Future<?> started = Future.succeededFuture();
+        // Stopped in reverse, so that the last update of the index runs alone.
+        for (Deployable verticle : List.of(index, embeddings, search)) {
+            started = started.compose(_ -> vertx.deployVerticle(verticle).onSuccess(deployments::push));
+        }
+        return started;
+    }
+
+    @Override
+    public Future<?> stop() {
+        Future<?> stopped = Future.succeededFuture();
+        for (String deployment : deployments) {
+            stopped = stopped.eventually(() -> vertx.undeploy(deployment));
+        }
+        return stopped.eventually(() -> vertx.executeBlocking(accounts::close, false))
+                .eventually(database::close);
+    }
+
+    private void updateIndex(Owner owner) {
+        index.request(owner);
+    }
+}

@@ -1,0 +1,157 @@
+package datapunk.lake.search;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.monitor.MonitorApi;
+import datapunk.lake.bus.monitor.MonitorApi.Metric;
+import datapunk.lake.bus.monitor.MonitorApi.Status;
+import datapunk.lake.bus.search.SearchApi;
+import datapunk.lake.bus.search.SearchRequest;
+import datapunk.lake.bus.search.SearchResults;
+import datapunk.lake.bus.search.SearchStatus;
+import datapunk.lake.model.Owner;
+import datapunk.lake.search.Accounts.Account;
+import datapunk.lake.search.index.IndexSnapshot;
+import datapunk.lake.search.query.Requests;
+import datapunk.lake.search.query.Search;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.VerticleBase;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/** Answers the calls of {@link SearchApi} on a few threads of its own, and reports the health of search. */
+final class SearchVerticle extends VerticleBase {
+    private static final Logger LOG = Logger.getLogger(SearchVerticle.class.getName());
+    private static final int THREADS = 4;
+    private static final int WAITING = 64;
+    private static final long REPORT_MILLIS = 5_000;
+
+    private final Bus bus;
+    private final Accounts accounts;
+    private final Consumer<Owner> updateIndex;
+    private final Consumer<Owner> updateEmbeddings;
+    private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
+            THREADS,
+            THREADS,
+            0,
+            TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(WAITING),
+            Thread.ofPlatform().name("search-", 1).daemon().factory());
+
+    private interface Work<T> {
+        T run(Account account) throws IOException;
+    }
+
+    SearchVerticle(Bus bus, Accounts accounts, Consumer<Owner> updateIndex, Consumer<Owner> updateEmbeddings) {
+        this.bus = bus;
+        this.accounts = accounts;
+        this.updateIndex = updateIndex;
+        this.updateEmbeddings = updateEmbeddings;
+    }
+
+    @Override
+    public Future<?> start() {
+        bus.answer(SearchApi.SEARCH, this::search);
+        bus.answer(
+                SearchApi.READ,
+                request -> submit(request.owner(), account -> {
+                    try (IndexSnapshot snapshot = account.index().forSearch()) {
+                        return Search.read(request, snapshot);
+                    }
+                }));
+        bus.answer(SearchApi.STATUS, request -> submit(request.owner(), _ -> status(request.owner())));
+        bus.answer(
+                SearchApi.SET_MEANING,
+                request -> submit(request.owner(), account -> {
+                    account.vectors().rows().setEnabled(request.enabled());
+                    return status(request.owner());
+                }));
+        vertx.setPeriodic(REPORT_MILLIS, _ -> report());
+        return report().otherwiseEmpty();
+    }
+
+    private Future<SearchResults> search(SearchRequest request) {
+        Requests.check(request);
+        return submit(request.owner(), account -> {
+            try (IndexSnapshot snapshot = account.index().forSearch()) {
+                return new Search(request, snapshot).run(account.vectors(), accounts.embedder());
+            }
+        });
+    }
+
+    private SearchStatus status(Owner owner) throws IOException {
+        SearchStatus status = StatusReader.of(accounts.of(owner), accounts.embedder());
+        if (status.words().pending() > 0 && status.words().problem().isEmpty()) {
+            updateIndex.accept(owner);
+        }
+        if (status.pending() > 0) {
+            updateEmbeddings.accept(owner);
+        }
+        return status;
+    }
+
+    private <T> Future<T> submit(Owner owner, Work<T> work) {
+        Promise<T> result = Promise.promise();
+        try {
+            executor.execute(() -> {
+                try {
+                    result.complete(work.run(accounts.of(owner)));
+                } catch (FaultException e) {
+                    result.fail(e);
+                } catch (IOException | RuntimeException | InternalError e) {
+                    result.fail(verifyIndex(owner, e));
+                }
+            });
+        } catch (RejectedExecutionException e) {
+            result.fail(new Fault(Fault.Category.CAPACITY, "search-busy", "Too many searches at once. Try again.")
+                    .exception());
+        }
+        return result.future();
+    }
+
+    /** Damaged files can make Lucene throw anything. */
+    private FaultException verifyIndex(Owner owner, Throwable failure) {
+        LOG.log(Level.SEVERE, "event=search-failed", failure);
+        accounts.of(owner).index().words().suspect();
+        updateIndex.accept(owner);
+        return new Fault(
+                        Fault.Category.CAPACITY,
+                        "search-failed",
+                        "The search failed. The index is being checked and will be rebuilt if it is damaged. Try again.")
+                .exception();
+    }
+
+    /** Word search alone is a working search, so a missing model is only mentioned. */
+    private Future<?> report() {
+        Optional<String> problem = accounts.known().stream()
+                .map(owner -> accounts.of(owner).index().words().problem())
+                .filter(reason -> !reason.isEmpty())
+                .findFirst();
+        boolean hasModel = accounts.embedder().state(true) == SearchStatus.State.ON;
+        String detail =
+                hasModel ? "Search by words and by meaning is available." : "Only search by words is available.";
+        return bus.ask(
+                MonitorApi.REPORT,
+                new MonitorApi.Report(
+                        "search",
+                        problem.isPresent() ? Status.DEGRADED : Status.UP,
+                        problem.orElse(detail),
+                        List.of(Metric.of("lake_search_meaning_available", hasModel ? 1 : 0))));
+    }
+
+    @Override
+    public Future<?> stop() {
+        executor.shutdown();
+        return vertx.executeBlocking(() -> executor.awaitTermination(5, TimeUnit.SECONDS), false);
+    }
+}

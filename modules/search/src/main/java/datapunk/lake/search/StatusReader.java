@@ -1,0 +1,46 @@
+package datapunk.lake.search;
+
+import datapunk.lake.bus.search.SearchStatus;
+import datapunk.lake.bus.search.SearchStatus.State;
+import datapunk.lake.search.index.IndexSnapshot;
+import datapunk.lake.search.vector.AccountVectors;
+import datapunk.lake.search.vector.Coverage.Progress;
+import datapunk.lake.search.vector.Embedder;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.BitSet;
+
+/** Compares an account's index and embeddings with the database. */
+final class StatusReader {
+    private static final Duration LOAD_LIMIT = Duration.ofMillis(500);
+
+    private StatusReader() {}
+
+    /** The status. Removed text that is still in a file or an embedding counts as pending. */
+    static SearchStatus of(Accounts.Account account, Embedder embedder) throws IOException {
+        AccountVectors.Loaded loaded = account.vectors().refresh(LOAD_LIMIT);
+        try (IndexSnapshot snapshot = account.index().forBackground()) {
+            State state = embedder.state(loaded.isEnabled());
+            Progress progress = state != State.ON && loaded.stored().isEmpty()
+                    ? new Progress(0, 0, new BitSet())
+                    : account.vectors().coverage(snapshot.reader()).progress();
+            boolean isSettled = snapshot.isCurrent()
+                    && !snapshot.reader().hasDeletions()
+                    && !account.index().words().isWriting();
+            boolean hasLeftovers =
+                    !loaded.isComplete() || !progress.orphans(loaded.stored()).isEmpty();
+            boolean isOn = state == State.ON;
+            long words = Math.max(snapshot.head().backlog(), !isSettled || (hasLeftovers && !isOn) ? 1 : 0);
+            return new SearchStatus(
+                    new SearchStatus.Words(
+                            snapshot.items(), words, account.index().words().problem()),
+                    new SearchStatus.Meaning(
+                            state,
+                            state == State.UNAVAILABLE ? embedder.problem() : "",
+                            embedder.name(),
+                            embedder.languages(),
+                            progress.embedded(),
+                            isOn ? Math.max(progress.missing(), hasLeftovers ? 1 : 0) : 0));
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package datapunk.lake.search.index;
+
+import datapunk.lake.bus.store.feed.FeedApi.Head;
+import datapunk.lake.bus.store.feed.FeedApi.Presence;
+import datapunk.lake.bus.store.feed.FeedApi.Watermark;
+import datapunk.lake.search.index.WordIndex.View;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** Everything of one account that is indexed. Thread-safe. */
+public final class AccountIndex {
+    /** How long a search waits for recent changes to be indexed. */
+    private static final Duration WAIT = Duration.ofSeconds(3);
+
+    /** With more items to index, waiting is pointless, and the search uses what there is. */
+    private static final long SHORT_BACKLOG = 100_000;
+
+    private static final long SHORT_BACKLOG_DURING_IMPORT = 2_000;
+
+    private final Feed feed;
+    private final WordIndex words;
+    private final DerivedIndex derived;
+    private final Runnable requestUpdate;
+
+    /** An index in this folder. {@code requestUpdate} makes the indexing thread update it at once. */
+    public AccountIndex(Feed feed, Path folder, Runnable requestUpdate) {
+        this.feed = feed;
+        this.words = new WordIndex(feed, folder);
+        this.derived = new DerivedIndex(feed);
+        this.requestUpdate = requestUpdate;
+    }
+
+    /** The index of the items. */
+    public WordIndex words() {
+        return words;
+    }
+
+    /** The state of the database, with the backlog of this index. */
+    public Head head() throws IOException {
+        try (View view = words.acquire()) {
+            return head(view);
+        }
+    }
+
+    /** A snapshot for a search, which has the latest commit unless indexing it takes long. */
+    public IndexSnapshot forSearch() throws IOException {
+        Head head;
+        try (View view = words.acquire()) {
+            head = head(view);
+            if (isCurrent(view, head)) {
+                return snapshot(view, head, true, false);
+            }
+        }
+        requestUpdate.run();
+        if (!words.isOpen() || head.backlog() <= (head.importing() ? SHORT_BACKLOG_DURING_IMPORT : SHORT_BACKLOG)) {
+            try {
+                words.await(head, WAIT);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException();
+            }
+        }
+        try (View view = words.acquire()) {
+            Head latest = head(view);
+            return snapshot(
+                    view, latest, isCurrent(view, latest) || view.commit().covers(head), false);
+        }
+    }
+
+    /** A snapshot as the index is now. It has all notes, but perhaps not all places and trips. */
+    public IndexSnapshot forBackground() throws IOException {
+        try (View view = words.acquire()) {
+            Head head = head(view);
+            return snapshot(view, head, isCurrent(view, head), true);
+        }
+    }
+
+    Feed feed() {
+        return feed;
+    }
+
+    List<Presence> track() {
+        return derived.track();
+    }
+
+    private Head head(View view) {
+        Watermark watermark = view.commit().watermark();
+        Head head = feed.head(watermark);
+        return view.commit().belongsTo(head) || watermark.equals(Watermark.START) ? head : feed.head(Watermark.START);
+    }
+
+    private static boolean isCurrent(View view, Head head) {
+        return view.commit().belongsTo(head) && head.backlog() == 0;
+    }
+
+    private IndexSnapshot snapshot(View view, Head head, boolean isCurrent, boolean onlyNotes) throws IOException {
+        DerivedIndex.Contents contents = derived.at(head, onlyNotes);
+        if (view.commit().belongsTo(head)) {
+            return new IndexSnapshot(this, view.reader(), contents, head, isCurrent);
+        }
+        try (View empty = View.empty(Commit.NONE)) {
+            return new IndexSnapshot(this, empty.reader(), contents, head, false);
+        }
+    }
+}

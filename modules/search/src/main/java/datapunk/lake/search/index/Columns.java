@@ -1,0 +1,122 @@
+package datapunk.lake.search.index;
+
+import datapunk.lake.bus.store.feed.FeedApi.ItemKey;
+import datapunk.lake.bus.store.feed.FeedItem;
+import datapunk.lake.search.text.Language;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.UUID;
+import org.apache.lucene.document.BinaryDocValuesField;
+import org.apache.lucene.document.NumericDocValuesField;
+import org.apache.lucene.index.BinaryDocValues;
+import org.apache.lucene.index.DocValues;
+import org.apache.lucene.index.IndexableField;
+import org.apache.lucene.index.LeafReader;
+import org.apache.lucene.index.NumericDocValues;
+import org.apache.lucene.util.BytesRef;
+
+/** The doc values of one segment: what filters, counts and sorting need. Documents are visited in ascending order. */
+public final class Columns {
+    static final String VERSION = "version";
+
+    private static final String TIME = "time";
+    private static final String FLAGS = "flags";
+    private static final String CELL = "cell";
+    private static final String TEXT = "text";
+    private static final String KEY = "key";
+    private static final int KIND_MASK = 63;
+    private static final int WALL_CLOCK = 64;
+    private static final int LANGUAGE_SHIFT = 7;
+
+    private final NumericDocValues times;
+    private final NumericDocValues flags;
+    private final NumericDocValues cells;
+    private final NumericDocValues versions;
+    private final NumericDocValues texts;
+    private final BinaryDocValues keys;
+    private int doc = -1;
+    private int docFlags;
+
+    /** The values of a segment, positioned before its first document. */
+    public Columns(LeafReader segment) throws IOException {
+        times = DocValues.getNumeric(segment, TIME);
+        flags = DocValues.getNumeric(segment, FLAGS);
+        cells = DocValues.getNumeric(segment, CELL);
+        versions = DocValues.getNumeric(segment, VERSION);
+        texts = DocValues.getNumeric(segment, TEXT);
+        keys = DocValues.getBinary(segment, KEY);
+    }
+
+    static void add(List<IndexableField> fields, FeedItem item, Language language, long textHash) {
+        ItemKey key = item.key();
+        int packed = Kinds.of(item) | (item.wallClock() ? WALL_CLOCK : 0) | (language.ordinal() << LANGUAGE_SHIFT);
+        fields.add(new NumericDocValuesField(TIME, key.start()));
+        fields.add(new NumericDocValuesField(FLAGS, packed));
+        fields.add(new NumericDocValuesField(CELL, item.cell()));
+        fields.add(new NumericDocValuesField(VERSION, item.version()));
+        fields.add(new NumericDocValuesField(TEXT, textHash));
+        ByteBuffer bytes = ByteBuffer.allocate(24)
+                .putInt(key.stream())
+                .putInt(key.day())
+                .putLong(key.id().getMostSignificantBits())
+                .putLong(key.id().getLeastSignificantBits());
+        fields.add(new BinaryDocValuesField(KEY, new BytesRef(bytes.array())));
+    }
+
+    /** Moves to a document of the segment. */
+    public Columns at(int target) throws IOException {
+        doc = target;
+        docFlags = (int) value(flags);
+        return this;
+    }
+
+    /** The number of its kind in {@link Kinds}. */
+    public int kind() {
+        return docFlags & KIND_MASK;
+    }
+
+    /** The language of its text. */
+    public Language language() {
+        return Language.at(docFlags >> LANGUAGE_SHIFT);
+    }
+
+    /** Its time in UTC milliseconds, or {@link FeedItem#NO_TIME}. A wall-clock time is taken to have this offset. */
+    public long time(long offset) throws IOException {
+        long time = value(times);
+        return isWallClock() && time != FeedItem.NO_TIME ? time - offset : time;
+    }
+
+    /** See {@link FeedItem#wallClock}. */
+    public boolean isWallClock() {
+        return (docFlags & WALL_CLOCK) != 0;
+    }
+
+    /** See {@link FeedItem#cell}. */
+    public long cell() throws IOException {
+        return value(cells);
+    }
+
+    /** See {@link FeedItem#version}. */
+    public long version() throws IOException {
+        return value(versions);
+    }
+
+    /** The hash of the text that is embedded. */
+    public long textHash() throws IOException {
+        return value(texts);
+    }
+
+    /** The key of its record. */
+    public ItemKey key() throws IOException {
+        keys.advanceExact(doc);
+        BytesRef value = keys.binaryValue();
+        ByteBuffer bytes = ByteBuffer.wrap(value.bytes, value.offset, value.length);
+        return new ItemKey(bytes.getInt(), bytes.getInt(), value(times), new UUID(bytes.getLong(), bytes.getLong()));
+    }
+
+    private long value(NumericDocValues column) throws IOException {
+        column.advanceExact(doc);
+        return column.longValue();
+    }
+}

@@ -1,0 +1,151 @@
+package datapunk.lake.search.index;
+
+import datapunk.lake.bus.store.LifePart;
+import datapunk.lake.bus.store.Period;
+import datapunk.lake.bus.store.Question;
+import datapunk.lake.bus.store.feed.FeedApi.ItemKey;
+import datapunk.lake.bus.store.feed.FeedItem;
+import datapunk.lake.geo.Gazetteer;
+import datapunk.lake.geo.ZOrder;
+import datapunk.lake.model.Fix;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.Texts;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Reads what is searchable but not an item: visited places, trips and the user's notes. */
+public final class DerivedRecords {
+    private static final int PAGE = 10_000;
+
+    private DerivedRecords() {}
+
+    /** A record in the form of an item. A place, and a note on one, has its ID and position in 1e-7 degrees. */
+    public record Derived(FeedItem item, String placeId, int lon, int lat) {}
+
+    static List<Derived> read(Feed feed) throws IOException {
+        List<Derived> records = new ArrayList<>();
+        list(feed, LifePart.PLACES).forEach(place -> records.add(place(place)));
+        list(feed, LifePart.NOTES).forEach(note -> records.add(note(note)));
+        JsonObject life = feed.json(new Question.Overview(feed.owner())).getJsonObject("life");
+        if (life != null) {
+            objects(life.getJsonArray("trips")).forEach(trip -> records.add(trip(trip, life.getJsonArray("towns"))));
+        }
+        return records;
+    }
+
+    /** The names of a country in the languages of the interface. */
+    public static Stream<String> countryNames(String code) {
+        return code.isEmpty()
+                ? Stream.empty()
+                : Stream.of(Locale.ENGLISH, Locale.GERMAN).map(Locale.of("", code)::getDisplayCountry);
+    }
+
+    private static List<JsonObject> list(Feed feed, LifePart part) throws IOException {
+        List<JsonObject> all = new ArrayList<>();
+        Optional<String> after = Optional.empty();
+        do {
+            JsonObject page = feed.json(new Question.Life(feed.owner(), part, Period.ALWAYS, PAGE, after));
+            all.addAll(objects(page.getJsonArray(part.code())));
+            after = Optional.ofNullable(page.getString("next"));
+        } while (after.isPresent());
+        return all;
+    }
+
+    private static Derived place(JsonObject place) {
+        String id = place.getString("id");
+        String body =
+                join(Stream.of(place.getString("address", ""), place.getString("town"), place.getString("country")));
+        // The last visit may end at midnight, when its day is over.
+        long time = Instant.parse(place.getString("last")).toEpochMilli() - 1;
+        return derived(
+                key("place " + place.getDouble("lon") + " " + place.getDouble("lat"), time),
+                ObservationKind.PLACE,
+                Texts.of(place.getString("name"), body),
+                join(countryNames(place.getString("country_code"))),
+                place,
+                id);
+    }
+
+    private static Derived note(JsonObject note) {
+        String date = note.getString("date", note.getString("first_day"));
+        return derived(
+                key("note " + note.getString("id"), date == null ? FeedItem.NO_TIME : midnight(date)),
+                ObservationKind.NOTE,
+                Texts.of("", note.getString("text")),
+                "",
+                note,
+                note.getJsonObject("place", new JsonObject()).getString("id", ""));
+    }
+
+    private static Derived trip(JsonObject trip, JsonArray towns) {
+        JsonArray stops = trip.getJsonArray("stops");
+        List<JsonObject> visited = IntStream.range(0, stops.size())
+                .map(stop -> stops.getJsonArray(stop).getInteger(0))
+                .filter(town -> town >= 0)
+                .mapToObj(towns::getJsonObject)
+                .toList();
+        List<String> countries =
+                visited.stream().map(town -> town.getString("country")).toList();
+        return derived(
+                key("trip " + trip.getString("from"), midnight(trip.getString("from"))),
+                ObservationKind.MEMORY,
+                Texts.of(
+                        join(visited.stream().map(town -> town.getString("name"))),
+                        join(countries.stream()
+                                .flatMap(code -> countryNames(code).limit(1)))),
+                join(countries.stream().flatMap(DerivedRecords::countryNames)),
+                visited.isEmpty() ? new JsonObject() : visited.getFirst(),
+                "");
+    }
+
+    private static Derived derived(
+            ItemKey key, ObservationKind kind, Texts texts, String labels, JsonObject position, String placeId) {
+        int lon = (int) Math.round(position.getDouble("lon", 0.0) * 1e7);
+        int lat = (int) Math.round(position.getDouble("lat", 0.0) * 1e7);
+        long cell = position.containsKey("lon") ? cell(lon, lat) : FeedItem.NO_CELL;
+        var item = new FeedItem(
+                key,
+                key.id().getMostSignificantBits(),
+                kind,
+                Kinds.LAKE,
+                kind != ObservationKind.PLACE,
+                texts,
+                labels,
+                cell,
+                cell);
+        return new Derived(item, placeId, lon, lat);
+    }
+
+    /** The gazetteer cell of a position in 1e-7 degrees. */
+    public static long cell(int lon, int lat) {
+        return ZOrder.parent(ZOrder.codeOf(lon, lat), Gazetteer.LEVEL);
+    }
+
+    private static ItemKey key(String name, long start) {
+        return new ItemKey(0, 0, start, UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static long midnight(String date) {
+        return LocalDate.parse(date).toEpochDay() * Fix.DAY;
+    }
+
+    private static String join(Stream<String> parts) {
+        return parts.filter(part -> !part.isEmpty()).distinct().collect(Collectors.joining(", "));
+    }
+
+    private static List<JsonObject> objects(JsonArray array) {
+        return IntStream.range(0, array.size()).mapToObj(array::getJsonObject).toList();
+    }
+}

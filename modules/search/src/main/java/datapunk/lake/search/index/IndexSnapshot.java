@@ -1,0 +1,115 @@
+package datapunk.lake.search.index;
+
+import datapunk.lake.bus.store.feed.FeedApi.Head;
+import datapunk.lake.bus.store.feed.FeedApi.ItemKey;
+import datapunk.lake.bus.store.feed.FeedApi.Presence;
+import datapunk.lake.bus.store.feed.FeedItem;
+import datapunk.lake.search.index.DerivedRecords.Derived;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.lucene.index.IndexReader;
+import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.index.MultiReader;
+import org.apache.lucene.index.ReaderUtil;
+
+/** All documents of an account at one moment: first the items, then the derived records. Used by one thread. */
+public final class IndexSnapshot implements Closeable {
+    private final AccountIndex account;
+    private final IndexReader reader;
+    private final List<Derived> derived;
+    private final int firstDerived;
+    private final Head head;
+    private final boolean isCurrent;
+
+    /** Receives a document with its record. */
+    public interface RecordConsumer {
+        /** Receives one. */
+        void accept(int doc, FeedItem item) throws IOException;
+    }
+
+    IndexSnapshot(AccountIndex account, IndexReader items, DerivedIndex.Contents contents, Head head, boolean isCurrent)
+            throws IOException {
+        this.account = account;
+        this.reader = new MultiReader(new IndexReader[] {items, contents.reader()}, false);
+        this.derived = contents.records();
+        this.firstDerived = items.maxDoc();
+        this.head = head;
+        this.isCurrent = isCurrent;
+    }
+
+    /** The documents. */
+    public IndexReader reader() {
+        return reader;
+    }
+
+    /** The state of the database when the snapshot was requested. */
+    public Head head() {
+        return head;
+    }
+
+    /** Whether it has everything that was committed when it was requested. */
+    public boolean isCurrent() {
+        return isCurrent;
+    }
+
+    /** The number of items. */
+    public int items() {
+        return reader.numDocs() - derived.size();
+    }
+
+    /** The places, trips and notes. */
+    public List<Derived> derived() {
+        return derived;
+    }
+
+    /** The derived record of a document, unless it is an item. */
+    public Optional<Derived> derived(int doc) {
+        return doc < firstDerived ? Optional.empty() : Optional.of(derived.get(doc - firstDerived));
+    }
+
+    /** Where the user was, in order. */
+    public List<Presence> track() {
+        return account.track();
+    }
+
+    /** The doc values of one document. */
+    public Columns columns(int doc) throws IOException {
+        LeafReaderContext leaf = reader.leaves().get(ReaderUtil.subIndex(doc, reader.leaves()));
+        return new Columns(leaf.reader()).at(doc - leaf.docBase);
+    }
+
+    /**
+     * Loads the records of documents from the database, in any order. Those that have since been removed or changed are
+     * left out, so an index that is behind never shows deleted text.
+     */
+    public void load(Collection<Integer> docs, boolean interactive, RecordConsumer consumer) throws IOException {
+        List<ItemKey> keys = new ArrayList<>();
+        Map<Long, Integer> byVersion = new HashMap<>();
+        for (int doc : docs) {
+            if (doc >= firstDerived) {
+                consumer.accept(doc, derived.get(doc - firstDerived).item());
+            } else {
+                Columns columns = columns(doc);
+                keys.add(columns.key());
+                byVersion.put(columns.version(), doc);
+            }
+        }
+        account.feed().items(keys, interactive, item -> {
+            Integer doc = byVersion.remove(item.version());
+            if (doc != null) {
+                consumer.accept(doc, item);
+            }
+        });
+    }
+
+    @Override
+    public void close() throws IOException {
+        reader.close();
+    }
+}

@@ -1,0 +1,55 @@
+package datapunk.lake.search.index;
+
+import datapunk.lake.bus.store.feed.FeedItem;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.kind.KindGroup;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The kinds of results. Each has a number, and a set of them is a bit mask. */
+public final class Kinds {
+    /** The source of derived places and trips, and of the user's notes. */
+    public static final String LAKE = "lake";
+
+    /** Every kind. */
+    public static final long ALL = -1;
+
+    private static final List<ObservationKind> ITEMS = Arrays.stream(ObservationKind.values())
+            .filter(kind ->
+                    !kind.isMeasured() && kind != ObservationKind.FIX && kind != ObservationKind.ACTIVITY_SAMPLE)
+            .toList();
+
+    /** The kinds of items that are indexed. */
+    static final Set<ObservationKind> FOLLOWED = Set.copyOf(ITEMS);
+
+    /** The codes by number. */
+    public static final List<String> CODES = Stream.concat(ITEMS.stream().map(ObservationKind::code), Stream.of("trip"))
+            .toList();
+
+    private static final int TRIP = ITEMS.size();
+
+    private Kinds() {}
+
+    /** The number of a record's kind. */
+    public static int of(FeedItem item) {
+        return item.kind() == ObservationKind.MEMORY && item.feed().equals(LAKE) ? TRIP : ITEMS.indexOf(item.kind());
+    }
+
+    /** The kinds of some groups. */
+    public static long of(Collection<KindGroup> groups) {
+        return KindGroup.kinds(groups).stream()
+                .filter(FOLLOWED::contains)
+                .mapToLong(kind -> 1L << ITEMS.indexOf(kind))
+                .reduce(groups.contains(KindGroup.PLACES) ? 1L << TRIP : 0, (a, b) -> a | b);
+    }
+
+    /** The kinds that the code of a kind or of a group stands for; none if it is neither. */
+    public static long of(String code) {
+        return CODES.contains(code)
+                ? 1L << CODES.indexOf(code)
+                : of(KindGroup.of(code).stream().toList());
+    }
+}

@@ -1,0 +1,61 @@
+package datapunk.lake.search.query;
+
+import datapunk.lake.bus.search.SearchResults.Counts;
+import datapunk.lake.bus.store.feed.FeedItem;
+import datapunk.lake.model.Fix;
+import datapunk.lake.search.index.Columns;
+import datapunk.lake.search.index.Kinds;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Counts results by kind and day. */
+final class Counter {
+    /** Days from 1970 to 2059 are counted in an array, and the rare others in a map. */
+    private static final int USUAL_DAYS = 1 << 15;
+
+    private final long offset;
+    private final long[] kinds = new long[Kinds.CODES.size()];
+    private final int[] usualDays = new int[USUAL_DAYS];
+    private final Map<Long, Integer> otherDays = new HashMap<>();
+
+    Counter(long offset) {
+        this.offset = offset;
+    }
+
+    void add(Columns document) throws IOException {
+        kinds[document.kind()]++;
+        long time = document.time(offset);
+        if (time != FeedItem.NO_TIME) {
+            long day = Math.floorDiv(time + offset, Fix.DAY);
+            if (day >= 0 && day < USUAL_DAYS) {
+                usualDays[(int) day]++;
+            } else {
+                otherDays.merge(day, 1, Integer::sum);
+            }
+        }
+    }
+
+    Counts counts() {
+        Map<String, Long> byKind = new HashMap<>();
+        for (int kind = 0; kind < kinds.length; kind++) {
+            if (kinds[kind] > 0) {
+                byKind.put(Kinds.CODES.get(kind), kinds[kind]);
+            }
+        }
+        Map<LocalDate, Integer> byDay = new TreeMap<>();
+        otherDays.forEach((day, count) -> byDay.put(LocalDate.ofEpochDay(day), count));
+        for (int day = 0; day < USUAL_DAYS; day++) {
+            if (usualDays[day] > 0) {
+                byDay.put(LocalDate.ofEpochDay(day), usualDays[day]);
+            }
+        }
+        Map<Integer, Long> byYear = new HashMap<>();
+        byDay.forEach((day, count) -> byYear.merge(day.getYear(), (long) count, Long::sum));
+        return new Counts(Arrays.stream(kinds).sum(), byKind, byYear, List.copyOf(byDay.keySet()));
+    }
+}

@@ -1,0 +1,91 @@
+package datapunk.lake.search.query;
+
+import datapunk.lake.bus.search.SearchStatus.State;
+import datapunk.lake.search.text.Language;
+import datapunk.lake.search.vector.AccountVectors;
+import datapunk.lake.search.vector.Coverage;
+import datapunk.lake.search.vector.Coverage.Neighbour;
+import datapunk.lake.search.vector.Embedder;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import org.apache.lucene.search.Query;
+import org.apache.lucene.util.FixedBitSet;
+
+/** The part of one search that goes by meaning. */
+final class Meaning {
+    private static final Duration LOAD_LIMIT = Duration.ofSeconds(2);
+
+    /** The number of texts that a search by meaning alone returns. */
+    private static final int TEXTS = 200;
+
+    /** How many matches by words decide the language of a query that has no stop words. */
+    private static final int VOTERS = 20;
+
+    private final AccountVectors vectors;
+    private final Embedder embedder;
+    private final Matcher matcher;
+    private final boolean isSwitchedOn;
+
+    /** The nearest documents in order, and which documents could have been among them. */
+    record Nearest(List<Neighbour> neighbours, IntPredicate hasEmbedding) {}
+
+    Meaning(AccountVectors vectors, Embedder embedder, Matcher matcher) {
+        this.vectors = vectors;
+        this.embedder = embedder;
+        this.matcher = matcher;
+        this.isSwitchedOn =
+                embedder.dimensions() == 0 || vectors.refresh(LOAD_LIMIT).isEnabled();
+    }
+
+    /** Whether the model knows the language of a query, or else of its best matches. In doubt it does. */
+    boolean knows(Language ofQuery, List<Candidate> best) throws IOException {
+        Map<Language, Integer> votes = new EnumMap<>(Language.class);
+        for (Candidate candidate : best.subList(0, Math.min(VOTERS, best.size()))) {
+            votes.merge(matcher.snapshot().columns(candidate.doc()).language(), 1, Integer::sum);
+        }
+        votes.remove(Language.UNKNOWN);
+        Language language = ofQuery != Language.UNKNOWN
+                ? ofQuery
+                : votes.entrySet().stream()
+                        .max(Map.Entry.comparingByValue())
+                        .map(Map.Entry::getKey)
+                        .orElse(Language.UNKNOWN);
+        return language == Language.UNKNOWN || embedder.languages().contains(language.code());
+    }
+
+    /** The documents nearest to a query, or to a stored text; empty if search by meaning does not work. */
+    Optional<Nearest> nearest(String text, boolean isQuery, Query constraints) throws IOException {
+        if (!isSwitchedOn || embedder.dimensions() == 0) {
+            return Optional.empty();
+        }
+        Coverage coverage = vectors.coverage(matcher.snapshot().reader());
+        if (coverage.isEmpty()) {
+            return Optional.of(new Nearest(List.of(), coverage::has)).filter(_ -> state() == State.ON);
+        }
+        Optional<float[]> vector = isQuery ? embedder.query(text) : embedder.document(text);
+        if (vector.isEmpty()) {
+            return Optional.empty();
+        }
+        var allowed = new FixedBitSet(matcher.snapshot().reader().maxDoc() + 1);
+        matcher.forEach(constraints, (doc, _, _) -> allowed.set(doc));
+        return Optional.of(new Nearest(coverage.nearest(vector.get(), allowed, TEXTS), coverage::has));
+    }
+
+    /** Why words were searched instead. The details may name paths on the server, so only the status has them. */
+    String notice() {
+        return switch (state()) {
+            case OFF -> "Search by meaning is turned off, so only words were searched.";
+            case DISABLED -> "Search by meaning is disabled by lake.search.meaning, so only words were searched.";
+            case UNAVAILABLE, ON -> "Search by meaning is unavailable on this server, so only words were searched.";
+        };
+    }
+
+    State state() {
+        return embedder.state(isSwitchedOn);
+    }
+}

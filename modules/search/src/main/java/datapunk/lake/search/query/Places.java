@@ -1,0 +1,144 @@
+package datapunk.lake.search.query;
+
+import datapunk.lake.bus.store.feed.FeedApi.Presence;
+import datapunk.lake.bus.store.feed.FeedItem;
+import datapunk.lake.geo.Gazetteer;
+import datapunk.lake.model.Locality;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.search.index.DerivedRecords;
+import datapunk.lake.search.index.DerivedRecords.Derived;
+import datapunk.lake.search.index.IndexSnapshot;
+import datapunk.lake.search.text.Tokens;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** Turns the name of a place into the times when the user was there. For one search. */
+final class Places {
+    /** Between two stays in one area, the user is taken to have remained in it for at most this long. */
+    private static final long MAX_GAP = Duration.ofHours(48).toMillis();
+
+    private static final Map<String, List<String>> ALIASES = Map.of(
+            "US", List.of("USA", "US", "America"),
+            "GB", List.of("UK", "Britain", "Great Britain", "Großbritannien"),
+            "NL", List.of("Holland", "Niederlanden"),
+            "CZ", List.of("Czech Republic"),
+            "TR", List.of("Turkey"),
+            "KR", List.of("Korea"));
+
+    private final IndexSnapshot snapshot;
+    private final Map<Long, Set<String>> namesByCell = new HashMap<>();
+    private final Map<Locality, Set<String>> namesByLocality = new HashMap<>();
+
+    /** Matches what happened while the user was somewhere, and what has its own position there. */
+    static final class Filter {
+        /** Start, end, start, end … of the visits, strictly ascending. */
+        private final long[] bounds;
+
+        private final LongPredicate cells;
+
+        private Filter(long[] bounds, LongPredicate cells) {
+            this.bounds = bounds;
+            this.cells = cells;
+        }
+
+        boolean matches(long time, long cell) {
+            int at = Arrays.binarySearch(bounds, time);
+            return (at >= 0 ? at + 1 : -at - 1) % 2 == 1 || (cell != FeedItem.NO_CELL && cells.test(cell));
+        }
+    }
+
+    Places(IndexSnapshot snapshot) {
+        this.snapshot = snapshot;
+    }
+
+    boolean isArea(String name) {
+        String wanted = Tokens.normalise(name);
+        // "In us" is no country.
+        return (!wanted.equals("us") || name.equals("US"))
+                && snapshot.track().stream().anyMatch(presence -> isIn(cell(presence), wanted));
+    }
+
+    boolean isPlace(String name) {
+        return !named(Tokens.normalise(name)).isEmpty();
+    }
+
+    /** An area of this name, or the country with this code; failing that, the places of this name. */
+    Filter filter(String name) {
+        String wanted = Tokens.normalise(name);
+        Set<List<Integer>> named = named(wanted);
+        if (!named.isEmpty() && !isArea(name)) {
+            return new Filter(
+                    visits(presence -> named.contains(List.of(presence.lon(), presence.lat())), 0), _ -> false);
+        }
+        String code = name.strip().toUpperCase(Locale.ROOT);
+        LongPredicate area = cell -> isIn(cell, wanted) || names(cell).contains(code);
+        return new Filter(visits(presence -> area.test(cell(presence)), MAX_GAP), area);
+    }
+
+    private Set<List<Integer>> named(String wanted) {
+        return snapshot.derived().stream()
+                .filter(record -> record.item().kind() == ObservationKind.PLACE && isNamed(record, wanted))
+                .map(place -> List.of(place.lon(), place.lat()))
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isNamed(Derived place, String wanted) {
+        return Tokens.normalise(place.item().texts().title()).equals(wanted);
+    }
+
+    private long[] visits(Predicate<Presence> isThere, long maxGap) {
+        LongStream.Builder bounds = LongStream.builder();
+        long end = Long.MIN_VALUE;
+        boolean hasLeft = true;
+        for (Presence presence : snapshot.track()) {
+            if (!isThere.test(presence)) {
+                hasLeft = true;
+                continue;
+            }
+            if (presence.start() > end + (hasLeft ? 0 : maxGap)) {
+                if (end != Long.MIN_VALUE) {
+                    bounds.add(end);
+                }
+                bounds.add(presence.start());
+            }
+            end = Math.max(end, presence.end() + 1);
+            hasLeft = false;
+        }
+        return (end == Long.MIN_VALUE ? bounds : bounds.add(end)).build().toArray();
+    }
+
+    private static long cell(Presence presence) {
+        return DerivedRecords.cell(presence.lon(), presence.lat());
+    }
+
+    private boolean isIn(long cell, String name) {
+        return names(cell).contains(name);
+    }
+
+    /** The normalised names of a cell's town, region and country, and the country's code in capitals. */
+    private Set<String> names(long cell) {
+        return namesByCell.computeIfAbsent(
+                cell, _ -> namesByLocality.computeIfAbsent(Gazetteer.load().localityOfCell(cell), Places::names));
+    }
+
+    private static Set<String> names(Locality at) {
+        Stream<String> names = Stream.of(
+                        Stream.of(at.town(), at.region(), at.country()),
+                        DerivedRecords.countryNames(at.countryCode()),
+                        ALIASES.getOrDefault(at.countryCode(), List.of()).stream())
+                .flatMap(some -> some.map(Tokens::normalise));
+        return Stream.concat(names, Stream.of(at.countryCode()))
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,115 @@
+package datapunk.lake.search.query;
+
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.search.SearchRequest;
+import datapunk.lake.bus.store.Period;
+import datapunk.lake.bus.store.feed.FeedItem;
+import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.search.index.Columns;
+import datapunk.lake.search.index.Kinds;
+import datapunk.lake.search.syntax.ParsedQuery;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The filters that are checked on doc values.
+ *
+ * @param kinds a mask of {@link Kinds}
+ * @param offset of the caller's zone in milliseconds, for wall-clock times and for counting days
+ */
+record RecordFilter(long kinds, Period period, List<Places.Filter> places, long offset) {
+    private static final int MAX_PLACES = 4;
+
+    /** Everything that a caller may read. */
+    static RecordFilter visible(Set<KindGroup> allowed, ZoneId zone) {
+        // The offset at New Year, so that years are counted exactly.
+        long offset = LocalDate.now(zone)
+                        .withDayOfYear(1)
+                        .atStartOfDay(zone)
+                        .getOffset()
+                        .getTotalSeconds()
+                * 1_000L;
+        return new RecordFilter(Kinds.of(allowed), Period.ALWAYS, List.of(), offset);
+    }
+
+    /** This filter with those of a request and those in its text. */
+    RecordFilter and(SearchRequest request, ParsedQuery query, Places known) {
+        SearchRequest.Filters given = request.filters();
+        Period narrowed = given.period();
+        for (String days : query.values(ParsedQuery.TIME)) {
+            String first = days.substring(0, days.indexOf('/'));
+            String last = days.substring(days.indexOf('/') + 1);
+            narrowed = new Period(
+                    Math.max(narrowed.from(), midnight(first, 0, request.zone(), Long.MIN_VALUE)),
+                    Math.min(narrowed.to(), midnight(last, 1, request.zone(), Long.MAX_VALUE)));
+        }
+        List<String> names = Stream.concat(
+                        Stream.of(given.place()).filter(name -> !name.isBlank()),
+                        query.values(ParsedQuery.PLACE).stream())
+                .toList();
+        if (!names.isEmpty() && !request.allowed().contains(KindGroup.PLACES)) {
+            throw invalid("This key cannot filter by place. Use a key that may read places.");
+        }
+        if (names.size() > MAX_PLACES) {
+            throw invalid("Too many place filters. Use at most " + MAX_PLACES + ".");
+        }
+        return new RecordFilter(
+                kinds & mask(given.kinds()) & mask(query.values(ParsedQuery.KIND)),
+                narrowed,
+                names.stream().map(known::filter).toList(),
+                offset);
+    }
+
+    boolean matches(Columns document) throws IOException {
+        if ((kinds & (1L << document.kind())) == 0) {
+            return false;
+        }
+        if (period.always() && places.isEmpty()) {
+            return true;
+        }
+        long time = document.time(offset);
+        if (!period.always() && (time == FeedItem.NO_TIME || !period.contains(time))) {
+            return false;
+        }
+        for (Places.Filter place : places) {
+            if (!place.matches(time, document.cell())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    static RuntimeException invalid(String detail) {
+        return Fault.user("search-invalid", detail).exception();
+    }
+
+    private static long midnight(String date, int daysLater, ZoneId zone, long ifOpen) {
+        return date.equals(ParsedQuery.OPEN)
+                ? ifOpen
+                : LocalDate.parse(date)
+                        .plusDays(daysLater)
+                        .atStartOfDay(zone)
+                        .toInstant()
+                        .toEpochMilli();
+    }
+
+    private static long mask(List<String> codes) {
+        long mask = codes.isEmpty() ? Kinds.ALL : 0;
+        for (String code : codes) {
+            if (Kinds.of(code) == 0) {
+                String groups =
+                        Arrays.stream(KindGroup.values()).map(KindGroup::code).collect(Collectors.joining(", "));
+                throw invalid("Unknown kind \"" + code + "\". Use a group (" + groups + ") or a kind ("
+                        + String.join(", ", Kinds.CODES) + ").");
+            }
+            mask |= Kinds.of(code);
+        }
+        return mask;
+    }
+}

@@ -1,0 +1,191 @@
+package datapunk.lake.search.query;
+
+import datapunk.lake.bus.search.SearchApi;
+import datapunk.lake.bus.search.SearchHit;
+import datapunk.lake.bus.search.SearchHit.Match;
+import datapunk.lake.bus.search.SearchRequest;
+import datapunk.lake.bus.search.SearchRequest.Mode;
+import datapunk.lake.bus.search.SearchRequest.Sort;
+import datapunk.lake.bus.search.SearchResults;
+import datapunk.lake.bus.search.SearchStatus.State;
+import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.search.index.Documents;
+import datapunk.lake.search.index.IndexSnapshot;
+import datapunk.lake.search.query.Ranking.Best;
+import datapunk.lake.search.syntax.FilterParser;
+import datapunk.lake.search.syntax.ParsedQuery;
+import datapunk.lake.search.text.Highlighter;
+import datapunk.lake.search.text.Tokens;
+import datapunk.lake.search.vector.AccountVectors;
+import datapunk.lake.search.vector.Coverage.Neighbour;
+import datapunk.lake.search.vector.Embedder;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.lucene.search.MatchNoDocsQuery;
+import org.apache.lucene.search.Query;
+import org.jspecify.annotations.Nullable;
+
+/** One search, from the request to its page of results. */
+public final class Search {
+    /** Without a requested mode, texts less similar than this are not results, so that nonsense finds nothing. */
+    private static final float MIN_SIMILARITY = 0.25f;
+
+    /** How often a page is filled up when the index still has records that were removed. */
+    private static final int MAX_ROUNDS = 5;
+
+    private static final int LIKE_WORDS = 50;
+
+    private final SearchRequest request;
+    private final Matcher matcher;
+    private final ParsedQuery parsed;
+    private final WordQuery words;
+    private final Optional<ResultId.Found> original;
+
+    /** How the results are found. */
+    private record Plan(Mode mode, Query query, Best best, Optional<String> notice) {}
+
+    /** Prepares a search that has passed {@link Requests#check}. */
+    public Search(SearchRequest request, IndexSnapshot snapshot) throws IOException {
+        this.request = request;
+        var visible = new Matcher(snapshot, RecordFilter.visible(request.allowed(), request.zone()));
+        var places = new Places(snapshot);
+        original = request.like().isEmpty()
+                ? Optional.empty()
+                : Optional.of(ResultId.parse(request.like().get()).find(visible));
+        if (original.isPresent()) {
+            parsed = ParsedQuery.withoutFilters(firstWords(original.get()));
+        } else if (request.parse()) {
+            var names = new KnownNames(visible, places, showsPlaces());
+            parsed = FilterParser.parse(request.text(), names, LocalDate.now(request.zone()));
+        } else {
+            parsed = ParsedQuery.withoutFilters(request.text());
+        }
+        List<String> people = Stream.concat(
+                        Stream.of(request.filters().person()).filter(name -> !name.isBlank()),
+                        parsed.values(ParsedQuery.PERSON).stream())
+                .toList();
+        words = new WordQuery(parsed, people, visible);
+        int excluded = original.map(ResultId.Found::doc).orElse(-1);
+        matcher = new Matcher(snapshot, visible.filter().and(request, parsed, places), excluded);
+    }
+
+    /** The whole record of a result. */
+    public static SearchApi.FoundRecord read(SearchApi.ReadRecord request, IndexSnapshot snapshot) throws IOException {
+        var visible = new Matcher(snapshot, RecordFilter.visible(request.allowed(), ZoneOffset.UTC));
+        ResultId.Found found = ResultId.parse(request.id()).find(visible);
+        var plain = new Highlighter(Set.of(), Set.of(), List.of());
+        SearchHit hit = new Hits(snapshot, plain, request.allowed().contains(KindGroup.PLACES), ZoneOffset.UTC)
+                .of(found.doc(), found.record(), Match.FILTER);
+        return new SearchApi.FoundRecord(
+                request.id(),
+                hit.kind(),
+                hit.source(),
+                hit.time(),
+                found.record().texts());
+    }
+
+    /** Runs it. */
+    public SearchResults run(AccountVectors vectors, Embedder embedder) throws IOException {
+        Plan plan = plan(vectors, embedder);
+        Sort sort = request.page().sort();
+        Match wordMatch = words.hasText() ? Match.WORDS : Match.FILTER;
+        var ranking = new Ranking(matcher, plan.query(), wordMatch, plan.best(), sort);
+        List<SearchHit> hits = new ArrayList<>();
+        Candidate last = fill(hits, ranking);
+        // An index that is behind could suggest a word that was just deleted.
+        boolean isCurrent = matcher.snapshot().isCurrent();
+        boolean hasCorrections = isCurrent && plan.mode() != Mode.MEANING && original.isEmpty();
+        return new SearchResults(
+                hits,
+                Optional.ofNullable(last).map(candidate -> candidate.cursor(sort)),
+                ranking.counts(),
+                plan.mode(),
+                original.isPresent() ? "" : parsed.text(),
+                parsed.filters(),
+                hasCorrections ? words.corrections() : List.of(),
+                plan.notice(),
+                !isCurrent);
+    }
+
+    private Plan plan(AccountVectors vectors, Embedder embedder) throws IOException {
+        Mode mode = request.mode().orElse(original.isPresent() ? Mode.MEANING : Mode.HYBRID);
+        String text =
+                original.map(found -> Documents.embeddingText(found.record())).orElse(parsed.meaning());
+        if (original.isPresent() && !words.hasText()) {
+            return new Plan(mode, MatchNoDocsQuery.INSTANCE, Best.NONE, Optional.empty());
+        }
+        var byWords = new Plan(Mode.WORDS, words.matches(), Best.NONE, Optional.empty());
+        if (mode == Mode.WORDS || text.isBlank()) {
+            return byWords;
+        }
+        var meaning = new Meaning(vectors, embedder, matcher);
+        List<Candidate> best = mode == Mode.HYBRID
+                ? matcher.top(byWords.query(), Sort.RELEVANCE, Ranking.FUSED, null, Match.WORDS)
+                : List.of();
+        boolean isAutomatic = request.mode().isEmpty();
+        if (isAutomatic
+                && original.isEmpty()
+                && meaning.state() == State.ON
+                && !meaning.knows(words.language(), best)) {
+            return byWords;
+        }
+        Optional<Meaning.Nearest> nearest = meaning.nearest(text, original.isEmpty(), words.constraints());
+        if (nearest.isEmpty()) {
+            boolean isWorthSaying = !isAutomatic || meaning.state() == State.UNAVAILABLE;
+            return new Plan(
+                    Mode.WORDS,
+                    byWords.query(),
+                    Best.NONE,
+                    Optional.of(meaning.notice()).filter(_ -> isWorthSaying));
+        }
+        List<Neighbour> similar = nearest.get().neighbours().stream()
+                .filter(neighbour -> !isAutomatic || neighbour.similarity() >= MIN_SIMILARITY)
+                .limit(mode == Mode.HYBRID ? Ranking.FUSED : Long.MAX_VALUE)
+                .toList();
+        Query query = mode == Mode.HYBRID ? byWords.query() : MatchNoDocsQuery.INSTANCE;
+        return new Plan(mode, query, new Best(best, similar, nearest.get().hasEmbedding()), Optional.empty());
+    }
+
+    /** Adds a page of results. Returns the last candidate that was used, or null if there are no more. */
+    private @Nullable Candidate fill(List<SearchHit> hits, Ranking ranking) throws IOException {
+        var loader = new Hits(matcher.snapshot(), words.highlighter(), showsPlaces(), request.zone());
+        SearchRequest.Page page = request.page();
+        Candidate last = page.after()
+                .map(cursor -> Candidate.ofCursor(cursor, page.sort()))
+                .orElse(null);
+        for (int round = 0; round < MAX_ROUNDS && hits.size() < page.limit(); round++) {
+            int wanted = page.limit() - hits.size();
+            List<Candidate> found = ranking.page(wanted + 1, last);
+            List<Candidate> used = found.subList(0, Math.min(wanted, found.size()));
+            Map<Integer, SearchHit> loaded = loader.of(used);
+            used.forEach(candidate ->
+                    Optional.ofNullable(loaded.get(candidate.doc())).ifPresent(hits::add));
+            if (found.size() <= wanted) {
+                return null;
+            }
+            last = used.getLast();
+        }
+        return last;
+    }
+
+    private boolean showsPlaces() {
+        return request.allowed().contains(KindGroup.PLACES);
+    }
+
+    /** A query for similar words. It ends with a space, so that its last word is no prefix. */
+    private static String firstWords(ResultId.Found found) {
+        String text = Documents.embeddingText(found.record());
+        return Tokens.of(text.isEmpty() ? found.record().texts().title() : text).stream()
+                .limit(LIKE_WORDS)
+                .map(token -> token.text() + " ")
+                .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,56 @@
+package datapunk.lake.search.query;
+
+import datapunk.lake.search.index.Documents;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.apache.lucene.index.MultiTerms;
+import org.apache.lucene.index.Term;
+import org.apache.lucene.index.Terms;
+import org.apache.lucene.search.FuzzyTermsEnum;
+import org.apache.lucene.search.TermQuery;
+import org.apache.lucene.util.BytesRef;
+
+/** Finds the words that a misspelt one may stand for, among those that the caller may see. */
+final class Typos {
+    private static final int ONE_EDIT_LENGTH = 4;
+    private static final int TWO_EDITS_LENGTH = 8;
+    private static final int MAX_LENGTH = 40;
+    private static final int SUGGESTIONS = 3;
+
+    private Typos() {}
+
+    private record Similar(String word, int documents) {}
+
+    /** The most common first. Numbers and codes get none, because a similar one is a different one. */
+    static List<String> of(String word, Matcher visible) throws IOException {
+        Terms terms = MultiTerms.getTerms(visible.snapshot().reader(), Documents.WORDS);
+        if (terms == null
+                || word.length() < ONE_EDIT_LENGTH
+                || word.length() > MAX_LENGTH
+                || word.chars().anyMatch(Character::isDigit)) {
+            return List.of();
+        }
+        List<String> found = within(1, word, terms, visible);
+        return found.isEmpty() && word.length() >= TWO_EDITS_LENGTH ? within(2, word, terms, visible) : found;
+    }
+
+    private static List<String> within(int edits, String word, Terms terms, Matcher visible) throws IOException {
+        List<Similar> similar = new ArrayList<>();
+        // With two edits the first letter must be right, which keeps the scan short.
+        var candidates = new FuzzyTermsEnum(terms, new Term(Documents.WORDS, word), edits, edits - 1, true);
+        for (BytesRef term = candidates.next(); term != null; term = candidates.next()) {
+            similar.add(new Similar(term.utf8ToString(), candidates.docFreq()));
+        }
+        similar.sort(Comparator.comparingInt(Similar::documents).reversed());
+        List<String> found = new ArrayList<>();
+        for (Similar candidate : similar) {
+            if (found.size() < SUGGESTIONS
+                    && visible.exists(new TermQuery(new Term(Documents.WORDS, candidate.word())))) {
+                found.add(candidate.word());
+            }
+        }
+        return found;
+    }
+}

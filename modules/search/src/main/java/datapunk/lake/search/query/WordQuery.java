@@ -1,0 +1,194 @@
+package datapunk.lake.search.query;
+
+import datapunk.lake.bus.search.SearchResults.Correction;
+import datapunk.lake.search.index.Documents;
+import datapunk.lake.search.syntax.ParsedQuery;
+import datapunk.lake.search.syntax.Part;
+import datapunk.lake.search.text.Highlighter;
+import datapunk.lake.search.text.Language;
+import datapunk.lake.search.text.Stems;
+import datapunk.lake.search.text.Token;
+import datapunk.lake.search.text.Tokens;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.lucene.index.Term;
+import org.apache.lucene.search.BooleanClause;
+import org.apache.lucene.search.BooleanClause.Occur;
+import org.apache.lucene.search.BooleanQuery;
+import org.apache.lucene.search.BoostQuery;
+import org.apache.lucene.search.DisjunctionMaxQuery;
+import org.apache.lucene.search.MatchAllDocsQuery;
+import org.apache.lucene.search.PhraseQuery;
+import org.apache.lucene.search.PrefixQuery;
+import org.apache.lucene.search.Query;
+import org.apache.lucene.search.SynonymQuery;
+import org.apache.lucene.search.TermQuery;
+import org.apache.lucene.util.BytesRef;
+
+/** The Lucene queries for a text: any word may match, phrases must, and exclusions must not. */
+final class WordQuery {
+    /** Prefixes and typos are for what people type; in a long query they would only add noise and time. */
+    private static final int SHORT_QUERY_WORDS = 5;
+
+    private static final int MAX_PREFIXES = 8;
+    private static final int MIN_PREFIX_LENGTH = 2;
+
+    /** Below the score of all but the most common whole words. */
+    private static final float PREFIX_SCORE = 0.05f;
+
+    private static final float TYPO_BOOST = 0.8f;
+
+    private final Matcher visible;
+    private final Language language;
+    private final List<Query> optional = new ArrayList<>();
+    private final List<BooleanClause> required = new ArrayList<>();
+    private final Set<BytesRef> markedStems = new HashSet<>();
+    private final Set<String> markedWords = new HashSet<>();
+    private final List<String> markedPrefixes = new ArrayList<>();
+    private final List<Correction> corrections = new ArrayList<>();
+    private final boolean hasText;
+
+    /** A word of the query, whether it ends with a star, and whether the user may still be typing it. */
+    private record Word(String text, boolean hasStar, boolean isLast) {}
+
+    /** Builds the queries. {@code visible} has everything that the caller may read, for correcting typos. */
+    WordQuery(ParsedQuery query, List<String> people, Matcher visible) throws IOException {
+        this.visible = visible;
+        this.language = Language.of(Tokens.of(query.meaning()));
+        this.hasText = !query.meaning().isEmpty();
+        List<Word> words = new ArrayList<>();
+        for (Part part : query.parts()) {
+            if (part.isPlain()) {
+                addWords(part, part.end() == query.query().length(), words);
+            } else {
+                require(part);
+            }
+        }
+        people.forEach(name -> required.add(new BooleanClause(person(name), Occur.FILTER)));
+        if (words.stream().filter(Word::hasStar).count() > MAX_PREFIXES) {
+            throw RecordFilter.invalid("Too many words end with *. Use at most " + MAX_PREFIXES + " prefixes.");
+        }
+        List<Word> telling = words.stream().filter(word -> !isStopWord(word)).toList();
+        for (Word word : telling.isEmpty() ? words : telling) {
+            optional.add(word(word, telling.size() <= SHORT_QUERY_WORDS));
+        }
+    }
+
+    /** The records in which a name or address has these words. */
+    static Query person(String name) {
+        return new PhraseQuery(Documents.PEOPLE, Tokens.sequence(name).toArray(String[]::new));
+    }
+
+    /** Whether there is something to rank by, rather than only filters and exclusions. */
+    boolean hasText() {
+        return hasText;
+    }
+
+    /** The language of the text alone. */
+    Language language() {
+        return language;
+    }
+
+    /** What every result must satisfy, however it was found. */
+    Query constraints() {
+        return new BooleanQuery.Builder()
+                .add(MatchAllDocsQuery.INSTANCE, Occur.FILTER)
+                .add(required)
+                .build();
+    }
+
+    /** The records that match by their words. */
+    Query matches() {
+        if (!hasText) {
+            return constraints();
+        }
+        var query = new BooleanQuery.Builder().add(required);
+        optional.forEach(word -> query.add(word, Occur.SHOULD));
+        boolean hasPhrase = required.stream().anyMatch(clause -> clause.occur() == Occur.MUST);
+        return query.setMinimumNumberShouldMatch(hasPhrase ? 0 : 1).build();
+    }
+
+    List<Correction> corrections() {
+        return corrections;
+    }
+
+    Highlighter highlighter() {
+        return new Highlighter(markedStems, markedWords, markedPrefixes);
+    }
+
+    /** Of Chinese, Japanese and Korean text the pairs are searched, and a character only if it stands alone. */
+    private static void addWords(Part part, boolean isAtEnd, List<Word> words) {
+        List<Token> tokens = Tokens.of(part.value());
+        for (int i = 0; i < tokens.size(); i++) {
+            Token token = tokens.get(i);
+            boolean isPaired = (i > 0 && tokens.get(i - 1).type() == Token.Type.PAIR)
+                    || (i + 1 < tokens.size() && tokens.get(i + 1).type() == Token.Type.PAIR);
+            boolean canGrow = token.type() == Token.Type.WORD && i == tokens.size() - 1;
+            String rest = part.value().substring(token.end());
+            if (token.type() != Token.Type.CHARACTER || !isPaired) {
+                words.add(new Word(token.text(), canGrow && rest.equals("*"), canGrow && isAtEnd && rest.isEmpty()));
+            }
+        }
+    }
+
+    private void require(Part part) {
+        List<String> words = Tokens.sequence(part.value());
+        Query phrase = new PhraseQuery(Documents.WORDS, words.toArray(String[]::new));
+        if (part.operator().equals(Part.EXCLUDE)) {
+            boolean isWord = words.size() == 1 && !part.isQuoted();
+            required.add(new BooleanClause(isWord ? anyForm(words.getFirst()) : phrase, Occur.MUST_NOT));
+        } else if (!words.isEmpty()) {
+            required.add(new BooleanClause(phrase, Occur.MUST));
+            markedWords.addAll(words);
+        }
+    }
+
+    private boolean isStopWord(Word word) {
+        return !word.hasStar()
+                && (Stems.isIgnored(word.text()) || (language == Language.DE && language.isStopWord(word.text())));
+    }
+
+    private Query word(Word word, boolean isShortQuery) throws IOException {
+        String text = word.text();
+        List<Query> forms = new ArrayList<>(List.of(marked(text)));
+        if (word.hasStar() || (isShortQuery && word.isLast() && text.length() >= MIN_PREFIX_LENGTH)) {
+            forms.add(new BoostQuery(new PrefixQuery(new Term(Documents.WORDS, text)), PREFIX_SCORE));
+            markedPrefixes.add(text);
+        }
+        if (isShortQuery && !word.hasStar() && !anyExists(forms)) {
+            List<String> similar = Typos.of(text, visible);
+            similar.forEach(other -> forms.add(new BoostQuery(marked(other), TYPO_BOOST)));
+            similar.stream().limit(1).forEach(best -> corrections.add(new Correction(text, best)));
+        }
+        return forms.size() == 1 ? forms.getFirst() : new DisjunctionMaxQuery(forms, 0);
+    }
+
+    private boolean anyExists(List<Query> queries) throws IOException {
+        for (Query query : queries) {
+            if (visible.exists(query)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private Query marked(String word) {
+        markedWords.add(word);
+        if (!Stems.isIgnored(word)) {
+            markedStems.addAll(Stems.ofQuery(word));
+        }
+        return anyForm(word);
+    }
+
+    private static Query anyForm(String word) {
+        if (Stems.isIgnored(word)) {
+            return new TermQuery(new Term(Documents.WORDS, word));
+        }
+        var stems = new SynonymQuery.Builder(Documents.STEMS);
+        Stems.ofQuery(word).forEach(stem -> stems.addTerm(new Term(Documents.STEMS, stem)));
+        return stems.build();
+    }
+}

@@ -1,0 +1,249 @@
+package datapunk.lake.search.syntax;
+
+import static datapunk.lake.search.syntax.ParsedQuery.KIND;
+import static datapunk.lake.search.syntax.ParsedQuery.OPEN;
+import static datapunk.lake.search.syntax.ParsedQuery.PERSON;
+import static datapunk.lake.search.syntax.ParsedQuery.PLACE;
+import static datapunk.lake.search.syntax.ParsedQuery.TIME;
+
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.search.SearchHit.Range;
+import datapunk.lake.bus.search.SearchResults.ParsedFilter;
+import datapunk.lake.search.syntax.Dates.Days;
+import datapunk.lake.search.text.Tokens;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Recognises filters in a query: operators such as {@code in:Tokyo}, and in short queries also plain English and
+ * German, such as "emails from Maren in Japan 2019". A name only counts if the user's data has it.
+ */
+public final class FilterParser {
+    /** A longer query is probably pasted text. */
+    private static final int MAX_PARTS = 12;
+
+    private static final int MAX_NAME_WORDS = 4;
+    private static final Set<String> DURING =
+            Set.of("in", "on", "from", "during", "between", "im", "am", "vom", "von", "aus", "zwischen");
+    private static final Set<String> BOUNDS =
+            Set.of("since", "seit", "ab", "after", "nach", "before", "vor", "until", "bis");
+    private static final Set<String> THROUGH = Set.of("to", "and", "until", "bis", "und", "-", "–");
+    private static final Set<String> ABOUT = Set.of("about", "of", "for", "on", "uber", "zu", "zum", "zur");
+    private static final Set<String> FROM = Set.of("from", "with", "von", "mit");
+    private static final Set<String> POSSESSIVE = Set.of("my", "all", "meine", "alle");
+    private static final Map<String, String> PLURALS = kinds(Map.ofEntries(
+            Map.entry("message", "emails e-mails mails messages nachrichten"),
+            Map.entry("note", "notes notizen"),
+            Map.entry("search", "searches suchen suchanfragen"),
+            Map.entry("media", "photos pictures fotos bilder"),
+            Map.entry("event", "appointments events termine"),
+            Map.entry("task", "tasks aufgaben"),
+            Map.entry("contact", "contacts kontakte"),
+            Map.entry("document", "documents dokumente"),
+            Map.entry("web_visit", "pages websites webseiten"),
+            Map.entry("purchase", "purchases kaufe einkaufe"),
+            Map.entry("workout", "workouts trainings"),
+            Map.entry("trip", "trips reisen")));
+
+    /** Filters only before a preposition, as in "email from Maren" but not "email address". */
+    private static final Map<String, String> SINGULARS = kinds(Map.of(
+            "message", "email e-mail mail message nachricht",
+            "note", "note notiz",
+            "media", "photo picture foto bild",
+            "event", "appointment termin",
+            "place", "places orte"));
+
+    private final List<Part> parts;
+    private final List<String> words;
+    private final Names names;
+    private final Dates dates;
+    private final List<ParsedFilter> filters = new ArrayList<>();
+    private boolean hasPeriod;
+
+    /** The names in the user's data. */
+    public interface Names {
+        /** Whether the user has been to a country, region or town of this name. */
+        boolean isArea(String name);
+
+        /** Whether a visited place has this name. */
+        boolean isPlace(String name);
+
+        /** Whether this is part of a person's name or address. */
+        boolean isPerson(String name);
+    }
+
+    private FilterParser(List<Part> parts, Names names, LocalDate today) {
+        this.parts = parts;
+        this.words = parts.stream().map(Part::word).toList();
+        this.names = names;
+        this.dates = new Dates(today);
+    }
+
+    /** Splits a query; fault {@code search-invalid} if an operator has a value that it cannot take. */
+    public static ParsedQuery parse(String query, Names names, LocalDate today) {
+        var parser = new FilterParser(Part.split(query, true), names, today);
+        List<Part> rest = new ArrayList<>();
+        for (int at = 0; at < parser.parts.size(); ) {
+            int next = parser.filter(at);
+            if (next == at) {
+                rest.add(parser.parts.get(next++));
+            }
+            at = next;
+        }
+        return new ParsedQuery(query, rest, parser.filters);
+    }
+
+    /** Reads a filter at a part. Like the other steps, returns the part after it, or the same if there is none. */
+    private int filter(int at) {
+        Part part = parts.get(at);
+        if (!part.operator().isEmpty() && !part.operator().equals(Part.EXCLUDE)) {
+            return operator(at, part);
+        }
+        if (parts.size() > MAX_PARTS) {
+            return at;
+        }
+        int next = at == 0 ? kind() : at;
+        next = next == at ? time(at) : next;
+        next = next == at ? place(at) : next;
+        return next == at ? person(at) : next;
+    }
+
+    private int operator(int at, Part part) {
+        String folded = Tokens.fold(part.value());
+        return switch (part.operator()) {
+            case "kind" -> add(KIND, PLURALS.getOrDefault(folded, SINGULARS.getOrDefault(folded, folded)), at, at + 1);
+            case "in", "place" -> add(PLACE, part.value(), at, at + 1);
+            case "before", "after" -> {
+                Days days = dates.parse(folded)
+                        .orElseThrow(() -> Fault.user(
+                                        "search-invalid",
+                                        "Invalid date \"" + part.value() + "\" after " + part.operator()
+                                                + ":. Use YYYY, YYYY-MM or YYYY-MM-DD.")
+                                .exception());
+                yield add(TIME, bounded(part.operator(), days), at, at + 1);
+            }
+            default -> add(PERSON, part.value(), at, at + 1);
+        };
+    }
+
+    private int kind() {
+        int at = POSSESSIVE.contains(word(0)) ? 1 : 0;
+        String next = word(at + 1);
+        boolean hasPreposition = DURING.contains(next) || FROM.contains(next) || ABOUT.contains(next);
+        String kind = PLURALS.getOrDefault(word(at), hasPreposition ? SINGULARS.getOrDefault(word(at), "") : "");
+        if (kind.isEmpty()) {
+            return 0;
+        }
+        boolean hasTopic = ABOUT.contains(next) && date(at + 2, true).isEmpty();
+        return add(KIND, kind, 0, at + (hasTopic ? 2 : 1));
+    }
+
+    private int time(int at) {
+        boolean isBound = BOUNDS.contains(word(at));
+        int start = isBound || DURING.contains(word(at)) ? at + 1 : at;
+        Optional<Dates.Found> found = date(start, start > at);
+        if (found.isEmpty() || (hasPeriod && !isBound)) {
+            return at;
+        }
+        Days days = found.get().days();
+        int end = start + found.get().words();
+        if (isBound) {
+            return add(TIME, bounded(word(at), days), at, end);
+        }
+        Optional<Dates.Found> last = date(end + 1, true)
+                .filter(other ->
+                        THROUGH.contains(word(end)) && other.days().last().isAfter(days.first()));
+        hasPeriod = true;
+        return add(
+                TIME,
+                days.first() + "/" + last.map(Dates.Found::days).orElse(days).last(),
+                at,
+                end + last.map(other -> 1 + other.words()).orElse(0));
+    }
+
+    private Optional<Dates.Found> date(int at, boolean isExpected) {
+        return dates.at(words.subList(Math.min(at, words.size()), words.size()), isExpected);
+    }
+
+    private static String bounded(String preposition, Days days) {
+        return switch (preposition) {
+            case "after", "nach" -> days.last().plusDays(1) + "/" + OPEN;
+            case "before", "vor" -> OPEN + "/" + days.first().minusDays(1);
+            case "until", "bis" -> OPEN + "/" + days.last();
+            default -> days.first() + "/" + OPEN;
+        };
+    }
+
+    /** "Photos from Japan" is a filter, but "flight from Japan" is not. */
+    private int place(int at) {
+        boolean isArea = word(at).equals("in")
+                || (followsKind(at) && Set.of("from", "aus").contains(word(at)));
+        if (isArea || word(at).equals("at") || word(at).equals("bei")) {
+            int start = Set.of("the", "der", "den").contains(word(at + 1)) ? at + 2 : at + 1;
+            for (int end = Math.min(parts.size(), start + MAX_NAME_WORDS); end > at + 1; end--) {
+                for (int first = at + 1; first <= start && first < end; first++) {
+                    String name = name(first, end);
+                    if (!name.isEmpty() && (isArea ? names.isArea(name) : names.isPlace(name))) {
+                        return add(PLACE, name, at, end);
+                    }
+                }
+            }
+        }
+        return at;
+    }
+
+    /** Only capitalised words are names, except after a kind: "ramen with pork" has no person. */
+    private int person(int at) {
+        if (FROM.contains(word(at)) || (followsKind(at) && Set.of("to", "an").contains(word(at)))) {
+            for (int end = Math.min(parts.size(), at + MAX_NAME_WORDS); end > at + 1; end--) {
+                String name = name(at + 1, end);
+                boolean isName = followsKind(at)
+                        || name.contains("@")
+                        || parts.subList(at + 1, end).stream()
+                                .allMatch(part -> part.value().matches("\\p{Lu}.*"));
+                if (!name.isEmpty() && isName && names.isPerson(name) && !names.isArea(name)) {
+                    return add(PERSON, name, at, end);
+                }
+            }
+        }
+        return at;
+    }
+
+    private boolean followsKind(int at) {
+        return at > 0
+                && !filters.isEmpty()
+                && filters.getLast().type().equals(KIND)
+                && filters.getLast().span().end() == parts.get(at - 1).end();
+    }
+
+    /** Some plain words as they were typed; empty if one is not plain. */
+    private String name(int from, int to) {
+        return words.subList(from, to).contains("")
+                ? ""
+                : parts.subList(from, to).stream().map(Part::name).collect(Collectors.joining(" "));
+    }
+
+    private String word(int at) {
+        return at < words.size() ? words.get(at) : "";
+    }
+
+    private int add(String type, String value, int from, int to) {
+        filters.add(new ParsedFilter(
+                type,
+                value,
+                new Range(parts.get(from).start(), parts.get(to - 1).end())));
+        return to;
+    }
+
+    private static Map<String, String> kinds(Map<String, String> wordsByKind) {
+        Map<String, String> kinds = new HashMap<>();
+        wordsByKind.forEach((kind, all) -> List.of(all.split(" ")).forEach(word -> kinds.put(word, kind)));
+        return Map.copyOf(kinds);
+    }
+}

@@ -1,0 +1,56 @@
+package datapunk.lake.search.syntax;
+
+import datapunk.lake.bus.search.SearchResults.ParsedFilter;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * A query, split into filters and the rest.
+ *
+ * @param query as it was typed
+ * @param parts what is searched as text
+ */
+public record ParsedQuery(String query, List<Part> parts, List<ParsedFilter> filters) {
+    /** The type of a filter whose value is two dates. */
+    public static final String TIME = "time";
+
+    /** The type of a filter whose value is the code of a kind or group. */
+    public static final String KIND = "kind";
+
+    /** The type of a filter whose value is a name or address. */
+    public static final String PERSON = "person";
+
+    /** The type of a filter whose value is the name of a place. */
+    public static final String PLACE = "place";
+
+    /** In the value of a time filter, an open end. */
+    public static final String OPEN = "..";
+
+    /** A query that is all text. */
+    public static ParsedQuery withoutFilters(String query) {
+        return new ParsedQuery(query, Part.split(query, false), List.of());
+    }
+
+    /** The query without its filters. */
+    public String text() {
+        return parts.stream()
+                .map(part -> query.substring(part.start(), part.end()))
+                .collect(Collectors.joining(" "));
+    }
+
+    /** What the user is looking for, without any syntax. */
+    public String meaning() {
+        return parts.stream()
+                .filter(part -> part.operator().isEmpty())
+                .map(part -> part.value().replaceFirst("[*]$", ""))
+                .collect(Collectors.joining(" "));
+    }
+
+    /** The values of the filters of one type. */
+    public List<String> values(String type) {
+        return filters.stream()
+                .filter(filter -> filter.type().equals(type))
+                .map(ParsedFilter::value)
+                .toList();
+    }
+}

@@ -1,0 +1,63 @@
+package datapunk.lake.search.text;
+
+import datapunk.lake.model.Texts;
+import datapunk.lake.model.hash.Sha256;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+
+/** The part of a record that is embedded. Changing it changes the hashes, so everything is embedded again. */
+public final class EmbeddingText {
+    /** The hash of a record that has nothing to embed. */
+    public static final long NONE = 0;
+
+    /** More than the 512 tokens that small models read. */
+    private static final int MAX_CHARS = 2_500;
+
+    private EmbeddingText() {}
+
+    /** The title and the beginning of the body; of a message without the replies that it quotes. */
+    public static String of(Texts texts, boolean isMessage) {
+        String body = isMessage ? withoutQuotes(texts.body()) : texts.body();
+        return cut((cut(texts.title()) + "\n" + cut(body)).strip());
+    }
+
+    /** The first eight bytes of the text's SHA-256, or {@link #NONE} if it is empty. */
+    public static long hash(String text) {
+        return text.isEmpty()
+                ? NONE
+                : ByteBuffer.wrap(new Sha256()
+                                .add(text.getBytes(StandardCharsets.UTF_8))
+                                .bytes())
+                        .getLong();
+    }
+
+    private static String cut(String text) {
+        if (text.length() <= MAX_CHARS) {
+            return text;
+        }
+        return text.substring(0, Character.isLowSurrogate(text.charAt(MAX_CHARS)) ? MAX_CHARS - 1 : MAX_CHARS);
+    }
+
+    private static String withoutQuotes(String body) {
+        var own = new StringBuilder();
+        for (int from = 0; from < body.length() && own.length() < MAX_CHARS; ) {
+            int newline = body.indexOf('\n', from);
+            int end = newline < 0 ? body.length() : newline + 1;
+            if (body.startsWith("-----Original Message", from)
+                    || body.startsWith("-----Ursprüngliche Nachricht", from)) {
+                break;
+            }
+            boolean isAttribution = (body.startsWith("On ", from) || body.startsWith("Am ", from))
+                    && body.substring(from, end).stripTrailing().endsWith(":")
+                    && body.substring(end, Math.min(body.length(), end + 5))
+                            .stripLeading()
+                            .startsWith(">");
+            if (!isAttribution && body.charAt(from) != '>') {
+                own.append(body, from, Math.min(end, from + MAX_CHARS + 1));
+            }
+            from = end;
+        }
+        String text = own.toString();
+        return text.isBlank() ? body : text;
+    }
+}

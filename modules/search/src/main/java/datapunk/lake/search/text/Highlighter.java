@@ -1,0 +1,125 @@
+package datapunk.lake.search.text;
+
+import datapunk.lake.bus.search.SearchHit.Range;
+import datapunk.lake.bus.search.SearchHit.Text;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.apache.lucene.util.BytesRef;
+
+/** Marks the words of a query in a text, and cuts out the passage that has most of them. Not thread-safe. */
+public final class Highlighter {
+    private static final int SNIPPET_CHARS = 200;
+    private static final int LEAD_CHARS = 40;
+
+    /** A long text is examined in parts of this length, until one has a match. */
+    private static final int PART_CHARS = 4_000;
+
+    private static final Pattern SPACE = Pattern.compile("[\\s\\p{Cc}\\p{Z}]+");
+
+    private final Set<BytesRef> stems;
+    private final Set<String> words;
+    private final List<String> prefixes;
+    private final Stems stemmer = new Stems();
+
+    /** Marks words that have one of the stems, equal one of the words or start with one of the prefixes. */
+    public Highlighter(Set<BytesRef> stems, Set<String> words, List<String> prefixes) {
+        this.stems = Set.copyOf(stems);
+        this.words = Set.copyOf(words);
+        this.prefixes = List.copyOf(prefixes);
+    }
+
+    /** The whole text with its matches. */
+    public Text mark(String text) {
+        return new Text(text, ranges(matches(text), 0, text.length(), 0));
+    }
+
+    /** The best passage of the first text that has a match, or else the beginning of the first text. */
+    public Text snippet(List<String> texts) {
+        for (String text : texts) {
+            for (int from = 0; from < text.length(); from = boundary(text, from + PART_CHARS - SNIPPET_CHARS)) {
+                String part = part(text, from);
+                List<Token> matches = matches(part);
+                if (!matches.isEmpty()) {
+                    return passage(part, matches, from > 0, from + PART_CHARS < text.length());
+                }
+            }
+        }
+        return passage(
+                part(texts.getFirst(), 0), List.of(), false, texts.getFirst().length() > PART_CHARS);
+    }
+
+    private static String part(String text, int from) {
+        return SPACE.matcher(text.substring(from, boundary(text, from + PART_CHARS)))
+                .replaceAll(" ")
+                .strip();
+    }
+
+    private static Text passage(String text, List<Token> matches, boolean hasBefore, boolean hasAfter) {
+        int first = 0;
+        long most = 0;
+        for (int i = 0; i < matches.size(); i++) {
+            int start = matches.get(i).start();
+            long distinct = matches.subList(i, matches.size()).stream()
+                    .takeWhile(match -> match.end() <= start + SNIPPET_CHARS - LEAD_CHARS)
+                    .map(Token::text)
+                    .distinct()
+                    .count();
+            if (distinct > most) {
+                most = distinct;
+                first = start;
+            }
+        }
+        int from = first <= LEAD_CHARS ? 0 : boundary(text, first - LEAD_CHARS);
+        int to = boundary(text, from + SNIPPET_CHARS);
+        String before = from > 0 || hasBefore ? "…" : "";
+        String after = to < text.length() || hasAfter ? "…" : "";
+        return new Text(
+                before + text.substring(from, to).stripTrailing() + after, ranges(matches, from, to, before.length()));
+    }
+
+    /** The start of a word at or shortly before an offset; never the middle of a surrogate pair. */
+    private static int boundary(String text, int offset) {
+        if (offset >= text.length()) {
+            return text.length();
+        }
+        for (int i = offset; i > 0 && i > offset - LEAD_CHARS / 2; i--) {
+            if (Character.isWhitespace(text.charAt(i - 1))) {
+                return i;
+            }
+        }
+        return Character.isLowSurrogate(text.charAt(offset)) ? offset + 1 : offset;
+    }
+
+    private List<Token> matches(String text) {
+        if (stems.isEmpty() && words.isEmpty() && prefixes.isEmpty()) {
+            return List.of();
+        }
+        List<Token> tokens = Tokens.of(text);
+        Language language = Language.of(tokens);
+        return tokens.stream().filter(token -> matches(token.text(), language)).toList();
+    }
+
+    private boolean matches(String word, Language language) {
+        return words.contains(word)
+                || stems.contains(stemmer.of(word, language).stem())
+                || prefixes.stream().anyMatch(word::startsWith);
+    }
+
+    /** The matches between two offsets, joined where they touch. */
+    private static List<Range> ranges(List<Token> matches, int from, int to, int shift) {
+        List<Range> ranges = new ArrayList<>();
+        for (Token match : matches) {
+            if (match.start() >= from && match.end() <= to) {
+                var range = new Range(match.start() - from + shift, match.end() - from + shift);
+                if (!ranges.isEmpty() && ranges.getLast().end() >= range.start()) {
+                    Range last = ranges.removeLast();
+                    range = new Range(last.start(), Math.max(last.end(), range.end()));
+                }
+                ranges.add(range);
+            }
+        }
+        return ranges;
+    }
+}

@@ -1,0 +1,114 @@
+package datapunk.lake.search.vector;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.util.Arrays;
+
+/**
+ * The hash of each embedded text and one bit per dimension of its vector, outside the heap. A text keeps its slot
+ * until the table is closed. Changes and {@link #find} need a common lock; slots that are known may be read without it.
+ */
+final class SignTable implements AutoCloseable {
+    /** The text has no slot. */
+    static final int ABSENT = -1;
+
+    private static final int PAGE_SHIFT = 12;
+    private static final int PAGE_MASK = (1 << PAGE_SHIFT) - 1;
+
+    private final Arena arena = Arena.ofShared();
+    private final int words;
+    private volatile MemorySegment[] pages = new MemorySegment[0];
+
+    /** Open addressing: a slot plus one, or zero. */
+    private int[] buckets = new int[16];
+
+    private int size;
+
+    SignTable(int dimensions) {
+        this.words = Math.ceilDiv(dimensions, Long.SIZE);
+    }
+
+    int size() {
+        return size;
+    }
+
+    int find(long hash) {
+        return buckets[bucket(hash)] - 1;
+    }
+
+    /** The slot of a text, which is new if it had none. */
+    int add(long hash) {
+        int known = find(hash);
+        if (known != ABSENT) {
+            return known;
+        }
+        if ((size & PAGE_MASK) == 0) {
+            MemorySegment[] grown = Arrays.copyOf(pages, pages.length + 1);
+            grown[grown.length - 1] = arena.allocate(ValueLayout.JAVA_LONG, (words + 1L) << PAGE_SHIFT);
+            pages = grown;
+        }
+        set(size, 0, hash);
+        buckets[bucket(hash)] = ++size;
+        if (3L * size > 2L * buckets.length) {
+            buckets = new int[2 * buckets.length];
+            for (int slot = 0; slot < size; slot++) {
+                buckets[bucket(hash(slot))] = slot + 1;
+            }
+        }
+        return size - 1;
+    }
+
+    long hash(int slot) {
+        return pages[slot >> PAGE_SHIFT].getAtIndex(ValueLayout.JAVA_LONG, offset(slot));
+    }
+
+    /** Stores the signs of a vector; an empty one erases them. */
+    void setSigns(int slot, byte[] vector) {
+        for (int word = 0; word < words; word++) {
+            long bits = 0;
+            for (int i = word * Long.SIZE; i < Math.min(vector.length, (word + 1) * Long.SIZE); i++) {
+                bits |= (long) (-vector[i] >>> 31) << i;
+            }
+            set(slot, word + 1, bits);
+        }
+    }
+
+    /** Sixty-four signs of a slot: a set bit is a positive value. */
+    long signs(int slot, int word) {
+        return pages[slot >> PAGE_SHIFT].getAtIndex(ValueLayout.JAVA_LONG, offset(slot) + word + 1);
+    }
+
+    /** The number of signs that differ. */
+    int distance(int slot, long[] signs) {
+        MemorySegment page = pages[slot >> PAGE_SHIFT];
+        long offset = offset(slot) + 1;
+        int distance = 0;
+        for (int word = 0; word < signs.length; word++) {
+            distance += Long.bitCount(signs[word] ^ page.getAtIndex(ValueLayout.JAVA_LONG, offset + word));
+        }
+        return distance;
+    }
+
+    private void set(int slot, int word, long value) {
+        pages[slot >> PAGE_SHIFT].setAtIndex(ValueLayout.JAVA_LONG, offset(slot) + word, value);
+    }
+
+    private long offset(int slot) {
+        return (slot & PAGE_MASK) * (words + 1L);
+    }
+
+    private int bucket(long hash) {
+        int mask = buckets.length - 1;
+        int bucket = Long.hashCode(hash) & mask;
+        while (buckets[bucket] != 0 && hash(buckets[bucket] - 1) != hash) {
+            bucket = (bucket + 1) & mask;
+        }
+        return bucket;
+    }
+
+    @Override
+    public void close() {
+        arena.close();
+    }
+}

@@ -1,0 +1,1 @@
+select enabled, last, removals from embedding_state where shard_key = $1
