@@ -1,6 +1,7 @@
 package datapunk.lake.app.cli;
 
 import datapunk.lake.app.cli.options.UsageException;
+import datapunk.lake.app.cli.search.SearchCommand;
 import datapunk.lake.app.config.SystemLocale;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.model.program.CommandName;
@@ -72,6 +73,10 @@ public final class CommandRunner {
         String word = error.getUnmatched().getFirst();
         if (!error.isUnknownOption() && error.getCommandLine().getSubcommands().isEmpty()) {
             return "Unexpected argument \"" + word + "\".";
+        }
+        if (error.getCommandLine().getCommand() instanceof SearchCommand && !word.startsWith("--")) {
+            return "Unknown option \"" + word + "\". To exclude a word, put -- before the query, as in: "
+                    + CommandName.with("search -- hotel -newsletter");
         }
         List<String> similar = error.getSuggestions();
         return (error.isUnknownOption() ? "Unknown option \"" : "Unknown command \"") + word + "\"."

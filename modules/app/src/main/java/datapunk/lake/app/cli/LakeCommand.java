@@ -8,6 +8,8 @@ import datapunk.lake.app.cli.imports.RemoveCommand;
 import datapunk.lake.app.cli.imports.RereadCommand;
 import datapunk.lake.app.cli.imports.UndoCommand;
 import datapunk.lake.app.cli.imports.WatchCommand;
+import datapunk.lake.app.cli.search.KeysCommand;
+import datapunk.lake.app.cli.search.SearchCommand;
 import datapunk.lake.app.cli.service.ServiceCommand;
 import datapunk.lake.app.run.Version;
 import picocli.CommandLine.Command;
@@ -37,10 +39,12 @@ import picocli.CommandLine.ScopeType;
             RereadCommand.class,
             UndoCommand.class,
             RemoveCommand.class,
+            SearchCommand.class,
             LifeCommands.Day.class,
             LifeCommands.Year.class,
             EditCommand.class,
             DeleteCommand.class,
+            KeysCommand.class,
             BackupCommand.class,
             RestoreCommand.class,
             CacheCommand.class,

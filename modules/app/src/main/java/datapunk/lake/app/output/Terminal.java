@@ -3,6 +3,7 @@ package datapunk.lake.app.output;
 import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintStream;
+import java.util.BitSet;
 import java.util.Locale;
 import java.util.Map;
 
@@ -42,6 +43,19 @@ public final class Terminal {
     public void say(String line) {
         finish();
         out.println(TextFormat.printable(line));
+    }
+
+    /** The same, in a terminal with the characters at these indexes in bold. */
+    public void say(String line, BitSet bold) {
+        finish();
+        var text = new StringBuilder(TextFormat.printable(line));
+        int last = live ? bold.previousSetBit(text.length() - 1) : -1;
+        while (last >= 0) {
+            int before = bold.previousClearBit(last);
+            text.insert(last + 1, "\033[22m").insert(before + 1, "\033[1m");
+            last = bold.previousSetBit(before);
+        }
+        out.println(text);
     }
 
     /** Prints a text as a QR code for a phone: white on black, whatever the colours of the terminal are. */

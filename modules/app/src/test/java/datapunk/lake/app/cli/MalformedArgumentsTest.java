@@ -32,6 +32,17 @@ class MalformedArgumentsTest {
             devices add phone --days 0                               | Invalid --days "0"
             cache set tiles bytes=much                               | Invalid bytes "much"
             import file --zone Mars/Olympus                          | Mars/Olympus
+            search                                                   | Specify a query or a filter.
+            search ramen -hotel                                      | To exclude a word, put -- before the query
+            search ramen --lmit 5                                    | Unknown option "--lmit"
+            search ramen --limit 0                                   | Invalid --limit "0"
+            search ramen --mode fuzzy                                | Invalid --mode "fuzzy"
+            search --from 2020-01-02 --to 2020-01-01                 | must not be before --from
+            search ramen --zone Mars                                 | Invalid time zone "Mars"
+            search ramen --status                                    | Use only one of
+            search --meaning yes                                     | Invalid --meaning "yes"
+            keys add Assistant                                       | --kinds
+            keys add Assistant --kinds email                         | Unknown kind of data "email"
             reread                                                   | Specify either an import ID or --all.
             """)
     void aMalformedArgumentExitsWithTwo(String words, String message) {

@@ -1,0 +1,121 @@
+package datapunk.lake.app.cli.search;
+
+import datapunk.lake.app.cli.options.DateArgument;
+import datapunk.lake.app.cli.options.UsageException;
+import datapunk.lake.bus.search.SearchRequest;
+import io.vertx.core.json.JsonObject;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The query, filters and paging of the search command. */
+final class SearchOptions {
+    @Parameters(
+            paramLabel = "QUERY",
+            description =
+                    "Any word may match, a '\"quoted phrase\"' must match, -word excludes and 'word*' is a prefix."
+                            + " Put -- before a query with a word that starts with a hyphen.")
+    private List<String> words = new ArrayList<>();
+
+    @Option(
+            names = "--kind",
+            paramLabel = "KIND",
+            split = ",",
+            description = "Only these kinds, such as mail, photos, web, note, place or trip.")
+    private List<String> kinds = new ArrayList<>();
+
+    @Option(names = "--person", paramLabel = "NAME", description = "Part of a person's name or address.")
+    private @Nullable String person;
+
+    @Option(names = "--place", paramLabel = "PLACE", description = "A country, town or place where you were then.")
+    private @Nullable String place;
+
+    @Option(names = "--from", paramLabel = "DATE", description = "First day: YYYY-MM-DD, today or yesterday.")
+    private @Nullable String from;
+
+    @Option(names = "--to", paramLabel = "DATE", description = "Last day, inclusive.")
+    private @Nullable String to;
+
+    @Option(names = "--zone", paramLabel = "ZONE", description = "Time zone of dates. Default: this computer's.")
+    private @Nullable String zone;
+
+    @Option(names = "--like", paramLabel = "ID", description = "Find records that are similar to this result.")
+    private @Nullable String like;
+
+    @Option(
+            names = "--mode",
+            paramLabel = "MODE",
+            description = "words, meaning or hybrid. Default: hybrid if the model knows the language, otherwise words.")
+    private @Nullable String mode;
+
+    @Option(
+            names = "--parse",
+            negatable = true,
+            description = "Recognise filters in the query, such as \"in Tokyo 2019\". Default: only without --mode.")
+    private @Nullable Boolean parse;
+
+    @Option(names = "--sort", paramLabel = "ORDER", description = "relevance (the default), newest or oldest.")
+    private @Nullable String sort;
+
+    @Option(names = "--limit", paramLabel = "N", description = "Results per page, at most 1000. Default: 20.")
+    private @Nullable Integer limit;
+
+    @Option(names = "--after", paramLabel = "CURSOR", description = "Show the next page, as the previous one says.")
+    private @Nullable String after;
+
+    /** The zone of dates and times. The API takes only named zones, so a system zone such as GMT+1 becomes UTC. */
+    ZoneId zone() {
+        String name = Objects.requireNonNullElse(zone, ZoneId.systemDefault().getId());
+        if (ZoneId.getAvailableZoneIds().contains(name)) {
+            return ZoneId.of(name);
+        }
+        if (zone == null) {
+            return ZoneId.of("UTC");
+        }
+        throw new UsageException("Invalid time zone \"" + zone + "\". Use a name such as Europe/Berlin.");
+    }
+
+    /** The parameters of {@code /api/search} that were given, without the zone. */
+    JsonObject parameters() {
+        if (limit != null && (limit < 1 || limit > SearchRequest.MAX_LIMIT)) {
+            throw new UsageException("Invalid --limit \"" + limit + "\". Use 1 to " + SearchRequest.MAX_LIMIT + ".");
+        }
+        LocalDate first = from == null ? null : DateArgument.parse(from);
+        LocalDate last = to == null ? null : DateArgument.parse(to);
+        if (first != null && last != null && last.isBefore(first)) {
+            throw new UsageException("--to (" + last + ") must not be before --from (" + first + ").");
+        }
+        JsonObject parameters = new JsonObject()
+                .put("q", String.join(" ", words))
+                .put("kind", String.join(",", kinds))
+                .put("person", person)
+                .put("place", place)
+                .put("from", first == null ? null : start(first))
+                .put("to", last == null ? null : start(last.plusDays(1)))
+                .put("like", like)
+                .put("mode", oneOf("--mode", mode, "words", "meaning", "hybrid"))
+                .put("parse", parse)
+                .put("sort", oneOf("--sort", sort, "relevance", "newest", "oldest"))
+                .put("limit", limit)
+                .put("after", after);
+        parameters.getMap().values().removeIf(value -> value == null || "".equals(value));
+        return parameters;
+    }
+
+    private String start(LocalDate day) {
+        return day.atStartOfDay(zone()).toInstant().toString();
+    }
+
+    static @Nullable String oneOf(String option, @Nullable String value, String... choices) {
+        if (value != null && !List.of(choices).contains(value)) {
+            throw new UsageException(
+                    "Invalid " + option + " \"" + value + "\". Use one of: " + String.join(", ", choices) + ".");
+        }
+        return value;
+    }
+}

@@ -1,0 +1,44 @@
+package datapunk.lake.app.client;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+
+/** The requests for searching and for read-only API keys. */
+public record SearchClient(LakeClient lake) {
+
+    /** One page of results for the parameters of {@code /api/search}. */
+    public JsonObject search(JsonObject parameters) {
+        return lake.send("POST", "/api/search", parameters);
+    }
+
+    /** The whole text of a result. */
+    public JsonObject record(String id) {
+        return lake.send("GET", "/api/search/record?id=" + LakeClient.encoded(id), null);
+    }
+
+    /** The progress of indexing. */
+    public JsonObject status() {
+        return lake.send("GET", "/api/search/status", null);
+    }
+
+    /** Turns search by meaning on or off, and returns the status. */
+    public JsonObject setMeaning(boolean enabled) {
+        return lake.send("PUT", "/api/search/settings", JsonObject.of("meaning", enabled));
+    }
+
+    /** All API keys. */
+    public JsonObject keys() {
+        return lake.send("GET", "/api/keys", null);
+    }
+
+    /** Creates an API key. Only this response contains its secret. */
+    public JsonObject createKey(String name, List<String> kinds) {
+        return lake.send("POST", "/api/keys", JsonObject.of("name", name, "kinds", new JsonArray(kinds)));
+    }
+
+    /** Revokes an API key. */
+    public void revokeKey(String id) {
+        lake.send("DELETE", "/api/keys/" + LakeClient.encoded(id), null);
+    }
+}

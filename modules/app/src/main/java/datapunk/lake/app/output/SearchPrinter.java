@@ -1,0 +1,142 @@
+package datapunk.lake.app.output;
+
+import datapunk.lake.model.program.CommandName;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Prints the responses of the search routes. */
+public final class SearchPrinter {
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm xxx", Locale.ROOT);
+    private static final String INDENT = "  ";
+
+    private final Terminal out;
+    private final ZoneId zone;
+
+    /** Prints to this terminal, with times in this zone. */
+    public SearchPrinter(Terminal out, ZoneId zone) {
+        this.out = out;
+        this.zone = zone;
+    }
+
+    /** Prints a page of results, and how the query was understood. */
+    public void results(JsonObject page) {
+        List<JsonObject> results = objects(page, "results");
+        for (JsonObject result : results) {
+            out.say(join(
+                    " · ",
+                    result.getString("date", ""),
+                    kind(result.getString("kind")),
+                    result.getString("person", ""),
+                    join(", ", result.getString("town", ""), result.getString("country", ""))));
+            highlighted(result.getString("title"), result.getJsonArray("title_highlights"));
+            highlighted(result.getString("snippet"), result.getJsonArray("highlights"));
+            out.say(INDENT + "ID " + result.getString("id"));
+            out.say("");
+        }
+        out.say(page.getLong("total") == 0 ? "Nothing found." : summary(page, results.size()));
+        for (JsonObject filter : objects(page, "filters")) {
+            out.say("Filtered by " + filter.getString("type") + " " + filter.getString("value")
+                    + ". To search for those words instead, add --no-parse.");
+        }
+        for (JsonObject typo : objects(page, "corrections")) {
+            out.say("Searched for \"" + typo.getString("suggestion") + "\" instead of \"" + typo.getString("word")
+                    + "\".");
+        }
+        if (page.containsKey("notice")) {
+            out.say(page.getString("notice"));
+        }
+        if (page.getBoolean("indexing")) {
+            out.say("Indexing is not finished, so results may be missing. See: " + CommandName.with("search --status"));
+        }
+        if (page.getString("next") != null) {
+            out.say("For the next page, add: --after=" + page.getString("next"));
+        }
+    }
+
+    private static String summary(JsonObject page, int shown) {
+        JsonObject kinds = page.getJsonObject("counts").getJsonObject("kinds");
+        String counts = kinds.fieldNames().stream()
+                .sorted(Comparator.comparingLong(kind -> -kinds.getLong(kind)))
+                .map(kind -> kind(kind) + " " + TextFormat.number(kinds.getLong(kind)))
+                .collect(Collectors.joining(", "));
+        long total = page.getLong("total");
+        return (shown < total ? TextFormat.number(shown) + " of " : "") + TextFormat.number(total, "result") + " ("
+                + counts + ").";
+    }
+
+    private void highlighted(String text, JsonArray ranges) {
+        var bold = new BitSet();
+        for (Object range : ranges) {
+            bold.set(
+                    INDENT.length() + ((JsonArray) range).getInteger(0),
+                    INDENT.length() + ((JsonArray) range).getInteger(1));
+        }
+        if (!text.isBlank()) {
+            out.say(INDENT + text.replaceAll("\\s", " "), bold);
+        }
+    }
+
+    /** Prints the whole text of a result. */
+    public void record(JsonObject record) {
+        Instant time = record.getInstant("time");
+        out.say(join(
+                " · ",
+                time == null ? "" : TIME.format(time.atZone(zone)),
+                kind(record.getString("kind")),
+                record.getString("source")));
+        if (!record.getString("title").isEmpty()) {
+            out.say("Title: " + record.getString("title"));
+        }
+        record.getJsonArray("people").forEach(person -> out.say("Person: " + person));
+        record.getJsonArray("links").forEach(link -> out.say("Link: " + link));
+        ("\n" + record.getString("text")).replace("\t", "    ").lines().forEach(out::say);
+    }
+
+    /** Prints the progress of indexing. */
+    public void status(JsonObject status) {
+        JsonObject words = status.getJsonObject("words");
+        out.say("Words:    " + progress(words, "indexed", "record"));
+        if (words.containsKey("problem")) {
+            out.say("          Indexing has stopped: " + words.getString("problem"));
+        }
+        JsonObject meaning = status.getJsonObject("meaning");
+        String languages =
+                meaning.getJsonArray("languages").stream().map(String::valueOf).collect(Collectors.joining(", "));
+        out.say("Meaning:  "
+                + switch (meaning.getString("state")) {
+                    case "on" ->
+                        progress(meaning, "embedded", "record") + " (" + meaning.getString("model") + "; " + languages
+                                + ")";
+                    case "off" -> "off. Turn it on with: " + CommandName.with("search --meaning on");
+                    case "disabled" -> "disabled by the setting lake.search.meaning";
+                    default -> "unavailable. " + meaning.getString("reason", "");
+                });
+    }
+
+    private static String progress(JsonObject part, String done, String noun) {
+        long pending = part.getLong("pending");
+        return TextFormat.number(part.getLong(done), noun) + " " + done
+                + (pending == 0 ? ", up to date" : ", " + TextFormat.number(pending) + " pending");
+    }
+
+    private static String kind(String code) {
+        return code.replace('_', ' ');
+    }
+
+    private static String join(String separator, String... parts) {
+        return Stream.of(parts).filter(part -> part != null && !part.isEmpty()).collect(Collectors.joining(separator));
+    }
+
+    private static List<JsonObject> objects(JsonObject json, String name) {
+        return json.getJsonArray(name).stream().map(JsonObject.class::cast).toList();
+    }
+}
