@@ -1,6 +1,7 @@
 package datapunk.lake.web;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.mcp.McpEndpoint;
 import datapunk.lake.web.api.AnswerSender;
 import datapunk.lake.web.api.CorrectionRoutes;
 import datapunk.lake.web.api.FolderRoutes;
@@ -30,6 +31,7 @@ import datapunk.lake.web.receive.BodyMemory;
 import datapunk.lake.web.receive.MappingRoute;
 import datapunk.lake.web.receive.ReceiveHandler;
 import datapunk.lake.web.receive.Senders;
+import datapunk.lake.web.search.McpRoute;
 import datapunk.lake.web.search.SearchRoutes;
 import datapunk.lake.web.streets.StreetMapRoutes;
 import datapunk.lake.web.streets.TileServerRoutes;
@@ -45,17 +47,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 
 /** All routes in order: receivers, guards, public routes, sign-in, routes that need it, the page. */
 final class WebRoutes {
     private static final String DOCUMENT = "datapunk/lake/web/openapi.yaml";
     private static final Duration TILE_PATIENCE = Duration.ofSeconds(15);
+    /** At its finest level, the router logs every URL, and with it queries and device keys. */
+    private static final Logger ROUTER_LOG = Logger.getLogger("io.vertx.ext.web.impl.RouterImpl");
+
     private final Vertx vertx;
     private final Bus bus;
     private final WebConfig config;
     private final Uploads uploads;
     private final ConnectionGuard connections;
     private final TileServerRoutes tileServer;
+    private final McpEndpoint mcp;
     private final BodyMemory bodies = new BodyMemory();
     /** New at every start. */
     private final String startId;
@@ -69,11 +77,13 @@ final class WebRoutes {
         this.uploads = uploads;
         this.connections = connections;
         this.tileServer = new TileServerRoutes(vertx, config.maps(), WebConfig.OWNER, TILE_PATIENCE);
+        this.mcp = new McpEndpoint(bus, config.version());
         this.phoneAddress = () -> PhoneAddress.onlyHere(config.port());
         this.startId = UUID.randomUUID().toString().substring(0, 8);
     }
 
     Router router(LiveRoute live) {
+        ROUTER_LOG.setFilter(event -> event.getLevel().intValue() >= Level.FINE.intValue());
         Router router = Router.router(vertx);
         new FailureHandler().guard(router);
         router.route().handler(Client.behind(config.edge().proxies()));
@@ -112,11 +122,12 @@ final class WebRoutes {
     }
 
     private void guard(Router router, SignInHandler signInHandler) {
-        for (String path : List.of("/api/search", "/api/search/status")) {
+        for (String path : List.of("/api/search", "/api/search/record", "/api/search/status")) {
             router.get(path).handler(SignInHandler::admitKeys);
         }
         router.post("/api/search").handler(SignInHandler::admitKeys);
-        for (String path : List.of("/api/*", "/metrics", "/ws")) {
+        router.route(McpRoute.PATH).handler(SignInHandler::admitKeys);
+        for (String path : List.of("/api/*", "/metrics", "/ws", McpRoute.PATH)) {
             router.route(path).handler(signInHandler).handler(connections::signedIn);
         }
     }
@@ -125,6 +136,7 @@ final class WebRoutes {
         QuestionRoutes.add(router, new AnswerSender(vertx, bus, startId));
         new KeyRoutes(bus).add(router);
         new SearchRoutes(bus).add(router);
+        new McpRoute(mcp).add(router);
         new CorrectionRoutes(bus).add(router);
         new UploadRoutes(uploads).add(router);
         new ImportRoutes(bus, uploads, config.keepOriginals(), config.sample(), InstantSource.system()).add(router);

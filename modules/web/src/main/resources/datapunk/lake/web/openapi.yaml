@@ -565,6 +565,21 @@ paths:
       responses:
         '200': {$ref: '#/components/responses/SearchResults'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/search/record:
+    get:
+      tags: [search]
+      operationId: searchRecord
+      security: [{bearer: []}, {apiKey: []}]
+      summary: Get the whole text of a search result.
+      parameters:
+        - {name: id, in: query, required: true, description: The ID of a result., schema: {type: string}}
+      responses:
+        '200':
+          description: The record.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SearchRecord'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/search/status:
     get:
       tags: [search]
@@ -591,6 +606,34 @@ paths:
                 meaning: {type: boolean}
       responses:
         '200': {$ref: '#/components/responses/SearchStatus'}
+        default: {$ref: '#/components/responses/Problem'}
+  /mcp:
+    post:
+      tags: [search]
+      operationId: mcp
+      security: [{bearer: []}, {apiKey: []}]
+      summary: Send a message to the Model Context Protocol server (stateless Streamable HTTP).
+      description: '`tools/list` describes the tools. Other HTTP methods get 405.'
+      parameters:
+        - {name: MCP-Protocol-Version, in: header, description: The version agreed by `initialize`., schema: {type: string}}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, description: One JSON-RPC 2.0 request or notification.}
+            example: {jsonrpc: '2.0', id: 1, method: tools/list}
+      responses:
+        '200':
+          description: The JSON-RPC response.
+          content:
+            application/json:
+              schema: {type: object}
+        '202': {description: The notification was accepted.}
+        '400':
+          description: A JSON-RPC error for a malformed message or an unsupported protocol version.
+          content:
+            application/json:
+              schema: {type: object}
         default: {$ref: '#/components/responses/Problem'}
   /api/stays:
     get:
@@ -4096,6 +4139,18 @@ components:
               suggestion: {type: string}
         notice: {type: string, description: Why the requested mode could not be used.}
         indexing: {type: boolean, description: Whether some data is not in the word index yet.}
+    SearchRecord:
+      type: object
+      required: [id, kind, source, time, title, text, people, links]
+      properties:
+        id: {type: string}
+        kind: {type: string}
+        source: {type: string}
+        time: {type: [string, 'null'], format: date-time}
+        title: {type: string}
+        text: {type: string}
+        people: {type: array, items: {type: string}}
+        links: {type: array, items: {type: string}}
     SearchStatus:
       type: object
       required: [pending, words, meaning]
@@ -4119,8 +4174,8 @@ components:
             reason: {type: string, description: Why it is unavailable.}
             model: {type: string}
             languages: {type: array, description: ISO 639-1 codes., items: {type: string}}
-            embedded: {type: integer, description: Distinct texts that have an embedding.}
-            pending: {type: integer, description: Distinct texts that still need one.}
+            embedded: {type: integer, description: Records that have an embedding.}
+            pending: {type: integer, description: Records that still need one.}
     Hello:
       type: object
       required: [type, imports]

@@ -30,8 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where a read-only API key is accepted, with a fake store. */
 class KeyVerticleTest {
-    private static final Set<String> READ_ONLY =
-            Set.of("GET /api/search", "POST /api/search", "GET /api/search/status");
+    private static final Set<String> READ_ONLY = Set.of(
+            "GET /api/search", "POST /api/search", "GET /api/search/record", "GET /api/search/status", "POST /mcp");
 
     private final Map<String, KeyApi.ApiKey> keys = new ConcurrentHashMap<>();
 

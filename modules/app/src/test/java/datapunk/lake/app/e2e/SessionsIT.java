@@ -2,6 +2,7 @@ package datapunk.lake.app.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import datapunk.lake.app.client.SearchClient;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;
@@ -13,11 +14,12 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** All processes of a lake know the same sessions. */
+/** All processes of a lake know the same sessions and API keys. */
 class SessionsIT {
     private final HttpClient http = HttpClient.newHttpClient();
 
@@ -57,6 +59,14 @@ class SessionsIT {
             assertEquals(204, send(one.request("/api/sessions").DELETE()).statusCode());
             Await.until("one refuses the session", () -> summary(one, secret) == 401);
             Await.until("two refuses the session", () -> summary(two, secret) == 401);
+
+            var keys = new SearchClient(one.client);
+            JsonObject key = keys.createKey("Script", List.of("mail"));
+            HttpRequest.Builder status =
+                    two.request("/api/search/status").setHeader("Authorization", "Bearer " + key.getString("key"));
+            assertEquals(200, send(status).statusCode());
+            keys.revokeKey(key.getString("id"));
+            assertEquals(401, send(status).statusCode(), "an API key ends at once");
         }
     }
 }

@@ -51,7 +51,7 @@ public final class KnownLake implements AutoCloseable {
     public static final Owner OWNER = new Owner(1);
     public final Vertx vertx = Vertx.vertx();
     public final Pool pool;
-    final String url;
+    public final String url;
     public final StoreWriter writer;
     private final WriteConnections writeConnections;
     private final QuestionHandler questionHandler;

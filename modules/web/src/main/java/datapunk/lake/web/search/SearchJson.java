@@ -1,5 +1,6 @@
 package datapunk.lake.web.search;
 
+import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchHit;
 import datapunk.lake.bus.search.SearchResults;
 import datapunk.lake.bus.search.SearchStatus;
@@ -70,6 +71,18 @@ final class SearchJson {
                 .put("value", filter.value())
                 .put("start", filter.span().start())
                 .put("end", filter.span().end());
+    }
+
+    static JsonObject record(SearchApi.FoundRecord record) {
+        return new JsonObject()
+                .put("id", record.id())
+                .put("kind", record.kind())
+                .put("source", record.source())
+                .put("time", record.time().map(Instant::toString).orElse(null))
+                .put("title", record.texts().title())
+                .put("text", record.texts().body())
+                .put("people", new JsonArray(record.texts().people()))
+                .put("links", new JsonArray(record.texts().links()));
     }
 
     static JsonObject status(SearchStatus status) {

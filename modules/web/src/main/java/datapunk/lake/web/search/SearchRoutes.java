@@ -13,6 +13,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
+import java.util.List;
 
 /** The routes under {@code /api/search}. Responses are never cached, because the index advances on its own. */
 public final class SearchRoutes {
@@ -30,6 +31,7 @@ public final class SearchRoutes {
         BodyHandler body = BodyHandler.create(false).setBodyLimit(BODY_LIMIT);
         router.get("/api/search").handler(this::search);
         router.post("/api/search").handler(body).handler(this::search);
+        router.get("/api/search/record").handler(this::record);
         router.get("/api/search/status").handler(this::status);
         router.put("/api/search/settings").handler(body).handler(this::configure);
     }
@@ -40,6 +42,15 @@ public final class SearchRoutes {
                 SearchRequestParser.parse(Caller.of(ctx).owner(), Caller.of(ctx).allowed(), values);
         boolean days = SearchRequestParser.flag(new Params(values), "days", false);
         send(ctx, bus.ask(SearchApi.SEARCH, request).map(results -> SearchJson.results(results, days)));
+    }
+
+    private void record(RoutingContext ctx) {
+        String id = new Params(SearchParams.of(ctx, List.of("id")))
+                .text("id")
+                .orElseThrow(() -> Params.malformed("id", "is missing. Use the ID of a search result."));
+        Caller caller = Caller.of(ctx);
+        var request = new SearchApi.ReadRecord(caller.owner(), caller.allowed(), id);
+        send(ctx, bus.ask(SearchApi.READ, request).map(SearchJson::record));
     }
 
     private void status(RoutingContext ctx) {

@@ -1,4 +1,4 @@
-/** The search routes, which translate between HTTP and the search module's calls. */
+/** The routes that read-only API keys may use: search and the MCP endpoint. */
 @NullMarked
 package datapunk.lake.web.search;
 

@@ -1,0 +1,97 @@
+package datapunk.lake.mcp;
+
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.mcp.tool.Arguments;
+import datapunk.lake.mcp.tool.DayTool;
+import datapunk.lake.mcp.tool.LakeView;
+import datapunk.lake.mcp.tool.MeasurementsTool;
+import datapunk.lake.mcp.tool.PlaceTools;
+import datapunk.lake.mcp.tool.SearchTools;
+import datapunk.lake.mcp.tool.StatisticsTool;
+import datapunk.lake.mcp.tool.Tool;
+import io.modelcontextprotocol.common.McpTransportContext;
+import io.modelcontextprotocol.json.McpJsonMapper;
+import io.modelcontextprotocol.server.McpStatelessServerFeatures.AsyncToolSpecification;
+import io.modelcontextprotocol.spec.McpSchema;
+import io.modelcontextprotocol.spec.McpSchema.CallToolResult;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import reactor.core.publisher.Mono;
+
+/** Offers the lake's tools to the SDK. A fault becomes an error result, which the model can read and act on. */
+final class ToolCatalogue {
+    private static final Logger LOG = Logger.getLogger(ToolCatalogue.class.getName());
+    private static final String VIEW = "view";
+    private static final List<Tool> TOOLS = List.of(
+            SearchTools.SEARCH,
+            SearchTools.RECORD,
+            DayTool.TOOL,
+            PlaceTools.PLACES,
+            PlaceTools.VISITS,
+            PlaceTools.TRIPS,
+            MeasurementsTool.TOOL,
+            StatisticsTool.TOOL);
+
+    private final McpJsonMapper json;
+
+    ToolCatalogue(McpJsonMapper json) {
+        this.json = json;
+    }
+
+    static McpTransportContext context(LakeView view) {
+        return McpTransportContext.create(Map.of(VIEW, view));
+    }
+
+    private static LakeView view(McpTransportContext context) {
+        return (LakeView) Objects.requireNonNull(context.get(VIEW));
+    }
+
+    List<AsyncToolSpecification> specifications() {
+        return TOOLS.stream().map(this::specification).toList();
+    }
+
+    boolean isListed(McpTransportContext context, String name) {
+        return TOOLS.stream().anyMatch(tool -> tool.name().equals(name) && tool.isUsable(view(context)));
+    }
+
+    private AsyncToolSpecification specification(Tool tool) {
+        McpSchema.Tool definition = McpSchema.Tool.builder(
+                        tool.name(), json, tool.input().encode())
+                .title(tool.title())
+                .description(tool.description())
+                .annotations(McpSchema.ToolAnnotations.builder()
+                        .readOnlyHint(true)
+                        .destructiveHint(false)
+                        .idempotentHint(true)
+                        .openWorldHint(false)
+                        .build())
+                .build();
+        return new AsyncToolSpecification(
+                definition,
+                (context, request) -> Mono.fromCallable(() -> call(tool, view(context), request))
+                        .onErrorResume(error -> Mono.just(failure(tool, error))));
+    }
+
+    private CallToolResult call(Tool tool, LakeView view, McpSchema.CallToolRequest request) {
+        var arguments = new Arguments(Objects.requireNonNullElse(request.arguments(), Map.of()));
+        String result = tool.call(view, arguments).encode();
+        return CallToolResult.builder()
+                .addTextContent(result)
+                .structuredContent(json, result)
+                .isError(false)
+                .build();
+    }
+
+    private static CallToolResult failure(Tool tool, Throwable error) {
+        String message = "Internal server error. See the server log for details.";
+        if (error instanceof FaultException known) {
+            message = known.fault().detail();
+        } else {
+            LOG.log(Level.SEVERE, error, () -> "event=mcp-tool-failed tool=" + tool.name());
+        }
+        return CallToolResult.builder().addTextContent(message).isError(true).build();
+    }
+}

@@ -1,0 +1,66 @@
+package datapunk.lake.mcp.tool;
+
+import datapunk.lake.bus.store.LifePart;
+import datapunk.lake.bus.store.Period;
+import datapunk.lake.bus.store.Question;
+import datapunk.lake.model.kind.KindGroup;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+
+/** Counts the records that the caller may read, and summarises each year of the timeline. */
+public final class StatisticsTool {
+    private static final Paging PAGING = new Paging(25, 100);
+
+    /** The tool. */
+    public static final Tool TOOL = new Tool(
+            "get_statistics",
+            "Show statistics",
+            """
+            Show which kinds of data the key may read, and how many records of each kind the lake holds in all. If \
+            the key may read places, also summarise each year, newest first: distance (metres) and minutes by travel \
+            mode, trips, nights away and countries. To count other records by year, use search. If the result has \
+            next_offset, there are more years.""",
+            Tool.ANY_KIND,
+            new InputSchema()
+                    .integer("year", 1, 9998, "Summarise only this year. Record counts are always for all time.")
+                    .paging(PAGING),
+            StatisticsTool::statistics);
+
+    private StatisticsTool() {}
+
+    private static JsonObject statistics(LakeView view, Arguments arguments) {
+        int only = arguments.integer("year", 0);
+        if (only != 0 && !view.allows(KindGroup.PLACES)) {
+            throw view.forbidden("places, on which the summary of a year is based");
+        }
+        JsonObject summary = view.query(new Question.Summary(view.owner()));
+        var records = new JsonObject();
+        summary.getJsonObject("features").stream()
+                .filter(count -> view.allowsKind(count.getKey()))
+                .forEach(count -> records.put(count.getKey(), count.getValue()));
+        JsonObject result = JsonObject.of("readable_kinds", new JsonArray(view.allowedCodes()), "records", records);
+        if (!view.allows(KindGroup.PLACES)) {
+            return result;
+        }
+        result.put(
+                "location_history",
+                JsonObject.of("points", summary.getValue("fixes"))
+                        .mergeIn(Results.pick(summary, "first", "last", "days", "countries")));
+        List<JsonObject> years = view.list(LifePart.YEARS, Period.ALWAYS).reversed().stream()
+                .filter(year -> only == 0 || year.getInteger("year") == only)
+                .map(year -> Results.pick(
+                        year,
+                        "year",
+                        "days",
+                        "distance_m",
+                        "minutes",
+                        "trips",
+                        "nights_away",
+                        "countries",
+                        "towns",
+                        "places"))
+                .toList();
+        return PAGING.add(result, "years", years, arguments);
+    }
+}
