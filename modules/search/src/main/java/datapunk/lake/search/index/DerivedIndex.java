@@ -65,7 +65,7 @@ final class DerivedIndex {
         var documents = new Documents();
         try (var writer = new IndexWriter(directory, new IndexWriterConfig().setMergePolicy(NoMergePolicy.INSTANCE))) {
             for (Derived record : records) {
-                writer.addDocument(documents.of(record.item()));
+                writer.addDocument(documents.of(record.indexed()));
             }
         }
         return DirectoryReader.open(directory);

@@ -32,7 +32,23 @@ public final class DerivedRecords {
     private DerivedRecords() {}
 
     /** A record in the form of an item. A place, and a note on one, has its ID and position in 1e-7 degrees. */
-    public record Derived(FeedItem item, String placeId, int lon, int lat) {}
+    public record Derived(FeedItem item, String placeId, int lon, int lat) {
+        /** The record as it is indexed. Labels such as "Place 2 in Kyoto" must not all match the word "place". */
+        FeedItem indexed() {
+            Texts texts = item.texts();
+            String title = texts.title().replaceFirst("^Place( \\d+)? (?=in |at )", "");
+            return new FeedItem(
+                    item.key(),
+                    item.version(),
+                    item.kind(),
+                    item.feed(),
+                    item.wallClock(),
+                    Texts.of(title, texts.body()),
+                    item.labels(),
+                    item.cell(),
+                    item.userCell());
+        }
+    }
 
     static List<Derived> read(Feed feed) throws IOException {
         List<Derived> records = new ArrayList<>();

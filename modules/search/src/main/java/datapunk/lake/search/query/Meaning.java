@@ -26,13 +26,24 @@ final class Meaning {
     /** How many matches by words decide the language of a query that has no stop words. */
     private static final int VOTERS = 20;
 
+    private static final float MIN_SIMILARITY = 0.2f;
+    private static final float MIN_SHARE = 0.7f;
+
     private final AccountVectors vectors;
     private final Embedder embedder;
     private final Matcher matcher;
     private final boolean isSwitchedOn;
 
-    /** The nearest documents in order, and which documents could have been among them. */
-    record Nearest(List<Neighbour> neighbours, IntPredicate hasEmbedding) {}
+    /** The nearest documents in order, and which documents are not embedded yet. */
+    record Nearest(List<Neighbour> neighbours, IntPredicate isWaiting) {
+        /** Without those that are far away, or much farther than the nearest. */
+        List<Neighbour> close() {
+            float least = Math.max(
+                    MIN_SIMILARITY,
+                    neighbours.isEmpty() ? 0 : MIN_SHARE * neighbours.getFirst().similarity());
+            return neighbours.stream().filter(one -> one.similarity() >= least).toList();
+        }
+    }
 
     Meaning(AccountVectors vectors, Embedder embedder, Matcher matcher) {
         this.vectors = vectors;
@@ -43,10 +54,10 @@ final class Meaning {
     }
 
     /** Whether the model knows the language of a query, or else of its best matches. In doubt it does. */
-    boolean knows(Language ofQuery, List<Candidate> best) throws IOException {
+    boolean knows(Language ofQuery, List<Integer> best) throws IOException {
         Map<Language, Integer> votes = new EnumMap<>(Language.class);
-        for (Candidate candidate : best.subList(0, Math.min(VOTERS, best.size()))) {
-            votes.merge(matcher.snapshot().columns(candidate.doc()).language(), 1, Integer::sum);
+        for (int doc : best.subList(0, Math.min(VOTERS, best.size()))) {
+            votes.merge(matcher.snapshot().columns(doc).language(), 1, Integer::sum);
         }
         votes.remove(Language.UNKNOWN);
         Language language = ofQuery != Language.UNKNOWN
@@ -65,7 +76,7 @@ final class Meaning {
         }
         Coverage coverage = vectors.coverage(matcher.snapshot().reader());
         if (coverage.isEmpty()) {
-            return Optional.of(new Nearest(List.of(), coverage::has)).filter(_ -> state() == State.ON);
+            return Optional.of(new Nearest(List.of(), coverage::isWaiting)).filter(_ -> state() == State.ON);
         }
         Optional<float[]> vector = isQuery ? embedder.query(text) : embedder.document(text);
         if (vector.isEmpty()) {
@@ -73,7 +84,7 @@ final class Meaning {
         }
         var allowed = new FixedBitSet(matcher.snapshot().reader().maxDoc() + 1);
         matcher.forEach(constraints, (doc, _, _) -> allowed.set(doc));
-        return Optional.of(new Nearest(coverage.nearest(vector.get(), allowed, TEXTS), coverage::has));
+        return Optional.of(new Nearest(coverage.nearest(vector.get(), allowed, TEXTS), coverage::isWaiting));
     }
 
     /** Why words were searched instead. The details may name paths on the server, so only the status has them. */

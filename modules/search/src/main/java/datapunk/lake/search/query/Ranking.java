@@ -4,31 +4,20 @@ import datapunk.lake.bus.search.SearchHit.Match;
 import datapunk.lake.bus.search.SearchRequest.Sort;
 import datapunk.lake.bus.search.SearchResults.Counts;
 import datapunk.lake.search.index.Columns;
-import datapunk.lake.search.vector.Coverage.Neighbour;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.util.FixedBitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The order of all results: first the best matches by words and by meaning, merged by reciprocal rank fusion, then the
- * remaining matches by words.
+ * The order of all results: first those of a {@link Fusion}, then the remaining matches by words.
  */
 final class Ranking {
-    /** How many of each list are fused, and the constant of the fusion (Cormack, Clarke and Büttcher, 2009). */
-    static final int FUSED = 100;
-
-    private static final int K = 60;
-
-    /** At equal ranks, a match by words comes first. */
-    private static final float WORDS_WEIGHT = 1.001f;
-
     /** Lifts fused scores above any BM25 score. */
     private static final float FUSED_SCALE = 1e12f;
 
@@ -40,22 +29,17 @@ final class Ranking {
     private final List<Candidate> fused = new ArrayList<>();
     private final Counts counts;
 
-    /** The lists to fuse, each in order. Both are empty for a search by words alone. */
-    record Best(List<Candidate> byWords, List<Neighbour> byMeaning, IntPredicate hasEmbedding) {
-        static final Best NONE = new Best(List.of(), List.of(), _ -> true);
-    }
-
     /** {@code wordMatch} is the reason given for a match of the query. */
-    Ranking(Matcher matcher, Query words, Match wordMatch, Best best, Sort sort) throws IOException {
+    Ranking(Matcher matcher, Query words, Match wordMatch, Fusion fusion, Sort sort) throws IOException {
         this.matcher = matcher;
         this.words = words;
         this.sort = sort;
         this.wordMatch = wordMatch;
-        Map<Integer, Float> scores = fuse(best);
+        Map<Integer, Float> scores = fusion.scores();
         isFused = new FixedBitSet(matcher.snapshot().reader().maxDoc() + 1);
         scores.keySet().forEach(isFused::set);
         Map<Integer, Match> matches = new HashMap<>();
-        best.byMeaning().forEach(neighbour -> matches.put(neighbour.doc(), Match.MEANING));
+        fusion.byMeaning().forEach(neighbour -> matches.put(neighbour.doc(), Match.MEANING));
         var counter = new Counter(matcher.filter().offset());
         matcher.forEach(words, (doc, columns, _) -> {
             if (isFused.get(doc)) {
@@ -92,19 +76,5 @@ final class Ranking {
                 .sorted(Candidate.BEST_FIRST)
                 .limit(limit)
                 .toList();
-    }
-
-    /** A contact, or a text that is not embedded yet, cannot be in the second list, so its words count twice. */
-    private static Map<Integer, Float> fuse(Best best) {
-        Map<Integer, Float> scores = new HashMap<>();
-        for (int rank = 1; rank <= best.byMeaning().size(); rank++) {
-            scores.put(best.byMeaning().get(rank - 1).doc(), 1f / (K + rank));
-        }
-        for (int rank = 1; rank <= best.byWords().size(); rank++) {
-            int doc = best.byWords().get(rank - 1).doc();
-            scores.merge(
-                    doc, (best.hasEmbedding().test(doc) ? WORDS_WEIGHT : 2 * WORDS_WEIGHT) / (K + rank), Float::sum);
-        }
-        return scores;
     }
 }

@@ -11,7 +11,6 @@ import datapunk.lake.bus.search.SearchStatus.State;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.search.index.Documents;
 import datapunk.lake.search.index.IndexSnapshot;
-import datapunk.lake.search.query.Ranking.Best;
 import datapunk.lake.search.syntax.FilterParser;
 import datapunk.lake.search.syntax.ParsedQuery;
 import datapunk.lake.search.text.Highlighter;
@@ -35,9 +34,6 @@ import org.jspecify.annotations.Nullable;
 
 /** One search, from the request to its page of results. */
 public final class Search {
-    /** Without a requested mode, texts less similar than this are not results, so that nonsense finds nothing. */
-    private static final float MIN_SIMILARITY = 0.25f;
-
     /** How often a page is filled up when the index still has records that were removed. */
     private static final int MAX_ROUNDS = 5;
 
@@ -50,7 +46,7 @@ public final class Search {
     private final Optional<ResultId.Found> original;
 
     /** How the results are found. */
-    private record Plan(Mode mode, Query query, Best best, Optional<String> notice) {}
+    private record Plan(Mode mode, Query query, Fusion fusion, Optional<String> notice) {}
 
     /** Prepares a search that has passed {@link Requests#check}. */
     public Search(SearchRequest request, IndexSnapshot snapshot) throws IOException {
@@ -97,7 +93,7 @@ public final class Search {
         Plan plan = plan(vectors, embedder);
         Sort sort = request.page().sort();
         Match wordMatch = words.hasText() ? Match.WORDS : Match.FILTER;
-        var ranking = new Ranking(matcher, plan.query(), wordMatch, plan.best(), sort);
+        var ranking = new Ranking(matcher, plan.query(), wordMatch, plan.fusion(), sort);
         List<SearchHit> hits = new ArrayList<>();
         Candidate last = fill(hits, ranking);
         // An index that is behind could suggest a word that was just deleted.
@@ -120,16 +116,14 @@ public final class Search {
         String text =
                 original.map(found -> Documents.embeddingText(found.record())).orElse(parsed.meaning());
         if (original.isPresent() && !words.hasText()) {
-            return new Plan(mode, MatchNoDocsQuery.INSTANCE, Best.NONE, Optional.empty());
+            return new Plan(mode, MatchNoDocsQuery.INSTANCE, Fusion.NONE, Optional.empty());
         }
-        var byWords = new Plan(Mode.WORDS, words.matches(), Best.NONE, Optional.empty());
+        var byWords = new Plan(Mode.WORDS, words.matches(), Fusion.NONE, Optional.empty());
         if (mode == Mode.WORDS || text.isBlank()) {
             return byWords;
         }
         var meaning = new Meaning(vectors, embedder, matcher);
-        List<Candidate> best = mode == Mode.HYBRID
-                ? matcher.top(byWords.query(), Sort.RELEVANCE, Ranking.FUSED, null, Match.WORDS)
-                : List.of();
+        List<Integer> best = mode == Mode.HYBRID ? Fusion.bestByWords(matcher, byWords.query()) : List.of();
         boolean isAutomatic = request.mode().isEmpty();
         if (isAutomatic
                 && original.isEmpty()
@@ -143,15 +137,17 @@ public final class Search {
             return new Plan(
                     Mode.WORDS,
                     byWords.query(),
-                    Best.NONE,
+                    Fusion.NONE,
                     Optional.of(meaning.notice()).filter(_ -> isWorthSaying));
         }
-        List<Neighbour> similar = nearest.get().neighbours().stream()
-                .filter(neighbour -> !isAutomatic || neighbour.similarity() >= MIN_SIMILARITY)
-                .limit(mode == Mode.HYBRID ? Ranking.FUSED : Long.MAX_VALUE)
-                .toList();
+        List<Neighbour> similar = (isAutomatic
+                        ? nearest.get().close()
+                        : nearest.get().neighbours())
+                .stream()
+                        .limit(mode == Mode.HYBRID ? Fusion.DEPTH : Long.MAX_VALUE)
+                        .toList();
         Query query = mode == Mode.HYBRID ? byWords.query() : MatchNoDocsQuery.INSTANCE;
-        return new Plan(mode, query, new Best(best, similar, nearest.get().hasEmbedding()), Optional.empty());
+        return new Plan(mode, query, new Fusion(best, similar, nearest.get().isWaiting()), Optional.empty());
     }
 
     /** Adds a page of results. Returns the last candidate that was used, or null if there are no more. */

@@ -39,6 +39,7 @@ final class WordQuery {
     /** Below the score of all but the most common whole words. */
     private static final float PREFIX_SCORE = 0.05f;
 
+    private static final float EXACT_BOOST = 0.5f;
     private static final float TYPO_BOOST = 0.8f;
 
     private final Matcher visible;
@@ -153,7 +154,7 @@ final class WordQuery {
 
     private Query word(Word word, boolean isShortQuery) throws IOException {
         String text = word.text();
-        List<Query> forms = new ArrayList<>(List.of(marked(text)));
+        List<Query> forms = new ArrayList<>(List.of(isShortQuery ? preferExact(text) : marked(text)));
         if (word.hasStar() || (isShortQuery && word.isLast() && text.length() >= MIN_PREFIX_LENGTH)) {
             forms.add(new BoostQuery(new PrefixQuery(new Term(Documents.WORDS, text)), PREFIX_SCORE));
             markedPrefixes.add(text);
@@ -164,6 +165,14 @@ final class WordQuery {
             similar.stream().limit(1).forEach(best -> corrections.add(new Correction(text, best)));
         }
         return forms.size() == 1 ? forms.getFirst() : new DisjunctionMaxQuery(forms, 0);
+    }
+
+    /** Both have one stem, but somebody who types "booking" does not mean a book. */
+    private Query preferExact(String word) {
+        return new BooleanQuery.Builder()
+                .add(marked(word), Occur.MUST)
+                .add(new BoostQuery(new TermQuery(new Term(Documents.WORDS, word)), EXACT_BOOST), Occur.SHOULD)
+                .build();
     }
 
     private boolean anyExists(List<Query> queries) throws IOException {

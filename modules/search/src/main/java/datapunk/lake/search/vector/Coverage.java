@@ -21,7 +21,7 @@ public final class Coverage {
     static final int NO_TEXT = -2;
 
     /** A page that was visited a thousand times must not fill the list. */
-    private static final int DOCS_PER_TEXT = 5;
+    private static final int DOCS_PER_TEXT = 3;
 
     private final IndexReader reader;
     private final int[][] slots;
@@ -57,10 +57,11 @@ public final class Coverage {
         return embedded.isEmpty();
     }
 
-    /** Whether a document's text has an embedding. */
-    public boolean has(int doc) {
+    /** Whether a document has a text that is not embedded yet. */
+    public boolean isWaiting(int doc) {
         LeafReaderContext leaf = reader.leaves().get(ReaderUtil.subIndex(doc, reader.leaves()));
-        return isEmbedded(slots[leaf.ord][doc - leaf.docBase]);
+        int slot = slots[leaf.ord][doc - leaf.docBase];
+        return slot != NO_TEXT && !isEmbedded(slot);
     }
 
     /** Counts the documents. */

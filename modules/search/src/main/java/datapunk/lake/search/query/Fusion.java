@@ -1,0 +1,66 @@
+package datapunk.lake.search.query;
+
+import datapunk.lake.bus.search.SearchHit.Match;
+import datapunk.lake.bus.search.SearchRequest.Sort;
+import datapunk.lake.search.index.Columns;
+import datapunk.lake.search.vector.Coverage.Neighbour;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntPredicate;
+import org.apache.lucene.search.Query;
+
+/**
+ * Merges the best matches by words and by meaning with reciprocal rank fusion (Cormack, Clarke and Büttcher, 2009).
+ *
+ * @param byWords documents, the best first
+ * @param isWaiting whether a document's text is not embedded yet
+ */
+record Fusion(List<Integer> byWords, List<Neighbour> byMeaning, IntPredicate isWaiting) {
+    /** For a search by words alone. */
+    static final Fusion NONE = new Fusion(List.of(), List.of(), _ -> false);
+
+    /** The length of each list. */
+    static final int DEPTH = 100;
+
+    private static final int K = 60;
+    private static final int REPEATS = 3;
+    private static final int EXAMINED = 1_000;
+
+    /** At equal ranks, a match by words comes first. */
+    private static final float WORDS_WEIGHT = 1.001f;
+
+    private record Repeat(float score, int kind, long textHash) {}
+
+    /** The best matches of a query. Of records that say the same, such as all visits to the dentist, only a few. */
+    static List<Integer> bestByWords(Matcher matcher, Query query) throws IOException {
+        List<Integer> best = new ArrayList<>();
+        Map<Repeat, Integer> seen = new HashMap<>();
+        for (Candidate candidate : matcher.top(query, Sort.RELEVANCE, EXAMINED, null, Match.WORDS)) {
+            Columns columns = matcher.snapshot().columns(candidate.doc());
+            if (seen.merge(new Repeat(candidate.score(), columns.kind(), columns.textHash()), 1, Integer::sum)
+                    <= REPEATS) {
+                best.add(candidate.doc());
+            }
+            if (best.size() == DEPTH) {
+                break;
+            }
+        }
+        return best;
+    }
+
+    /** The score of each document. The words of one that is waiting count twice, or old records would lose to new ones. */
+    Map<Integer, Float> scores() {
+        Map<Integer, Float> scores = new HashMap<>();
+        for (int rank = 1; rank <= byMeaning.size(); rank++) {
+            scores.put(byMeaning.get(rank - 1).doc(), 1f / (K + rank));
+        }
+        for (int rank = 1; rank <= byWords.size(); rank++) {
+            int doc = byWords.get(rank - 1);
+            scores.merge(doc, (isWaiting.test(doc) ? 2 : 1) * WORDS_WEIGHT / (K + rank), Float::sum);
+        }
+        return scores;
+    }
+}

@@ -1,0 +1,156 @@
+package datapunk.lake.search;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.BusMessage;
+import datapunk.lake.bus.Call;
+import datapunk.lake.bus.LakeModule;
+import datapunk.lake.bus.ingest.IngestApi;
+import datapunk.lake.bus.search.SearchApi;
+import datapunk.lake.bus.search.SearchHit;
+import datapunk.lake.bus.search.SearchResults;
+import datapunk.lake.bus.search.SearchStatus;
+import datapunk.lake.bus.store.Ledger;
+import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.ingest.IngestModule;
+import datapunk.lake.model.Owner;
+import datapunk.lake.model.correction.Correction;
+import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.monitor.MonitorModule;
+import datapunk.lake.store.StoreConfig;
+import datapunk.lake.store.StoreModule;
+import datapunk.lake.testkit.TestDatabase;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Predicate;
+
+/** The modules of one lake process, from import to search, on a real database. */
+final class SearchLake implements AutoCloseable {
+    final TestDatabase database;
+    final Path data;
+
+    private final Vertx vertx = Vertx.vertx();
+    private final Bus bus = Bus.of(vertx);
+    private final List<LakeModule> modules;
+    private final BlockingQueue<Ledger> finished = new LinkedBlockingQueue<>();
+    private SearchModule search;
+
+    SearchLake(TestDatabase database, Path data, boolean meaning) {
+        this.database = database;
+        this.data = data;
+        modules = List.of(
+                new MonitorModule(vertx, bus),
+                new StoreModule(vertx, bus, new StoreConfig(database.url(), 2, true, StoreConfig.LocalFiles.NONE)),
+                new IngestModule(vertx, bus, data.resolve("tmp"), () -> Long.MAX_VALUE));
+        modules.forEach(module -> module.start().await());
+        bus.subscribe(IngestApi.FINISHED, event -> finished.add(event.ledger()));
+        startSearch(meaning, "");
+    }
+
+    void startSearch(boolean meaning, String model) {
+        search = new SearchModule(vertx, bus, database.url(), new SearchConfig(data, meaning, model));
+        search.start().await();
+    }
+
+    /** Whatever happens until the next start is as if the process had been killed before search learned of it. */
+    void stopSearch() {
+        if (search != null) {
+            search.stop().await();
+            search = null;
+        }
+    }
+
+    <Q extends BusMessage, A extends BusMessage> A ask(Call<Q, A> call, Q request) {
+        return bus.ask(call, request).await();
+    }
+
+    Owner newAccount() {
+        String name = UUID.randomUUID().toString();
+        return ask(
+                        StoreApi.CREATE_ACCOUNT,
+                        new StoreApi.CreateAccount(name, new Sha256().add(name).hex()))
+                .owner();
+    }
+
+    UUID load(Owner owner, Path... files) throws InterruptedException {
+        var inputs = Arrays.stream(files)
+                .map(file -> new IngestApi.InputPath(file, file.getFileName().toString(), false))
+                .toList();
+        UUID id = ask(IngestApi.START, new IngestApi.StartImport(owner, inputs, false, false))
+                .id();
+        Ledger ledger = finished.take();
+        while (!ledger.id().equals(id)) {
+            ledger = finished.take();
+        }
+        assertEquals(Ledger.Status.DONE, ledger.status());
+        return id;
+    }
+
+    void undo(Owner owner, UUID id) {
+        ask(IngestApi.UNDO, new IngestApi.UndoImport(owner, id));
+    }
+
+    void correct(Owner owner, Correction correction) {
+        ask(StoreApi.CORRECT, new StoreApi.Correct(owner, List.of(correction)));
+    }
+
+    SearchResults search(Request request) {
+        return ask(SearchApi.SEARCH, request.build());
+    }
+
+    List<String> titles(Request request) {
+        return titles(search(request));
+    }
+
+    static List<String> titles(SearchResults results) {
+        return results.hits().stream()
+                .map(SearchHit::title)
+                .map(SearchHit.Text::value)
+                .toList();
+    }
+
+    /** Waits until nothing is pending. */
+    SearchStatus settle(Owner owner) {
+        return await(owner, status -> status.pending() == 0);
+    }
+
+    SearchStatus await(Owner owner, Predicate<SearchStatus> condition) {
+        while (true) {
+            SearchStatus status = ask(SearchApi.STATUS, new SearchApi.ReadStatus(owner));
+            if (condition.test(status)) {
+                return status;
+            }
+            vertx.timer(10).await();
+        }
+    }
+
+    Path index(Owner owner) {
+        return data.resolve("search").resolve(Integer.toString(owner.shard()));
+    }
+
+    long embeddings(Owner owner) throws SQLException {
+        return number("select count(*) from embedding where shard_key = " + owner.shard());
+    }
+
+    long number(String query) throws SQLException {
+        try (var connection = database.connect();
+                var rows = connection.createStatement().executeQuery(query)) {
+            rows.next();
+            return rows.getLong(1);
+        }
+    }
+
+    @Override
+    public void close() {
+        stopSearch();
+        modules.reversed().forEach(module -> module.stop().await());
+        vertx.close().await();
+    }
+}

@@ -1,0 +1,122 @@
+package datapunk.lake.search.syntax;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import datapunk.lake.bus.FaultException;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FilterParserTest {
+    private static final FilterParser.Names NAMES = new FilterParser.Names() {
+        @Override
+        public boolean isArea(String name) {
+            return has(name, "tokyo", "japan", "new york", "netherlands", "the hague");
+        }
+
+        @Override
+        public boolean isPlace(String name) {
+            return has(name, "office");
+        }
+
+        @Override
+        public boolean isPerson(String name) {
+            return has(name, "maren", "maren holt", "sleep", "pork", "tokyo", "ann@example.org");
+        }
+
+        private static boolean has(String name, String... known) {
+            return Set.of(known).contains(name.toLowerCase(Locale.ROOT));
+        }
+    };
+
+    private static ParsedQuery parse(String query) {
+        return FilterParser.parse(query, NAMES, LocalDate.of(2024, 3, 13));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ramen in Tokyo 2019            | ramen   | place=Tokyo time=2019-01-01/2019-12-31
+            searches in Japan              | ''      | kind=search place=Japan
+            my photos from new york        | ''      | kind=media place=new york
+            bike in the Netherlands        | bike    | place=Netherlands
+            court in The Hague?            | court   | place=The Hague
+            notes at the office            | ''      | kind=note place=office
+            email from maren holt about x  | about x | kind=message person=maren holt
+            emails about rent              | rent    | kind=message
+            dinner with Maren              | dinner  | person=Maren
+            from ann@example.org           | ''      | person=ann@example.org
+            Termine im März 2020           | ''      | kind=event time=2020-03-01/2020-03-31
+            emails on 12 October 2019      | ''      | kind=message time=2019-10-12/2019-10-12
+            Oct 12th, 2019 x               | x       | time=2019-10-12/2019-10-12
+            am 1.2.2019                    | ''      | time=2019-02-01/2019-02-01
+            rent from 2018 to May 2020     | rent    | time=2018-01-01/2020-05-31
+            rent 2018-2019                 | rent    | time=2018-01-01/2019-12-31
+            since 2019 before 2021-02      | ''      | time=2019-01-01/.. time=../2021-01-31
+            2018 2019                      | 2019    | time=2018-01-01/2018-12-31
+            born in 1952                   | born    | time=1952-01-01/1952-12-31
+            tea yesterday                  | tea     | time=2024-03-12/2024-03-12
+            tea last week                  | tea     | time=2024-03-04/2024-03-10
+            Tee letzten Monat              | Tee     | time=2024-02-01/2024-02-29
+            x KIND:emails in:"New York"    | x       | kind=message place=New York
+            x from:bob after:2019          | x       | person=bob time=2020-01-01/..
+            """)
+    void filtersAreTakenOutOfTheText(String query, String text, String filters) {
+        ParsedQuery parsed = parse(query);
+        assertEquals(text, parsed.text());
+        assertEquals(
+                filters,
+                parsed.filters().stream()
+                        .map(one -> one.type() + "=" + one.value())
+                        .collect(Collectors.joining(" ")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "place to sleep",
+                "ramen with pork",
+                "flight from Tokyo",
+                "made in Peru",
+                "release notes",
+                "email address",
+                "blade runner 2049",
+                "\"ramen in Tokyo 2019\"",
+                "-2019",
+                "31.2.2019",
+                "3/4/2019",
+                "From: Maren",
+                "https://a.example/in:x",
+                "one two three four five six seven eight nine ten eleven twelve in Tokyo"
+            })
+    void ordinaryTextHasNoFilter(String query) {
+        assertEquals(List.of(), parse(query).filters());
+        assertEquals(query, parse(query).text());
+    }
+
+    @Test
+    void aFilterKnowsItsWords() {
+        String query = "😀  ramen in   New York  today";
+        assertEquals(
+                List.of("in   New York", "today"),
+                parse(query).filters().stream()
+                        .map(one ->
+                                query.substring(one.span().start(), one.span().end()))
+                        .toList());
+    }
+
+    @Test
+    void anOperatorWithAnInvalidDateIsRefused() {
+        assertEquals(
+                "Invalid date \"soon\" after before:. Use YYYY, YYYY-MM or YYYY-MM-DD.",
+                assertThrows(FaultException.class, () -> parse("before:soon"))
+                        .fault()
+                        .detail());
+    }
+}
