@@ -18,5 +18,6 @@ case " $* " in
     ;;
 esac
 exec "$JAVA_HOME/bin/java" -XX:+UseSerialGC -Xmx768m --enable-native-access=ALL-UNNAMED \
+  -Dlake.collection="$(dirname "$home")/shared/cases/relevance" \
   -Dlake.jar="$jar" -Dlake.flags="$(flags)" -Dlake.traces="$traces" -Dlake.webroot="$home/webroot" \
-  -cp "$home/modules/bench/target/bench.jar" datapunk.lake.bench.Main "$@"
+  -cp "$home/modules/bench/target/bench.jar:$jar" datapunk.lake.bench.Main "$@"

@@ -48,6 +48,12 @@
       <artifactId>lake-testkit</artifactId>
     </dependency>
     <dependency>
+      <!-- With Lucene and the embedding model. bench.sh takes them from the lake's jar. -->
+      <groupId>datapunk.lake</groupId>
+      <artifactId>lake-search</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -99,6 +105,10 @@
         <configuration>
           <!-- OutageIT waits a minute for its database. -->
           <forkCount>2</forkCount>
+          <environmentVariables>
+            <!-- Embedding in the background would only slow the lakes of these tests down. -->
+            <LAKE_SEARCH_MEANING>false</LAKE_SEARCH_MEANING>
+          </environmentVariables>
         </configuration>
       </plugin>
       <plugin>

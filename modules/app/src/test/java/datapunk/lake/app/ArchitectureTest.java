@@ -93,6 +93,8 @@ class ArchitectureTest {
                             "servers",
                             "cache",
                             "simulator",
+                            "search",
+                            "embedding",
                             "testkit")));
 
     /** The modules that answer calls, from the highest to the lowest layer. Calls only go down. */

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 
 /** CPU time and memory of processes, read from {@code /proc} (Linux, proc(5)). */
-final class Cpu {
+public final class Cpu {
     private static final double TICKS_PER_SECOND = 100;
     /** Time until the CPU of an ended backend is added to that of its parent. */
     private static final long SETTLE_NANOS = 500_000_000;
@@ -21,13 +21,13 @@ final class Cpu {
     private Cpu() {}
 
     /** CPU seconds of one process. */
-    static double ofProcess(long pid) {
+    public static double ofProcess(long pid) {
         String[] f = stat(Path.of("/proc/" + pid));
         return f.length == 0 ? 0 : ticks(f, 2) / TICKS_PER_SECOND;
     }
 
     /** CPU seconds of a server process and all its children, running or ended. */
-    static double ofServer(long pid) {
+    public static double ofServer(long pid) {
         String[] own = stat(Path.of("/proc/" + pid));
         double sum = own.length == 0 ? 0 : ticks(own, 4);
         try (DirectoryStream<Path> processes = Files.newDirectoryStream(Path.of("/proc"), "[0-9]*")) {
@@ -62,7 +62,7 @@ final class Cpu {
     }
 
     /** Largest resident set of a process so far, MiB. */
-    static double peakMegabytes(long pid) {
+    public static double peakMegabytes(long pid) {
         try {
             for (String line : Files.readAllLines(Path.of("/proc/" + pid + "/status"))) {
                 if (line.startsWith("VmHWM:")) {

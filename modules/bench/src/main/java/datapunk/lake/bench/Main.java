@@ -25,6 +25,7 @@ import picocli.CommandLine.Command;
             TimelineBench.class,
             ModesBench.class,
             CacheBench.class,
+            SearchBench.class,
             WebBench.class
         })
 public final class Main {

@@ -1,0 +1,174 @@
+package datapunk.lake.bench;
+
+import datapunk.lake.bench.process.LakeProcess;
+import datapunk.lake.bench.search.RecallPart;
+import datapunk.lake.bench.search.RelevancePart;
+import datapunk.lake.bench.search.ScalePart;
+import datapunk.lake.bench.search.SearchRun;
+import datapunk.lake.bench.search.Stemming;
+import datapunk.lake.bench.search.TestCollection;
+import datapunk.lake.embedding.EmbeddingModel;
+import datapunk.lake.embedding.EmbeddingModels;
+import datapunk.lake.embedding.ModelException;
+import datapunk.lake.servers.PrivatePostgres;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Measures search through the API of the real jar. Each part has its own database and data folder. */
+@Command(
+        name = "search",
+        description = "Measure ranking, recall, latency, indexing and memory against Lucene and PostgreSQL.",
+        mixinStandardHelpOptions = true)
+final class SearchBench extends ServerBench {
+    /** A part that can run alone. */
+    enum Part {
+        RELEVANCE,
+        RECALL,
+        SCALE
+    }
+
+    @Option(
+            names = "--parts",
+            split = ",",
+            paramLabel = "PART",
+            description = "Any of ${COMPLETION-CANDIDATES} (all; only SCALE if there is no collection).")
+    private List<Part> parts = List.of();
+
+    @Option(
+            names = "--collection",
+            paramLabel = "FOLDER",
+            description = "Folder with *.mbox, queries.tsv and qrels.txt (../shared/cases/relevance).")
+    private @Nullable Path collectionFolder;
+
+    @Option(
+            names = "--stemming",
+            paramLabel = "LANGUAGE",
+            description = "Lucene analyser for the collection's baseline: ${COMPLETION-CANDIDATES} (ENGLISH).")
+    private Stemming stemming = Stemming.ENGLISH;
+
+    @Option(names = "--model", paramLabel = "FOLDER", description = "A model to use instead of the bundled one.")
+    private @Nullable Path modelFolder;
+
+    @Option(names = "--texts", paramLabel = "N", description = "Texts and synthetic vectors for SCALE (1000000).")
+    private @Nullable Integer texts;
+
+    @Option(names = "--embeddings", paramLabel = "N", description = "Real embeddings for RECALL (20000).")
+    private @Nullable Integer embeddings;
+
+    @Option(names = "--queries", paramLabel = "N", description = "Queries per mode for RECALL and SCALE (200).")
+    private @Nullable Integer queries;
+
+    @Option(names = "--quick", description = "Default to 20000 texts, 2000 embeddings and 40 queries.")
+    private boolean quick;
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    @Override
+    void measure(Path folder, PrivatePostgres postgres) throws IOException, InterruptedException {
+        int textCount = size("--texts", texts, quick ? 20_000 : 1_000_000, 100);
+        int embeddingCount = size("--embeddings", embeddings, quick ? 2_000 : 20_000, 100);
+        int queryCount = size("--queries", queries, quick ? 40 : 200, 1);
+        Optional<TestCollection> collection = collection();
+        for (Part part : Part.values()) {
+            if (parts.isEmpty() ? part != Part.SCALE && collection.isEmpty() : !parts.contains(part)) {
+                continue;
+            }
+            String name = part.name().toLowerCase(Locale.ROOT);
+            Path partFolder = Files.createDirectory(folder.resolve(name));
+            ReferenceTable.ofPoints(postgres).run("create database " + name);
+            try (EmbeddingModel model = model(partFolder.resolve("data"))) {
+                SearchRun run = new SearchRun(name, partFolder, postgres, model, new Host());
+                switch (part) {
+                    case RELEVANCE -> RelevancePart.measure(run, collection.orElseThrow(), stemming);
+                    case RECALL -> RecallPart.measure(run, collection.orElseThrow(), embeddingCount, queryCount);
+                    case SCALE -> new ScalePart(run, textCount, queryCount).measure();
+                }
+            } catch (SQLException e) {
+                throw new IOException(e);
+            }
+        }
+    }
+
+    private int size(String option, @Nullable Integer given, int otherwise, int min) {
+        if (given != null && (given < min || given > 5_000_000)) {
+            throw invalid("Invalid " + option + " \"" + given + "\". Use " + min + " to 5000000.");
+        }
+        return given == null ? otherwise : given;
+    }
+
+    private Optional<TestCollection> collection() {
+        if (!parts.isEmpty() && parts.stream().allMatch(Part.SCALE::equals)) {
+            return Optional.empty();
+        }
+        Path folder = collectionFolder;
+        if (folder == null) {
+            folder = Path.of(System.getProperty("lake.collection", "../shared/cases/relevance"));
+            if (!Files.isDirectory(folder) && parts.isEmpty()) {
+                say("Skipping RELEVANCE and RECALL: " + folder + " does not exist. Use --collection FOLDER.");
+                return Optional.empty();
+            }
+        }
+        try {
+            return Optional.of(TestCollection.read(folder));
+        } catch (IOException e) {
+            throw invalid("Invalid --collection \"" + folder + "\": " + e.getMessage() + ".");
+        }
+    }
+
+    /** Links the chosen model into a data folder, and opens it for the baselines. */
+    private EmbeddingModel model(Path data) throws IOException {
+        String name = "";
+        if (modelFolder != null) {
+            if (!Files.isDirectory(modelFolder)) {
+                throw invalid("Invalid --model \"" + modelFolder + "\": no such folder.");
+            }
+            Path real = modelFolder.toRealPath();
+            name = String.valueOf(real.getFileName());
+            Files.createSymbolicLink(
+                    Files.createDirectories(data.resolve("models")).resolve(name), real);
+        }
+        settings.put("LAKE_SEARCH_MODEL", name);
+        try {
+            return EmbeddingModels.open(data, name);
+        } catch (ModelException e) {
+            throw invalid(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private RuntimeException invalid(String message) {
+        return spec == null
+                ? new IllegalArgumentException(message)
+                : new ParameterException(spec.commandLine(), message);
+    }
+
+    private final class Host implements SearchRun.Host {
+        @Override
+        public LakeProcess start(Path folder, String database, boolean meaning)
+                throws IOException, InterruptedException {
+            settings.put("LAKE_SEARCH_MEANING", Boolean.toString(meaning));
+            return startWithWholeHeap(folder, database);
+        }
+
+        @Override
+        public void report(String field, Object value) {
+            if (value instanceof Double number) {
+                put(field, number);
+            } else {
+                result.put(field, value);
+                say(String.format(Locale.ROOT, "%-28s %10s", field, value));
+            }
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package datapunk.lake.bench.search;
+
+import datapunk.lake.bench.process.LakeProcess;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The search API of a lake, which is stopped on closing. */
+record SearchClient(LakeProcess lake) implements AutoCloseable {
+    private static final int POLL_MILLIS = 250;
+    private static final Duration STALLED_AFTER = Duration.ofMinutes(5);
+
+    /** Imports files, and fails unless exactly this many records are stored. */
+    void importFiles(List<Path> files, long records) throws IOException, InterruptedException {
+        JsonObject ledger = lake.awaitEnd(lake.importFiles(files));
+        if (!"done".equals(ledger.getString("status")) || ledger.getLong("stored") != records) {
+            throw new IOException("The import did not store " + records + " records: " + ledger.encode());
+        }
+    }
+
+    /** Waits until at least this many records are searchable by words. */
+    void awaitWords(long records) throws IOException, InterruptedException {
+        await(status -> status.getJsonObject("words").getLong("pending") == 0
+                && status.getJsonObject("words").getLong("indexed") >= records);
+    }
+
+    /** Waits until everything is searchable in all modes, and returns the number of embedded records. */
+    long awaitMeaning() throws IOException, InterruptedException {
+        JsonObject meaning = await(status -> status.getLong("pending") == 0).getJsonObject("meaning");
+        if (!"on".equals(meaning.getString("state"))) {
+            throw new IOException("Search by meaning is not on: " + meaning.encode());
+        }
+        return meaning.getLong("embedded");
+    }
+
+    JsonObject status() throws IOException, InterruptedException {
+        return lake.json("/api/search/status", lake.key());
+    }
+
+    private JsonObject await(Predicate<JsonObject> done) throws IOException, InterruptedException {
+        JsonObject status = status();
+        long changedNanos = System.nanoTime();
+        while (!done.test(status)) {
+            lake.pause(POLL_MILLIS);
+            JsonObject next = status();
+            if (!next.equals(status)) {
+                changedNanos = System.nanoTime();
+            } else if (System.nanoTime() - changedNanos > STALLED_AFTER.toNanos()) {
+                throw new IOException("Indexing has stalled: " + status.encode());
+            }
+            status = next;
+        }
+        return status;
+    }
+
+    /** The times of the best ten results. Every text of a benchmark has a different time, which identifies it. */
+    List<Instant> top10(String query, String parameters) throws IOException, InterruptedException {
+        JsonArray results =
+                lake.json(path(query, "limit=10&" + parameters), lake.key()).getJsonArray("results");
+        List<Instant> times = new ArrayList<>();
+        for (int i = 0; i < results.size(); i++) {
+            times.add(Instant.parse(results.getJsonObject(i).getString("time")));
+        }
+        return times;
+    }
+
+    /** Requests a first page of the default size, with snippets and counts, and returns the number of results. */
+    int firstPage(String query, String mode) throws IOException, InterruptedException {
+        return lake.json(path(query, "mode=" + mode), lake.key())
+                .getJsonArray("results")
+                .size();
+    }
+
+    private static String path(String query, String parameters) {
+        return "/api/search?q=" + URLEncoder.encode(query, StandardCharsets.UTF_8) + "&" + parameters;
+    }
+
+    @Override
+    public void close() throws IOException {
+        try {
+            lake.close();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("Interrupted while the lake was stopping", e);
+        }
+    }
+}
