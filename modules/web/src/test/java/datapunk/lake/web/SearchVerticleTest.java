@@ -160,6 +160,22 @@ class SearchVerticleTest {
     }
 
     @Test
+    void aBodyThatIsLabelledAsAFormIsStillJson() {
+        String text = "100% 東&".repeat(500);
+        Map<String, String> headers =
+                Map.of("Authorization", "Bearer " + WebRig.TOKEN, "Content-Type", "application/x-www-form-urlencoded");
+        assertEquals(
+                200,
+                rig.send(
+                                HttpMethod.POST,
+                                "/api/search",
+                                headers,
+                                JsonObject.of("q", text).toBuffer())
+                        .status());
+        assertEquals(text, REQUESTS.getLast().text());
+    }
+
+    @Test
     void overlongUrlsGetAProblemDocument() {
         for (String url : List.of("/api/days?polygon=" + "1".repeat(33_000), "/api/search?q=" + "a".repeat(66_000))) {
             Reply reply = rig.get(url);

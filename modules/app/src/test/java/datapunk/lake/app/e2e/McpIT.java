@@ -177,7 +177,7 @@ class McpIT {
                 List.of("Ramen with Xanthippe"),
                 column(call(other, "get_day", "{'date':'2019-04-22'}"), "items", "title"));
         assertEquals(1, call(other, "search", "{'query':'ramen'}").getInteger("total"));
-        assertEquals(0, call(other, "list_trips", "{}").getInteger("total"));
+        assertEquals(0, call(other, "list_trips", "{}").getInteger("total_trips"));
         String place =
                 column(call(all, "list_places", "{}"), "places", "place_id").getFirst();
         assertEquals(
@@ -189,15 +189,15 @@ class McpIT {
         JsonObject home = call(all, "list_places", "{'query':'leipzig, Germany'}");
         assertEquals(List.of("2"), column(home, "places", "visits"));
         String id = column(home, "places", "place_id").getFirst();
-        assertEquals(2, call(all, "get_visits", "{'place_id':'" + id + "'}").getInteger("total"));
+        assertEquals(2, call(all, "get_visits", "{'place_id':'" + id + "'}").getInteger("total_visits"));
         JsonObject visits = call(all, "get_visits", "{'place_id':'" + id + "','from':'2019-04-22'}");
-        assertEquals(1, visits.getInteger("total"));
+        assertEquals(1, visits.getInteger("total_visits"));
         assertTrue(column(visits, "visits", "start").getFirst().matches("2019-04-24T.*\\+02:00"), visits::encode);
 
         JsonObject trips = call(all, "list_trips", "{'query':'japan','to':'2019-04-20'}");
         assertEquals(List.of("2019-04-20"), column(trips, "trips", "first_day"));
-        assertEquals(0, call(all, "list_trips", "{'to':'2019-04-19'}").getInteger("total"));
-        assertEquals(0, call(all, "list_trips", "{'query':'France'}").getInteger("total"));
+        assertEquals(0, call(all, "list_trips", "{'to':'2019-04-19'}").getInteger("total_trips"));
+        assertEquals(0, call(all, "list_trips", "{'query':'France'}").getInteger("total_trips"));
 
         JsonObject year = call(all, "get_statistics", "{'year':2019}")
                 .getJsonArray("years")

@@ -86,8 +86,8 @@ public final class PlaceTools {
 
     private static JsonObject visits(LakeView view, Arguments arguments) {
         String id = arguments.required("place_id");
-        if (!id.matches("[0-9a-z]{1,16}")) {
-            throw Arguments.invalid("Invalid place_id \"" + Results.clip(id) + "\". Find the ID with list_places.");
+        if (view.list(LifePart.PLACES, Period.ALWAYS).stream().noneMatch(place -> id.equals(place.getString("id")))) {
+            throw Arguments.invalid("Unknown place_id \"" + Results.clip(id) + "\". Find the ID with list_places.");
         }
         JsonObject found = view.query(new Question.PlaceVisits(view.owner(), id));
         ZoneId zone = ZoneId.of(found.getString("zone"));

@@ -11,7 +11,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import io.vertx.ext.web.handler.BodyHandler;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -22,7 +21,6 @@ import java.util.stream.Stream;
 
 /** Creates, lists and revokes read-only API keys. */
 public final class KeyRoutes {
-    private static final int BODY_LIMIT = 1 << 20;
     private static final int KEY_BYTES = 32;
     private static final Pattern NAME = Pattern.compile("[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}]{1,100}");
     private static final String KINDS =
@@ -38,9 +36,7 @@ public final class KeyRoutes {
     /** Adds the routes. */
     public void add(Router router) {
         router.get("/api/keys").handler(this::list);
-        router.post("/api/keys")
-                .handler(BodyHandler.create(false).setBodyLimit(BODY_LIMIT))
-                .handler(this::create);
+        router.post("/api/keys").handler(JsonBody.receiver()).handler(this::create);
         router.delete("/api/keys/:id").handler(this::revoke);
     }
 

@@ -3,12 +3,12 @@ package datapunk.lake.web.search;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.mcp.McpEndpoint;
 import datapunk.lake.web.auth.Caller;
+import datapunk.lake.web.problem.JsonBody;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import io.vertx.ext.web.handler.BodyHandler;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -17,7 +17,6 @@ public final class McpRoute {
     /** The path of the endpoint. */
     public static final String PATH = "/mcp";
 
-    private static final int BODY_LIMIT = 1 << 20;
     private static final Fault ONLY_POST = Fault.user(
             "method-unknown", "This MCP server accepts only POST. Configure the client for Streamable HTTP, not SSE.");
 
@@ -30,9 +29,7 @@ public final class McpRoute {
 
     /** Adds the route. */
     public void add(Router router) {
-        router.post(PATH)
-                .handler(BodyHandler.create(false).setBodyLimit(BODY_LIMIT))
-                .handler(this::handle);
+        router.post(PATH).handler(JsonBody.receiver()).handler(this::handle);
         router.route(PATH).handler(ctx -> {
             ctx.response().putHeader(HttpHeaders.ALLOW, "POST");
             ctx.fail(ONLY_POST.exception());

@@ -12,13 +12,10 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import io.vertx.ext.web.handler.BodyHandler;
 import java.util.List;
 
 /** The routes under {@code /api/search}. Responses are never cached, because the index advances on its own. */
 public final class SearchRoutes {
-    private static final int BODY_LIMIT = 1 << 20;
-
     private final Bus bus;
 
     /** Routes that call the search module over this bus. */
@@ -28,12 +25,11 @@ public final class SearchRoutes {
 
     /** Adds the routes. */
     public void add(Router router) {
-        BodyHandler body = BodyHandler.create(false).setBodyLimit(BODY_LIMIT);
         router.get("/api/search").handler(this::search);
-        router.post("/api/search").handler(body).handler(this::search);
+        router.post("/api/search").handler(JsonBody.receiver()).handler(this::search);
         router.get("/api/search/record").handler(this::record);
         router.get("/api/search/status").handler(this::status);
-        router.put("/api/search/settings").handler(body).handler(this::configure);
+        router.put("/api/search/settings").handler(JsonBody.receiver()).handler(this::configure);
     }
 
     private void search(RoutingContext ctx) {
