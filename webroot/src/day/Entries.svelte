@@ -11,6 +11,7 @@
   import Music from '@lucide/svelte/icons/music'
   import NotebookText from '@lucide/svelte/icons/notebook-text'
   import ShoppingBag from '@lucide/svelte/icons/shopping-bag'
+  import { untrack } from 'svelte'
   import type { Entry } from '../api/types'
   import { type Family, familyOf, nameOf, type Row, rowsOf } from '../logic/entries'
   import { entryClock, entryDay, entryZoneLabel } from '../logic/entry-time'
@@ -42,6 +43,16 @@
 
   const rows = $derived(rowsOf(entries))
 
+  // An entry that a link has opened may be in a folded row.
+  $effect.pre(() => {
+    const id = open?.id
+    untrack(() => {
+      const row = rows.find((r) => r.entries.some((e) => e.id === id))
+      if (row && !unfolded.includes(row.family)) unfolded = [...unfolded, row.family]
+      if (row && row.entries.findIndex((e) => e.id === id) >= MOST) whole = [...whole, row.family]
+    })
+  })
+
   function tell(e: Entry): string {
     const family = familyOf(e)
     const title = e.title || e.text || w.entries.untitled[family]
@@ -63,7 +74,7 @@
 {#snippet one(e: Entry, isInner: boolean)}
   {@const Icon = ICONS[familyOf(e)]}
   <li class:inner={isInner} class:open={open?.id === e.id}>
-    <button onclick={(event) => onopen(e, event.currentTarget)} aria-haspopup="dialog" data-testid="entry">
+    <button onclick={(event) => onopen(e, event.currentTarget)} aria-haspopup="dialog" data-testid="entry" data-entry={e.id}>
       <time>{e.wholeDay ? '' : entryClock(e, zone)}</time><Icon size={18} strokeWidth={1.75} aria-hidden="true" /><span>{tell(e)}{timeNote(e)}</span>
     </button>
   </li>

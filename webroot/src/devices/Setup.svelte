@@ -1,9 +1,8 @@
 <script lang="ts">
-  import Copy from '@lucide/svelte/icons/copy'
   import type { Issued } from '../api/devices'
   import { appName, qrPath } from '../logic/live'
   import Choice from '../parts/Choice.svelte'
-  import { toasts } from '../state/toasts.svelte'
+  import CopyValue from '../parts/CopyValue.svelte'
   import { w } from '../words'
 
   /** What tells an app where to send: a code, a link for the phone itself, or values to type. */
@@ -17,13 +16,6 @@
   const { ways } = $derived(issued.setup)
   const { app } = $derived(issued.device)
   const code = $derived(ways[chosen]?.code)
-
-  /** Without HTTPS a page has no clipboard, but it may still copy what is selected. */
-  async function copy(button: HTMLElement, text: string) {
-    getSelection()?.selectAllChildren(button.previousElementSibling ?? button)
-    const isCopied = (await navigator.clipboard?.writeText(text).then(() => true, () => false)) || document.execCommand('copy')
-    if (isCopied) toasts.info(s.copied)
-  }
 </script>
 
 {#if ways.length > 1}<div><Choice label={s.via} options={ways.map((way, i) => [i, way.via.toUpperCase()] as const)} value={chosen} onchoose={(i) => (chosen = i)} /></div>{/if}
@@ -36,9 +28,7 @@
   <p class="dim">{s.where[app] ?? s.inSettings}</p>
   <dl>
     {#each Object.entries(ways[chosen]?.values ?? {}) as [name, value] (name)}
-      {@const label = s.values[name] ?? name}
-      <dt class="small dim">{label}</dt>
-      <dd><code>{name === 'auth' ? s.on : value}</code><button class="button plain icon" aria-label={s.copy(label)} title={s.copy(label)} onclick={(e) => copy(e.currentTarget, value)}><Copy size={18} strokeWidth={1.75} /></button></dd>
+      <CopyValue label={s.values[name] ?? name} {value} shown={name === 'auth' ? s.on : value} />
     {/each}
   </dl>
 {/if}
@@ -53,22 +43,6 @@
     border-radius: var(--r);
     background: #fff;
     fill: #000;
-  }
-
-  dd {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    margin-bottom: var(--s4);
-    border-radius: var(--r);
-    background: var(--ground);
-  }
-
-  code {
-    padding: var(--s8) 0 var(--s8) var(--s12);
-    font-size: 0.8125rem;
-    overflow-wrap: anywhere;
-    user-select: all;
   }
 
   @media (min-width: 701px) and (pointer: fine) {

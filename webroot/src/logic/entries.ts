@@ -19,6 +19,9 @@ export interface Row {
 /** So many of a family stand by themselves; more are folded. Photos are never told one by one. */
 const FEW = 2
 
+/** Whether records of a kind are shown on their day. */
+export const isEntryKind = (kind: string): boolean => kind in FAMILIES
+
 export const familyOf = (entry: Entry): Family => FAMILIES[entry.kind] ?? 'web'
 
 /** How many there are of each family, the most telling first. @param kinds numbers of observations by kind */

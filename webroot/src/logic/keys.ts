@@ -22,6 +22,7 @@ export function shortcuts(): { where: string; keys: Shortcut[] }[] {
       where: k.ribbon,
       keys: [on('← →', k.day), on('↑ ↓', k.year), on('Home End', k.ends), on('Enter', k.open), on('Shift →', k.period), on('Esc', k.endPeriod)],
     },
+    { where: w.pages.search, keys: [on('↑ ↓', w.search.selectKey), on('Enter', w.search.openKey)] },
     { where: k.onDay, keys: [on('← →', k.otherDay)] },
     { where: k.onMap, keys: [on('← → ↑ ↓', k.pan), on('+ −', k.zoom), on('Enter', k.here)] },
   ]

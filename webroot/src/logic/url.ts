@@ -16,6 +16,23 @@ export interface View {
 const PAGES = ['life', 'map', 'day', 'places', 'place', 'trips', 'trip', 'years', 'memories', 'search', 'add', 'devices', 'settings', 'health', 'cache', 'sessions', 'about', 'parts'] as const
 export type Page = (typeof PAGES)[number]
 
+/** The filters and settings of the search page. As in a range, the day `to` is not included. */
+export interface SearchOptions {
+  kind?: string | undefined
+  from?: string | undefined
+  to?: string | undefined
+  person?: string | undefined
+  place?: string | undefined
+  /** The ID of a result, to list similar ones. */
+  like?: string | undefined
+  mode?: 'words' | 'meaning' | undefined
+  sort?: 'newest' | 'oldest' | undefined
+  /** Set if no filters are to be recognised in the text. */
+  parse?: 'false' | undefined
+  /** The ID of the result whose details are open. */
+  record?: string | undefined
+}
+
 /** Everything that a URL says about the page. */
 export interface Route {
   page: Page
@@ -25,6 +42,9 @@ export interface Route {
   range?: Range
   /** What is searched for. */
   find?: string
+  search?: SearchOptions
+  /** The ID of the entry to open on a day. */
+  entry?: string
   /** Path of an answer; the cache page explains why it is in memory or not. */
   why?: string
 }
@@ -38,6 +58,19 @@ function parseView(text: string | undefined): View | undefined {
   if (![lon, lat, zoom].every(Number.isFinite)) return undefined
   if (Math.abs(lat) > 90 || Math.abs(lon) > 540 || zoom < 0 || zoom > 22) return undefined
   return { lon, lat, zoom }
+}
+
+const oneOf = (...values: string[]) => (value: string) => values.includes(value)
+
+/** The search options in the order of the URL, each with the test of its value. */
+const SEARCH_OPTIONS: Record<keyof SearchOptions, (value: string) => boolean> = {
+  kind: Boolean, from: isDate, to: isDate, person: Boolean, place: Boolean, like: Boolean,
+  mode: oneOf('words', 'meaning'), sort: oneOf('newest', 'oldest'), parse: oneOf('false'), record: Boolean,
+}
+
+function parseSearch(q: URLSearchParams): SearchOptions | undefined {
+  const given = Object.entries(SEARCH_OPTIONS).flatMap(([name, isValid]) => (isValid(q.get(name) ?? '') ? [[name, q.get(name)]] : []))
+  return given.length ? (Object.fromEntries(given) as SearchOptions) : undefined
 }
 
 const OLD_NAMES: Record<string, Page> = { import: 'add' }
@@ -55,9 +88,13 @@ export function parseRoute(hash: string): Route {
   if (page === 'day' && !isDate(route.id)) return { page: 'life' }
   const view = parseView(at)
   if (view) route.view = view
-  if (isDate(from) && isDate(to) && from < to) route.range = { from, to }
+  if (page !== 'search' && isDate(from) && isDate(to) && from < to) route.range = { from, to }
   const find = q.get('find')
   if (page === 'search' && find) route.find = find
+  const options = page === 'search' && parseSearch(q)
+  if (options) route.search = options
+  const entry = q.get('entry')
+  if (page === 'day' && entry) route.entry = entry
   const why = q.get('why')
   if (page === 'cache' && why) route.why = why
   return route
@@ -76,6 +113,11 @@ export function formatRoute(r: Route): string {
   const q: string[] = []
   if (r.range) q.push(`from=${r.range.from}`, `to=${r.range.to}`)
   if (r.find) q.push(`find=${encodeURIComponent(r.find)}`)
+  for (const name of Object.keys(SEARCH_OPTIONS) as (keyof SearchOptions)[]) {
+    const value = r.search?.[name]
+    if (value) q.push(`${name}=${encodeURIComponent(value)}`)
+  }
+  if (r.entry) q.push(`entry=${encodeURIComponent(r.entry)}`)
   if (r.why) q.push(`why=${encodeURIComponent(r.why)}`)
   return q.length ? `${path}?${q.join('&')}` : path
 }

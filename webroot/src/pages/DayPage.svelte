@@ -1,7 +1,8 @@
 <script lang="ts">
   import CalendarIcon from '@lucide/svelte/icons/calendar'
-  import { untrack } from 'svelte'
+  import { tick, untrack } from 'svelte'
   import { outliers } from '../api/edits'
+  import { ApiError } from '../api/http'
   import * as api from '../api/lake'
   import { type Device, devices as recorders } from '../api/settings'
   import type { DiaryDay, Entry, UnassignedDay } from '../api/types'
@@ -19,6 +20,7 @@
   import EditPanel from '../edit/EditPanel.svelte'
   import Notes from '../edit/Notes.svelte'
   import { areMixed, tellersOf } from '../logic/devices'
+  import { entriesOf } from '../logic/entries'
   import { type DayNumber, dayOf, fullDay, hereOn, isoOf, longDay, weekdayName } from '../logic/format'
   import { including, type LonLat, viewOf } from '../logic/geo'
   import { startOfYear, yearOf } from '../logic/life'
@@ -39,6 +41,7 @@
   import { lake } from '../state/lake.svelte'
   import { look } from '../state/look.svelte'
   import { href, router } from '../state/router.svelte'
+  import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'
 
   const life = $derived(lake.life)
@@ -167,11 +170,28 @@
     acting = undefined
     entry = entry?.entry.id === e.id ? undefined : { entry: e, zone }
     opener = row
+    router.update({ entry: undefined })
   }
+  /** Opens the entry that the URL names and scrolls to its row. The day's list may lack it, for example in another time zone. */
+  async function reveal(id: string, zone: string) {
+    const found = entries.find((e) => e.id === id) ?? (await api.entry(id, zone))
+    if (id !== linked) return
+    entry = { entry: found, zone: parts[entriesOf(parts, [found]).findIndex((during) => during.length)]?.zone ?? zone }
+    await tick()
+    const row = document.querySelector<HTMLElement>(`[data-entry="${CSS.escape(found.id)}"]`)
+    row?.scrollIntoView({ block: 'center' })
+    opener = row ?? undefined
+  }
+  const linked = $derived(told?.day === day && shown?.day === day ? router.route.entry : undefined)
+  $effect(() => {
+    const id = linked
+    if (id) untrack(() => reveal(id, span?.zone ?? 'UTC')).catch((e: unknown) => (e instanceof ApiError && e.status === 404 ? toasts.error(w.search.entryGone) : lake.report(e)))
+  })
   /** Whoever came with the keyboard goes on where they were. */
   function close() {
     acting = entry = undefined
     opener?.focus({ preventScroll: true })
+    router.update({ entry: undefined })
   }
   $effect(() => {
     void [day, editor.panel]

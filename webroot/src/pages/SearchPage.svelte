@@ -1,160 +1,148 @@
 <script lang="ts">
   import Search from '@lucide/svelte/icons/search'
-  import { count, monthYear } from '../logic/format'
-  import { yearOf } from '../logic/life'
-  import { yearColumn } from '../logic/ribbon'
-  import { type Find, type Finds, search } from '../logic/search'
-  import { formatRoute, type Page } from '../logic/url'
+  import { untrack } from 'svelte'
+  import { searchRecord } from '../api/search'
+  import { nameOf } from '../logic/entries'
+  import { hereOn, monthYear, today } from '../logic/format'
+  import { NO_LOCAL_RESULTS, searchLocally } from '../logic/search-local'
+  import { chipsOf, periodOf, requestOf } from '../logic/search-query'
+  import { withOptions, withText } from '../logic/search-route'
+  import { groupRows, kindLabel, mergeRows } from '../logic/search-rows'
+  import { marksByYear } from '../logic/search-when'
+  import { formatRoute, parseRoute, type SearchOptions } from '../logic/url'
   import Rich from '../parts/Rich.svelte'
+  import FilterBar from '../search/FilterBar.svelte'
+  import Help from '../search/Help.svelte'
+  import Notices from '../search/Notices.svelte'
+  import RecordDialog from '../search/RecordDialog.svelte'
+  import Results from '../search/Results.svelte'
+  import WhenColumn from '../search/WhenColumn.svelte'
   import { lake } from '../state/lake.svelte'
   import { places } from '../state/places.svelte'
   import { router } from '../state/router.svelte'
+  import { IndexStatus } from '../state/search-status.svelte'
+  import { serverSearch } from '../state/search.svelte'
   import { w } from '../words'
 
-  const FEW = 4
-  const PAGES: Page[] = ['life', 'map', 'places', 'trips', 'years', 'add', 'devices', 'settings', 'health', 'about']
+  const s = w.search
+  const LOCAL_PAGE_SIZE = 100
+  const status = new IndexStatus()
+  let page: HTMLElement
+  let retries = $state(0)
+  let likeTitle = $state('')
 
-  $effect(() => void places.load())
-
-  const life = $derived(lake.life)
   const text = $derived(router.route.find ?? '')
-  const finds = $derived<Finds | undefined>(life ? search(life, places.all ?? [], PAGES.map((p) => [w.pages[p], { page: p }]), text) : undefined)
-  let whole = $state<string[]>([])
-  let chosen = $state(0)
+  const options = $derived(router.route.search ?? {})
+  const like = $derived(options.like)
+  const key = $derived(formatRoute(withOptions(router.route, { record: undefined })))
+  const request = $derived(requestOf(router.route, hereOn(today()).zone))
+  const isActive = $derived(!!request || !!text.trim())
+  const isGrouped = ({ kind, sort, like }: SearchOptions) => !kind && !sort && !like
+  const isEmbedding = $derived(!!status.latest?.meaning.pending)
 
-  const groups = $derived.by((): { title: string; all: Find[]; shown: Find[] }[] => {
-    if (!finds) return []
-    const all: [string, Find[]][] = [[w.search.daysTitle, finds.days], [w.search.towns, finds.towns], [w.search.places, finds.places], [w.search.trips, finds.trips], [w.search.pages, finds.pages]]
-    return all.filter(([, f]) => f.length).map(([title, f]) => ({ title, all: f, shown: whole.includes(title) ? f : f.slice(0, FEW) }))
-  })
-  const shown = $derived(groups.flatMap((g) => g.shown))
-  const now = $derived(shown[chosen])
-  const total = $derived(groups.reduce((sum, g) => sum + g.all.length, 0))
-  const first = $derived(finds?.nights[0])
-  const years = $derived(life ? Array.from({ length: yearOf(life.last) - yearOf(life.first) + 1 }, (_, i) => yearOf(life.first) + i) : [])
-
+  serverSearch.resume(untrack(() => key))
+  $effect(() => void places.load())
   $effect(() => {
-    void text
-    chosen = 0
-    whole = []
+    void [key, lake.dataVersion, isEmbedding, retries]
+    return untrack(() => (router.route.page === 'search' ? serverSearch.run(key, request, isGrouped(options)) : undefined))
+  })
+  $effect(() => {
+    const stop = new AbortController()
+    likeTitle = ''
+    // If this fails, so does the search, which reports it.
+    if (like) searchRecord(like, stop.signal).then((record) => (likeTitle = record.title || kindLabel(record.kind)), () => {})
+    return () => stop.abort()
   })
 
-  function onkeydown(e: KeyboardEvent) {
-    const step = { ArrowDown: 1, ArrowUp: -1 }[e.key]
-    if (step && shown.length) {
-      chosen = (chosen + step + shown.length) % shown.length
-      document.querySelector('.hit.on')?.scrollIntoView({ block: 'nearest' })
-    } else if (e.key === 'Enter' && now && (e.target as HTMLElement).matches('input, body, main')) router.navigate(now.to)
-    else return
-    e.preventDefault()
-  }
+  const outcome = $derived(serverSearch.outcome)
+  const response = $derived(outcome?.response)
+  const shownKey = $derived(outcome?.key)
+  const stale = $derived(shownKey !== key)
+  /** Only the text takes effect at once. Other changes wait for the server, so that the layout changes in one step. */
+  const applied = $derived(parseRoute(shownKey ?? key).search ?? {})
+  $effect(() => page.scrollTo(0, shownKey ? serverSearch.scrollTop : 0))
+
+  const hits = $derived([...(response?.results ?? []), ...(outcome?.others ?? [])])
+  const local = $derived.by(() => {
+    if (applied.person || applied.place || applied.sort || applied.like || lake.life === undefined) return NO_LOCAL_RESULTS
+    const found = searchLocally(lake.life, places.all ?? [], text, periodOf(applied))
+    const rows = found.rows.filter((row) => !applied.kind || row.kind === applied.kind)
+    return { rows, days: rows.length || !applied.kind ? found.days : [] }
+  })
+  const rows = $derived(mergeRows(local.rows, hits, lake.life))
+  const groups = $derived(groupRows(rows, response?.counts.kinds ?? {}))
+  const total = $derived(groups.reduce((sum, group) => sum + group.count, 0))
+  const isList = $derived(!isGrouped(applied) || (groups.length === 1 && !local.rows.length))
+  /** A town can have thousands of places, so the browser's rows are paged too. */
+  let localLimit = $derived(key ? LOCAL_PAGE_SIZE : 0)
+  const hasMoreLocal = $derived(localLimit < local.rows.length)
+
+  const years = $derived(marksByYear(local.days, outcome?.when?.days ?? [], lake.life?.all))
+  const days = $derived.by(() => {
+    const { from, to } = periodOf(applied) ?? { from: -Infinity, to: Infinity }
+    return years.flatMap((year) => year.days).filter(({ day }) => day >= from && day <= to)
+  })
+  const parsed = $derived(response?.filters ?? [])
+  const chips = $derived(chipsOf(router.route, outcome?.text ?? '', parsed))
+  const offerText = $derived(parsed.some((filter) => !response?.total || filter.type === 'place'))
+
+  /** The heading changes only when a search has finished, so that it does not flicker while typing. */
+  let heading = $state.raw<{ words: string; query: string; lead: string } | undefined>()
+  $effect.pre(() => {
+    const query = text.trim()
+    const advice = chips.length ? s.noneFiltered : s.none
+    if (!isActive) heading = undefined
+    else if (stale) heading = untrack(() => heading) ?? { words: query ? s.searchingFor : s.searching, query, lead: '' }
+    else if (outcome?.error && !total) heading = { words: s.failed, query: '', lead: '' }
+    else heading = { words: query ? s.resultsFor(total) : s.results(total), query, lead: days[0] && total ? s.days(days.length, monthYear(days[0].day)) : total ? '' : advice }
+  })
 </script>
 
-<svelte:window {onkeydown} />
-
-<div class="page" data-idle={life !== undefined && !!places.all}>
+<div class="page" bind:this={page} onscroll={() => (serverSearch.scrollTop = page.scrollTop)} data-idle={lake.life !== undefined && !!places.all && !stale && !!(status.latest ?? status.error)}>
   <label class="field phone">
     <Search size={18} strokeWidth={1.75} aria-hidden="true" />
     <!-- svelte-ignore a11y_autofocus -->
-    <input type="search" placeholder={w.bar.search} aria-label={w.bar.search} value={text} autofocus oninput={(e) => router.update({ find: e.currentTarget.value || undefined })} />
+    <input type="search" placeholder={w.bar.search} aria-label={w.bar.search} value={text} autofocus={!untrack(() => isActive)} autocomplete="off" oninput={(e) => router.update(withText(router.route, e.currentTarget.value))} />
   </label>
-  {#if !text || life === null}
-    <h1 class="large">{w.bar.search}</h1>
-    <p class="lead dim">{life === null ? w.live.begunText : w.search.hint}</p>
-  {:else if finds}
-    <h1 class="large" aria-live="polite"><Rich text={w.search.title(text.replaceAll('*', ''), total)} /></h1>
-    <p class="lead dim">{first ? w.search.days(finds.nights.length, monthYear(first.day)) : total ? '' : w.search.none}</p>
+  <h1 class="large" aria-live="polite">{#if heading}<Rich text={heading.words} /> <b><bdi>{heading.query}</bdi></b>{:else}{w.bar.search}{/if}</h1>
+  <p class="lead dim">{#if lake.isEmpty}{s.noData} <a class="link" href="#/add">{w.bar.addData}</a>{:else}{heading?.lead ?? s.hint}{/if}</p>
+  <FilterBar {chips} {likeTitle} {offerText} people={[...new Set(hits.flatMap((hit) => (hit.person ? [nameOf(hit.person)] : [])))]} active={isActive} />
+  <Notices {outcome} status={status.latest} onretry={() => retries++} />
+  {#if isActive}
     <div class="columns">
-      <div class="sections">
-        {#each groups as g (g.title)}
-          <section>
-            <h2>{g.title}{#if g.shown.length < g.all.length}<button class="link" onclick={() => (whole = [...whole, g.title])}>{w.search.all(g.all.length)}</button>{/if}</h2>
-            <div>
-              {#each g.shown as f (f.key)}
-                <a class="hit" class:on={now === f} href={formatRoute(f.to)} data-testid="find">
-                  <span>{#if f.hue !== undefined}<i class="dot" style:--c="var(--town{f.hue})"></i>{/if}<b>{f.name}</b> <span class="dim">{f.more}</span></span>
-                  <span class="dim"><Rich text={f.why} /></span>
-                </a>
-              {/each}
-            </div>
-          </section>
-        {/each}
+      <div>
+        <Results {groups} list={isList ? (hasMoreLocal ? rows.slice(0, localLimit) : rows) : undefined} {stale} />
+        {#if isList && (hasMoreLocal || response?.next)}
+          <p class="actions"><button class="button" aria-busy={serverSearch.loadingMore} onclick={() => (hasMoreLocal ? (localLimit += LOCAL_PAGE_SIZE) : stale || serverSearch.more())}>{s.more}</button></p>
+        {/if}
       </div>
-      {#if finds.nights.length && life}
-        <aside>
-          <h2>{w.search.when}</h2>
-          {#each years as y (y)}
-            {@const nights = finds.nights.filter((n) => yearOf(n.day) === y)}
-            <p class:dim={!nights.length}><span class="num">{y}</span>
-              <svg viewBox="0 0 366 16" preserveAspectRatio="none" aria-hidden="true">{#each nights as n (n.day)}<path d="M{yearColumn(n.day) + 0.5} 0v16" stroke="var(--town{life.towns[n.town]?.hue})" stroke-width="1.4" />{/each}</svg>
-              <span class="num">{nights.length ? count(nights.length) : ''}</span></p>
-          {/each}
-          <p class="text dim">{w.search.whenText}</p>
-        </aside>
-      {/if}
+      {#if years.length}<WhenColumn {years} results={outcome?.when?.years ?? {}} />{/if}
     </div>
+  {:else}
+    <Help />
   {/if}
 </div>
+{#if options.record}
+  {#key options.record}
+    <RecordDialog id={options.record} date={hits.find((hit) => hit.id === options.record)?.date ?? undefined} onclose={() => router.update(withOptions(router.route, { record: undefined }))} />
+  {/key}
+{/if}
 
 <style>
   .phone {
     display: none;
   }
 
-  section > div {
-    display: grid;
-    gap: var(--s4);
+  h1 {
+    overflow: hidden;
+    padding-bottom: var(--s4);
+    text-overflow: ellipsis;
+    white-space: nowrap;
   }
 
-  .hit {
-    display: grid;
-    grid-template-columns: 1fr 1fr;
-    gap: var(--s24);
-    padding: var(--s8) var(--s12);
-    border-radius: var(--r);
-  }
-
-  .hit:hover {
-    background: var(--press);
-  }
-
-  .hit.on {
-    background: var(--sheet);
-    box-shadow: var(--shadow);
-  }
-
-  .hit .dot {
-    margin-inline-end: var(--s8);
-  }
-
-  .hit > :last-child :global(b) {
-    color: var(--text);
-  }
-
-  aside p:not(.text) {
-    display: grid;
-    grid-template-columns: 48px 1fr 40px;
-    align-items: center;
-    height: 28px;
-  }
-
-  aside p > :last-child {
-    text-align: end;
-  }
-
-  aside .text {
-    margin-top: var(--s12);
-  }
-
-  aside h2 {
-    margin: var(--s8) 0;
-  }
-
-  svg {
-    width: 100%;
-    height: 16px;
-    border-radius: 2px;
-    background: var(--press);
+  .lead {
+    min-height: 1lh;
+    margin-bottom: var(--s16);
   }
 
   @media (max-width: 700px) {
@@ -163,22 +151,13 @@
       margin-bottom: var(--s16);
     }
 
-    .hit {
-      display: block;
-      padding: var(--s8) 0;
+    h1 {
+      font: var(--t20);
+      letter-spacing: -0.012em;
     }
 
-    .hit.on {
-      background: none;
-      box-shadow: none;
-    }
-
-    .hit > span {
-      display: block;
-    }
-
-    aside {
-      display: none;
+    .lead {
+      font: var(--t16);
     }
   }
 </style>

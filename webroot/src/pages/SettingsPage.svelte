@@ -9,11 +9,13 @@
   import { yearOf } from '../logic/life'
   import Rich from '../parts/Rich.svelte'
   import Town from '../parts/Town.svelte'
+  import ApiKeys from '../settings/ApiKeys.svelte'
   import Corrections from '../settings/Corrections.svelte'
   import Devices from '../settings/Devices.svelte'
   import Export from '../settings/Export.svelte'
   import Look from '../settings/Look.svelte'
   import Modes from '../settings/Modes.svelte'
+  import SearchIndex from '../settings/SearchIndex.svelte'
   import Section from '../settings/Section.svelte'
   import Streets from '../settings/Streets.svelte'
   import Webhooks from '../settings/Webhooks.svelte'
@@ -103,6 +105,8 @@
       <Modes corrections={loaded?.corrections} />
       <Corrections corrections={loaded?.corrections} places={places.all ?? []} devices={loaded?.devices ?? []} />
       <Streets />
+      <SearchIndex />
+      <ApiKeys />
       <Webhooks />
       {#if held.length}<Section title={s.kinds}><div class="held"><KindRows rows={held} /></div></Section>{/if}
       <Section title={s.keptSafe}>

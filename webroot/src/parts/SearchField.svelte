@@ -1,6 +1,7 @@
 <script lang="ts">
   import Search from '@lucide/svelte/icons/search'
   import { isTyping } from '../logic/keys'
+  import { withText } from '../logic/search-route'
   import { router } from '../state/router.svelte'
   import { w } from '../words'
 
@@ -9,7 +10,7 @@
   const text = $derived(router.route.page === 'search' ? (router.route.find ?? '') : '')
 
   function find(value: string) {
-    if (router.route.page === 'search') router.update({ find: value || undefined })
+    if (router.route.page === 'search') router.update(withText(router.route, value))
     else if (value) router.navigate({ page: 'search', find: value })
   }
 

@@ -4,6 +4,8 @@ import { count, distanceText, longDay } from '../logic/format'
 import { edit } from './de-edit'
 import { entries } from './de-entries'
 import { live } from './de-live'
+import { apiKeys } from './de-keys'
+import { search } from './de-search'
 import { settings } from './de-settings'
 import { add } from './de-add'
 import type { Words } from './en'
@@ -60,7 +62,7 @@ export const de: Words = {
     addData: 'Daten hinzufügen',
     you: 'Optionen',
     settings: 'Einstellungen',
-    search: 'Ort oder Datum suchen',
+    search: 'Alles durchsuchen',
     skip: 'Zum Inhalt springen',
     running: 'Import läuft',
     sample: 'Beispieldaten',
@@ -327,31 +329,6 @@ export const de: Words = {
     saved: 'Bild gespeichert',
   },
 
-  search: {
-    title: (text, n) => `${n ? bold(n, 'Ergebnis', 'Ergebnisse') : 'Keine Ergebnisse'} für *${text}*`,
-    days: (n, first) => `Insgesamt ${many(n, 'Tag', 'Tage')}, erstmals im ${first}.`,
-    towns: 'Städte',
-    places: 'Orte',
-    daysTitle: 'Tage',
-    trips: 'Reisen',
-    pages: 'Seiten',
-    itsName: 'Name passt',
-    itsTown: (town) => `In *${town}*`,
-    itsCountry: (country) => `In *${country}*`,
-    given: 'Name passt',
-    theDay: 'Datum passt',
-    slept: (town) => `Übernachtet in *${town}*`,
-    goesTo: (name) => `*${name}* öffnen`,
-    when: 'Wann',
-    whenText: 'Jeder Strich ist eine Nacht in einer passenden Stadt.',
-    hint: 'Suche nach Stadt, Ort, Land oder Datum, zum Beispiel „Utrecht“, „12. Oktober 2019“, „Mai 2020“ oder „Weihnachten 2018“.',
-    none: 'Versuche es mit einer Stadt, einem Ort oder einem Datum wie „12. Oktober 2019“.',
-    christmas: 'weihnachten',
-    yesterday: 'gestern',
-    today: 'heute',
-    all: (n) => `Alle ${count(n)}`,
-  },
-
   memories: {
     otherYears: (date) => `${date} in anderen Jahren`,
     trips: 'Reisen',
@@ -378,6 +355,8 @@ export const de: Words = {
   },
   entries,
   edit,
+  search,
+  apiKeys,
   settings,
   add,
 }

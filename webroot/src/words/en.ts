@@ -4,6 +4,8 @@ import { count, distanceText, longDay } from '../logic/format'
 import { edit } from './en-edit'
 import { entries } from './en-entries'
 import { live } from './en-live'
+import { apiKeys } from './en-keys'
+import { search } from './en-search'
 import { settings } from './en-settings'
 import { add } from './en-add'
 
@@ -52,7 +54,7 @@ export const en = {
     addData: 'Add data',
     you: 'Settings',
     settings: 'Settings',
-    search: 'Search places or dates',
+    search: 'Search your life',
     skip: 'Skip to content',
     running: 'Import in progress',
     sample: 'Sample data',
@@ -324,31 +326,6 @@ export const en = {
     saved: 'Image saved',
   },
 
-  search: {
-    title: (text: string, n: number) => `${n ? bold(n, 'result') : 'No results'} for *${text}*`,
-    days: (n: number, first: string) => `${many(n, 'day')} in total, starting in ${first}.`,
-    towns: 'Towns',
-    places: 'Places',
-    daysTitle: 'Days',
-    trips: 'Trips',
-    pages: 'Pages',
-    itsName: 'Name matches',
-    itsTown: (town: string) => `In *${town}*`,
-    itsCountry: (country: string) => `In *${country}*`,
-    given: 'Name matches',
-    theDay: 'Date matches',
-    slept: (town: string) => `Stayed in *${town}*`,
-    goesTo: (name: string) => `Go to *${name}*`,
-    when: 'When',
-    whenText: 'Each mark is one night in a matching town.',
-    hint: 'Search for a town, place, country or date, such as “Lisbon”, “12 October 2019”, “May 2020” or “Christmas 2018”.',
-    none: 'Try a town, a place or a date such as “12 October 2019”.',
-    christmas: 'christmas',
-    yesterday: 'yesterday',
-    today: 'today',
-    all: (n: number) => `All ${count(n)}`,
-  },
-
   memories: {
     otherYears: (date: string) => `${date} in other years`,
     trips: 'Trips',
@@ -375,6 +352,8 @@ export const en = {
   },
   entries,
   edit,
+  search,
+  apiKeys,
   settings,
   add,
 }

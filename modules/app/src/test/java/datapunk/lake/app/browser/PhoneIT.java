@@ -28,9 +28,11 @@ class PhoneIT extends BrowserTestCase {
 
     private static void findsADay(BrowserSession session) {
         session.page.locator("nav.tabs").getByText("Memories").click();
-        session.button("Search places or dates").click();
+        session.button("Search your life").click();
+        session.page.getByRole(AriaRole.SEARCHBOX).last().fill("Portugal");
+        session.byTestId("group-place").getByText("In Portugal").first().waitFor();
         session.page.getByRole(AriaRole.SEARCHBOX).last().fill("14 june 2025");
-        session.byTestId("find").click();
+        session.byTestId("group-day").getByTestId("find").click();
         session.awaitTrue("() => location.hash === '#/day/2025-06-14'");
     }
 

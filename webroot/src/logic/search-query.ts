@@ -1,0 +1,68 @@
+import type { FilterType, ParsedFilter, SearchRequest } from '../api/search'
+import { w } from '../words'
+import { dayOf, dayRange, isoOf, longDay, monthYear } from './format'
+import { type Period, yearOf } from './life'
+import { plain } from './search'
+import { withOptions, withText } from './search-route'
+import { kindTitle } from './search-rows'
+import { country } from './titles'
+import type { Route, SearchOptions } from './url'
+
+/** An active filter, and the route without it. */
+export interface Chip {
+  type: FilterType
+  label: string
+  without: Route
+}
+
+/** Kinds that only the browser finds. */
+const LOCAL_KINDS = ['day', 'town', 'page']
+
+/** What to ask the server, or undefined if there is nothing to ask. */
+export function requestOf(route: Route, zone: string): SearchRequest | undefined {
+  const { kind, from, to, person, place, like, mode, sort, parse } = route.search ?? {}
+  const q = route.find?.trim() ? route.find : ''
+  if (![q, kind, from, to, person, place, like].some(Boolean) || LOCAL_KINDS.includes(kind ?? '')) return undefined
+  return { q, zone, parse: !parse, kind, from, to, person, place, like, mode: like ? undefined : mode, sort }
+}
+
+/** The days that the options select, with both ends included. An open end is infinite. */
+export const periodOf = ({ from, to }: SearchOptions): Period | undefined =>
+  from || to ? { from: from ? dayOf(from) : -Infinity, to: to ? dayOf(to) - 1 : Infinity } : undefined
+
+/** A period in the fewest words: a day, a month, a year, or both ends. */
+export function periodLabel({ from, to }: Period): string {
+  if (!Number.isFinite(from)) return w.search.until(longDay(to))
+  if (!Number.isFinite(to)) return w.search.since(longDay(from))
+  if (to < from) return `${longDay(from)} – ${longDay(to)}`
+  const [first, after] = [isoOf(from), isoOf(to + 1)]
+  if (first.endsWith('-01-01') && after.endsWith('-01-01')) return [...new Set([yearOf(from), yearOf(to)])].join('–')
+  return first.endsWith('-01') && after.endsWith('-01') && to - from < 31 ? monthYear(from) : dayRange(from, to)
+}
+
+/** A place filter is a name, or the code of a country. */
+export const placeLabel = (place: string): string => (/^[A-Z]{2}$/.test(place) ? country(place) : place)
+
+function labelOf(type: FilterType, value: string): string {
+  if (type === 'kind') return value.split(',').map(kindTitle).join(', ')
+  if (type === 'place') return placeLabel(value)
+  if (type === 'person') return value
+  const [from = '..', to = '..'] = value.split('/')
+  return periodLabel({ from: from === '..' ? -Infinity : dayOf(from), to: to === '..' ? Infinity : dayOf(to) })
+}
+
+/** The filters that the server recognised in `text`, then those of the URL. */
+export function chipsOf(route: Route, text: string, parsed: ParsedFilter[]): Chip[] {
+  const options = route.search ?? {}
+  const period = periodOf(options)
+  const cut = ({ start, end }: ParsedFilter) => `${text.slice(0, start).trim()} ${text.slice(end).trim()}`.trim()
+  return [
+    ...parsed.map((filter) => ({ type: filter.type, label: labelOf(filter.type, filter.value), without: withText(route, cut(filter)) })),
+    ...(['kind', 'person', 'place'] as const).flatMap((type) => (options[type] ? [{ type, label: labelOf(type, options[type]), without: withOptions(route, { [type]: undefined }) }] : [])),
+    ...(period ? [{ type: 'time' as const, label: periodLabel(period), without: withOptions(route, { from: undefined, to: undefined }) }] : []),
+  ]
+}
+
+/** A text with its probable typos replaced. */
+export const corrected = (text: string, corrections: { word: string; suggestion: string }[]): string =>
+  text.replace(/[\p{L}\p{M}\p{N}]+/gu, (word) => corrections.find((c) => plain(c.word) === plain(word))?.suggestion ?? word)

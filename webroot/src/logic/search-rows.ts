@@ -1,0 +1,120 @@
+import type { Hit } from '../api/search'
+import { w } from '../words'
+import { isEntryKind, nameOf } from './entries'
+import { dayOf, longDay, words } from './format'
+import { type Highlighted, nearFirstSpan, unmarked } from './highlight'
+import type { Life } from './life'
+import type { Route } from './url'
+
+/** One line of the results. */
+export interface Row {
+  /** The same for a place or trip whether the browser or the server found it. */
+  key: string
+  kind: string
+  title: Highlighted
+  detail: string
+  /** Why it was found, unless the highlights beside it show that. */
+  reason?: Highlighted | undefined
+  snippet?: Highlighted
+  hue?: number | undefined
+  /** The page that shows it. Without one, its details open over the results. */
+  to: Route | undefined
+  /** The server's ID. */
+  id?: string
+  /** The number of identical records that the row stands for, if there are several. */
+  records?: number
+}
+
+/** The preview of one kind. `count` includes results that are not loaded. */
+export interface Group {
+  kind: string
+  count: number
+  /** The first few rows that differ in more than their day. */
+  rows: Row[]
+}
+
+/** Kinds whose title identifies them within a day; their sources differ in the rest of the text. */
+const IDENTIFIED_BY_TITLE = ['media', 'web_visit', 'search', 'watch']
+/** What a source reported about the timeline. It mostly repeats the derived places. */
+const TIMELINE_KINDS = ['stay', 'move', 'path']
+const PREVIEW_ROWS = 4
+const SNIPPET_LEAD = 30
+
+/** The name of a result kind or of a data type, in the plural. */
+export const kindTitle = (kind: string): string => w.search.kinds[kind]?.[1] ?? w.add.kinds[kind]?.name ?? words(kind)
+
+/** The name of one result of a kind. */
+export const kindLabel = (kind: string): string => w.search.kinds[kind]?.[0] ?? words(kind)
+
+/** Whether a trip begins on a date. */
+export const startsTrip = (life: Life | null | undefined, date: string): boolean => life?.trip(dayOf(date))?.from === dayOf(date)
+
+function destination({ id, kind, source, date, place_id: place }: Hit, life: Life | null | undefined): Route | undefined {
+  if (source === 'lake' && place) return { page: 'place', id: place }
+  if (!date) return undefined
+  // A result does not say whether a note on a trip's first day belongs to the day or to the trip.
+  if (source === 'lake' && kind === 'note' && startsTrip(life, date)) return undefined
+  if (source === 'lake') return { page: kind === 'trip' ? 'trip' : 'day', id: date }
+  if (isEntryKind(kind)) return { page: 'day', id: date, entry: id }
+  return TIMELINE_KINDS.includes(kind) ? { page: 'day', id: date } : undefined
+}
+
+function keyOf(hit: Hit): string {
+  if (hit.source === 'lake' && hit.kind === 'place') return `place:${hit.place_id}`
+  if (hit.source === 'lake' && hit.kind === 'trip') return `trip:${hit.date}`
+  if (hit.source === 'lake' || !hit.date || !hit.title) return `id:${hit.id}`
+  return JSON.stringify([hit.kind, hit.date, hit.title, ...(IDENTIFIED_BY_TITLE.includes(hit.kind) ? [] : [hit.person, hit.snippet])])
+}
+
+function reasonOf(hit: Hit): string | undefined {
+  if (hit.match === 'meaning') return w.search.similarMeaning
+  if (hit.match === 'filter') return hit.snippet ? undefined : w.search.filtersMatch
+  if (hit.highlights.length || (hit.title_highlights.length && hit.snippet)) return undefined
+  return hit.title_highlights.length ? w.search.titleMatches : w.search.detailsMatch
+}
+
+function rowOf(hit: Hit, life: Life | null | undefined): Row {
+  const title = hit.source === 'lake' && hit.kind === 'place' ? w.placeName(hit.title) : hit.title
+  const person = nameOf(hit.person ?? '')
+  const reason = reasonOf(hit)
+  return {
+    key: keyOf(hit), kind: hit.kind, id: hit.id, to: destination(hit, life),
+    title: title && title === hit.title ? { text: title, spans: hit.title_highlights } : unmarked(title || kindLabel(hit.kind)),
+    detail: [person === title ? '' : person, hit.date && longDay(dayOf(hit.date)), hit.town].filter(Boolean).join(', '),
+    reason: reason === undefined ? undefined : unmarked(reason),
+    snippet: nearFirstSpan({ text: hit.snippet, spans: hit.highlights }, SNIPPET_LEAD),
+  }
+}
+
+/** The browser's rows, then the server's in their order. Identical records of one day, and anything both found, appear once. */
+export function mergeRows(local: Row[], hits: Hit[], life?: Life | null): Row[] {
+  const rows = new Map(local.map((row) => [row.key, row]))
+  for (const row of hits.map((hit) => rowOf(hit, life))) {
+    const first = rows.get(row.key)
+    if (!first) rows.set(row.key, row)
+    else if (first.id) first.records = (first.records ?? 1) + 1
+  }
+  return [...rows.values()]
+}
+
+/** The number of results that some rows stand for. */
+export const recordsOf = (rows: Row[]): number => rows.reduce((sum, row) => sum + (row.records ?? 1), 0)
+
+function preview(rows: Row[]): Row[] {
+  const distinct = new Map<string, Row>()
+  for (const row of rows) {
+    const text = row.id && row.kind !== 'trip' ? `${row.title.text}\n${row.snippet?.text}` : row.key
+    if (distinct.size < PREVIEW_ROWS && !distinct.has(text)) distinct.set(text, row)
+  }
+  return rows.length <= PREVIEW_ROWS ? rows : [...distinct.values()]
+}
+
+/** Groups rows by kind, in the order of each kind's first row. Kinds that the server only counted follow, and then the timeline's. */
+export function groupRows(rows: Row[], counts: Record<string, number>): Group[] {
+  const counted = Object.entries(counts).filter(([, n]) => n > 0).sort((a, b) => b[1] - a[1]).map(([kind]) => kind)
+  const kinds = [...new Set([...rows.map((row) => row.kind), ...counted])]
+  return kinds.sort((a, b) => Number(TIMELINE_KINDS.includes(a)) - Number(TIMELINE_KINDS.includes(b))).map((kind) => {
+    const ofKind = rows.filter((row) => row.kind === kind)
+    return { kind, rows: preview(ofKind), count: Math.max(counts[kind] ?? 0, recordsOf(ofKind)) }
+  })
+}

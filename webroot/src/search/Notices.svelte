@@ -1,0 +1,48 @@
+<script lang="ts">
+  import type { SearchStatus } from '../api/search'
+  import { corrected } from '../logic/search-query'
+  import { withText } from '../logic/search-route'
+  import { formatRoute } from '../logic/url'
+  import { router } from '../state/router.svelte'
+  import type { Outcome } from '../state/search.svelte'
+  import { w } from '../words'
+
+  /** Why the results may differ from what was asked for: errors, typos, and an index that is behind. */
+  let { outcome, status, onretry }: { outcome: Outcome | undefined; status: SearchStatus | undefined; onretry: () => void } = $props()
+
+  const s = w.search
+  const response = $derived(outcome?.response)
+  const meaning = $derived(status?.meaning)
+</script>
+
+<div class="dim" role="status" data-testid="notices">
+  {#if outcome?.error}<p class="error">{outcome.error} <button class="link" onclick={onretry}>{w.tryAgain}</button></p>{/if}
+  {#if outcome && response?.corrections.length}
+    <p>{s.corrected} <a class="link" href={formatRoute(withText(router.route, corrected(outcome.text, response.corrections)))}>{response.corrections.map((c) => c.suggestion).join(', ')}</a></p>
+  {/if}
+  {#if response?.notice && meaning && meaning.state !== 'on'}
+    <p>{s.meaningStates[meaning.state]} {s.wordsOnly} <a class="link" href="#/settings">{s.toSettings}</a></p>
+  {:else if response?.notice && status}
+    <p lang="en">{response.notice}</p>
+  {/if}
+  {#if status?.words.problem}
+    <p>{s.indexProblem} <a class="link" href="#/settings">{s.toSettings}</a></p>
+  {:else if response?.indexing}
+    <p>{s.indexing}</p>
+  {/if}
+</div>
+<!-- Outside the live region, which would announce every step. -->
+{#if meaning?.pending && response && response.mode !== 'words' && !response.indexing}
+  <p class="dim">{s.embedding(Math.floor((100 * meaning.embedded) / (meaning.embedded + meaning.pending)))}</p>
+{/if}
+
+<style>
+  p {
+    margin-top: var(--s12);
+    overflow-wrap: anywhere;
+  }
+
+  .error {
+    color: var(--bad);
+  }
+</style>

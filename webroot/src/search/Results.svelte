@@ -1,0 +1,100 @@
+<script lang="ts">
+  import { tick } from 'svelte'
+  import { withOptions } from '../logic/search-route'
+  import { type Group, kindTitle, recordsOf, type Row } from '../logic/search-rows'
+  import { formatRoute, type Route } from '../logic/url'
+  import { router } from '../state/router.svelte'
+  import { serverSearch } from '../state/search.svelte'
+  import { w } from '../words'
+  import ResultRow from './ResultRow.svelte'
+
+  interface Props {
+    groups: Group[]
+    /** All rows as one list, instead of a few of each group. */
+    list: Row[] | undefined
+    /** Whether the server's rows still belong to the previous query. */
+    stale: boolean
+  }
+  /** The results, and their selection with the arrow keys and Enter. */
+  let { groups, list, stale }: Props = $props()
+
+  let root: HTMLElement
+  let announcement = $state('')
+  /** Enter was pressed before the results for the typed text had arrived. */
+  let openWhenLoaded = $state(false)
+
+  const shown = $derived(list ?? groups.flatMap((group) => group.rows))
+  const selected = $derived(shown.find((row) => row.key === serverSearch.selected) ?? shown[0])
+  const routeOf = (row: Row): Route => row.to ?? withOptions(router.route, { record: row.id })
+  const onlyKind = (kind: string) => formatRoute(withOptions(router.route, { kind }))
+
+  $effect(() => {
+    if (!openWhenLoaded || stale) return
+    openWhenLoaded = false
+    if (selected) router.navigate(routeOf(selected))
+  })
+
+  async function move(step: number, inField: boolean) {
+    serverSearch.selected = shown.at((shown.findIndex((row) => row === selected) + step) % shown.length)?.key
+    await tick()
+    const link = root.querySelector<HTMLElement>('.selected a')
+    link?.parentElement?.scrollIntoView({ block: 'nearest' })
+    if (inField) announcement = link?.innerText ?? ''
+    else link?.focus({ preventScroll: true })
+  }
+
+  function onkeydown(e: KeyboardEvent) {
+    const target = e.target as HTMLElement
+    const inField = target.matches('input[type=search]')
+    const step = { ArrowDown: 1, ArrowUp: -1 }[e.key]
+    openWhenLoaded = false
+    if (e.isComposing || e.altKey || e.ctrlKey || e.metaKey || (!inField && target.closest('input, select, dialog'))) return
+    if (step && shown.length) void move(step, inField)
+    else if (e.key !== 'Enter' || !(inField || target.matches('body, main'))) return
+    else if (selected && !selected.id) router.navigate(routeOf(selected))
+    else openWhenLoaded = true
+    e.preventDefault()
+  }
+</script>
+
+<svelte:window {onkeydown} />
+
+{#snippet rows(all: Row[], showKind: boolean)}
+  <ul>
+    {#each all as row (row.key)}
+      <ResultRow {row} href={formatRoute(routeOf(row))} selected={row === selected} {showKind} onselect={() => (serverSearch.selected = row.key)} />
+    {/each}
+  </ul>
+{/snippet}
+
+<div class="sections" bind:this={root} aria-busy={stale} data-testid="results">
+  {#if list}
+    {@render rows(list, !router.route.search?.kind || groups.length > 1)}
+  {:else}
+    {#each groups as { kind, count, rows: first } (kind)}
+      <section data-testid="group-{kind}">
+        <h2>
+          {kindTitle(kind)}
+          {#if first.length && count > recordsOf(first)}
+            <a class="link" href={onlyKind(kind)} aria-label="{kindTitle(kind)}: {w.search.all(count)}">{w.search.all(count)}</a>
+          {/if}
+        </h2>
+        {#if first.length}{@render rows(first, false)}{:else}<p class="line"><a class="link" href={onlyKind(kind)}>{w.search.show(count)}</a></p>{/if}
+      </section>
+    {/each}
+  {/if}
+</div>
+<p class="visually-hidden" role="status">{announcement}</p>
+
+<style>
+  ul {
+    display: grid;
+    gap: var(--s4);
+    padding: var(--s4) 0;
+  }
+
+  h2 {
+    overflow-wrap: anywhere;
+    hyphens: auto;
+  }
+</style>

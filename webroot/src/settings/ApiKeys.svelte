@@ -1,0 +1,147 @@
+<script lang="ts">
+  import { errorText } from '../api/http'
+  import { type ApiKey, apiKeys, createApiKey, type NewApiKey, revokeApiKey } from '../api/keys'
+  import { clock, recentDay } from '../logic/format'
+  import { kindName, separateKinds } from '../logic/kinds'
+  import ConfirmDialog from '../parts/ConfirmDialog.svelte'
+  import CopyValue from '../parts/CopyValue.svelte'
+  import { kinds } from '../state/kinds.svelte'
+  import { lake } from '../state/lake.svelte'
+  import { toasts } from '../state/toasts.svelte'
+  import { w } from '../words'
+  import Section from './Section.svelte'
+
+  /** Lists, creates and revokes the read-only keys for the API and MCP. */
+  const s = w.apiKeys
+  let all = $state.raw<ApiKey[] | undefined>()
+  let created = $state.raw<NewApiKey | undefined>()
+  let revoking = $state.raw<ApiKey | undefined>()
+  let confirming = $state(false)
+  let adding = $state(false)
+  let name = $state('')
+  let chosen = $state.raw<string[]>([])
+  let problem = $state('')
+  let busy = $state(false)
+  let summary: HTMLElement
+
+  $effect(() => {
+    void lake.dataVersion
+    apiKeys().then((found) => (all = found), (e: unknown) => (problem = errorText(e)))
+  })
+
+  const toggle = (kind: string) => (chosen = chosen.includes(kind) ? chosen.filter((other) => other !== kind) : [...chosen, kind])
+
+  async function change(action: () => Promise<void>) {
+    if (busy) return
+    busy = true
+    problem = ''
+    try {
+      await action()
+      all = await apiKeys()
+    } catch (e) {
+      problem = errorText(e)
+    }
+    busy = false
+  }
+
+  function create(e: SubmitEvent) {
+    e.preventDefault()
+    if (!chosen.length) problem = s.noKinds
+    else void change(async () => {
+      created = await createApiKey(name.trim(), chosen)
+      ;[name, chosen, adding] = ['', [], false]
+    })
+  }
+
+  const revoke = (key: ApiKey) => change(async () => {
+    await revokeApiKey(key.id)
+    if (created?.id === key.id) created = undefined
+    toasts.info(s.revoked(key.name))
+    summary.focus()
+  })
+
+  function dismiss() {
+    created = undefined
+    summary.focus()
+  }
+</script>
+
+{#snippet row(key: ApiKey)}
+  <div class="key" data-testid="api-key">
+    <p><bdi>{key.name}</bdi> <span class="dim">{separateKinds(key.kinds).map(kindName).join(', ')}</span></p>
+    <p class="small dim">{s.created(recentDay(key.created))} · {key.last_used ? s.used(w.settings.when(recentDay(key.last_used), clock(key.last_used))) : s.unused}</p>
+  </div>
+  <button class="link" aria-label="{s.revoke}: {key.name}" onclick={() => ([revoking, confirming] = [key, true])}>{s.revoke}</button>
+{/snippet}
+
+<Section title={s.title} items={all} {row} few={20} none={s.none}>
+  {#if created}
+    <div class="card" role="group" aria-label={s.key} tabindex="-1" {@attach (card) => card.focus()} data-testid="new-key">
+      <p><b>{s.once(created.name)}</b></p>
+      <dl><CopyValue label={s.key} value={created.key} /><CopyValue label={s.url} value="{location.origin}/mcp" /></dl>
+      <p class="dim">{s.usage}</p>
+      <p><button class="button" onclick={dismiss}>{s.done}</button></p>
+    </div>
+  {:else if all?.length}
+    <p class="line key"><span>{s.url} <span class="dim">{location.origin}/mcp</span></span></p>
+  {/if}
+  <details bind:open={adding} data-testid="api-keys">
+    <summary class="link" bind:this={summary}>{s.add}</summary>
+    <form onsubmit={create}>
+      <label>{s.name}<input class="input" bind:value={name} placeholder={s.nameExample} autocomplete="off" required /></label>
+      <p>{s.kinds} <button type="button" class="link" onclick={() => (chosen = kinds.all.map((kind) => kind.name))}>{s.all}</button></p>
+      <div class="kinds" role="group" aria-label={s.kinds}>
+        {#each kinds.all as { name: kind } (kind)}
+          <button type="button" class="chip" aria-pressed={chosen.includes(kind)} title={w.add.kinds[kind]?.about} onclick={() => toggle(kind)}>{kindName(kind)}</button>
+        {/each}
+      </div>
+      <p class="dim">{s.notice}</p>
+      <p><button class="button" disabled={busy}>{s.create}</button></p>
+    </form>
+  </details>
+  {#if problem}<p class="wrong" role="alert">{problem}</p>{/if}
+  {#if revoking}<ConfirmDialog bind:open={confirming} title={s.revokeTitle} confirm={s.revoke} onconfirm={() => revoking && revoke(revoking)}>{s.revokeText(revoking.name)}</ConfirmDialog>{/if}
+</Section>
+
+<style>
+  .key {
+    overflow-wrap: anywhere;
+  }
+
+  .key,
+  summary,
+  form {
+    padding-block: var(--s8);
+  }
+
+  .card,
+  form,
+  label {
+    display: grid;
+    gap: var(--s8);
+  }
+
+  .card {
+    margin: var(--s8) 0;
+    padding: var(--s16);
+    outline: 0;
+    overflow-wrap: anywhere;
+  }
+
+  .kinds {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s8);
+  }
+
+  form .link {
+    margin-inline-start: var(--s8);
+  }
+
+  @media (min-width: 701px) {
+    details,
+    [role='alert'] {
+      padding-inline: var(--s12);
+    }
+  }
+</style>

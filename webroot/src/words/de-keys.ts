@@ -1,0 +1,26 @@
+import type { apiKeys as en } from './en-keys'
+
+export const apiKeys: typeof en = {
+  title: 'API-Schlüssel und MCP',
+  none: 'Mit einem API-Schlüssel kann ein Skript oder ein KI-Assistent die Datenarten lesen, die du auswählst.',
+  add: 'API-Schlüssel erstellen',
+  name: 'Name',
+  nameExample: 'Zum Beispiel „Assistent auf meinem Laptop“',
+  kinds: 'Lesbare Datenarten',
+  all: 'Alle auswählen',
+  notice: 'Der Schlüssel erlaubt nur das Lesen. Ein Assistent kann Gelesenes an seinen Anbieter senden.',
+  create: 'Schlüssel erstellen',
+  noKinds: 'Wähle mindestens eine Datenart aus.',
+  once: (name) => `Kopiere den Schlüssel für „${name}“ jetzt. Er wird nicht noch einmal angezeigt.`,
+  key: 'API-Schlüssel',
+  url: 'MCP-URL',
+  usage: 'Clients senden den Schlüssel im Header „Authorization: Bearer SCHLÜSSEL“.',
+  done: 'Fertig',
+  created: (day) => `Erstellt: ${day}`,
+  used: (when) => `Zuletzt verwendet: ${when}`,
+  unused: 'Noch nie verwendet',
+  revoke: 'Widerrufen',
+  revokeTitle: 'Diesen API-Schlüssel widerrufen?',
+  revokeText: (name) => `Alles, was „${name}“ verwendet, verliert sofort den Zugriff. Das lässt sich nicht rückgängig machen.`,
+  revoked: (name) => `„${name}“ widerrufen`,
+}
