@@ -156,6 +156,19 @@ class IndexUpkeepIT {
     }
 
     @Test
+    void undoingLocationsRemovesTheirPlacesAndTheirFilter() throws Exception {
+        lake.load(owner, exports.mbox(KEPT));
+        UUID id = lake.load(
+                owner,
+                exports.locations(List.of(new Exports.Visit("2020-05-01T00:00", "2020-05-01T12:00", 139.7, 35.69))));
+        assertEquals(1, lake.search(Request.words(owner, "Japan")).counts().total());
+        assertEquals(List.of("Garden"), lake.titles(Request.automatic(owner, "kind:mail in:Japan")));
+        lake.undo(owner, id);
+        assertEquals(0, lake.search(Request.words(owner, "Japan")).counts().total());
+        assertEquals(List.of(), lake.titles(Request.automatic(owner, "kind:mail in:Japan")));
+    }
+
+    @Test
     void aRemovalThatSearchMissedIsAppliedAtTheNextStartEvenWithoutAModel() throws Exception {
         UUID id = loadBoth();
         lake.stopSearch();

@@ -163,6 +163,21 @@ class SearchIT {
     }
 
     @Test
+    void aMatchInTheTitleRanksAboveOneInTheText() throws Exception {
+        Owner reader = lake.newAccount();
+        lake.load(
+                reader,
+                new Exports(folder)
+                        .mbox(
+                                new Mail(
+                                        "2020-01-01T00:00",
+                                        "Your booking confirmation",
+                                        "Room 7, second floor, three nights."),
+                                new Mail("2021-01-01T00:00", "Spring?", "I have not made a booking yet.")));
+        assertEquals(List.of("Your booking confirmation", "Spring?"), lake.titles(Request.words(reader, "booking")));
+    }
+
+    @Test
     void phrasesExclusionsAndPrefixes() {
         assertEquals(Set.of(BOOKING, CAFE), Set.copyOf(lake.titles(words("confirmed"))));
         assertEquals(List.of(BOOKING), lake.titles(words("\"is confirmed\" cake")));
@@ -179,6 +194,9 @@ class SearchIT {
         SearchResults found = lake.search(words("basoon"));
         assertEquals(List.of("Maren Holt"), SearchLake.titles(found));
         assertEquals(List.of(new SearchResults.Correction("basoon", "bassoon")), found.corrections());
+
+        assertEquals(List.of(BOOKING), lake.titles(words("hotle")));
+        assertEquals(List.of(), lake.titles(words("looking ")), "a correct word is no typo for booking");
 
         SearchResults hidden = lake.search(words("basoon").allowed(KindGroup.MAIL));
         assertEquals(List.of(), hidden.corrections());
@@ -220,6 +238,22 @@ class SearchIT {
         SearchHit withoutPlaces = first(words("station ramen").allowed(KindGroup.MAIL));
         assertEquals(Optional.of(LocalDate.of(2019, 4, 5)), withoutPlaces.date());
         assertEquals(SearchHit.Where.NONE, withoutPlaces.where());
+    }
+
+    @Test
+    void aRepeatingAppointmentIsReadByTheIdOfAnyOccurrence() throws Exception {
+        Owner other = lake.newAccount();
+        lake.load(other, new Exports(folder).calendar("b", ":20200106T100000Z\nRRULE:FREQ=WEEKLY", "Choir"));
+        var week = new EntryQuestions.Entries(other, Period.days(19_000, 19_007), "UTC");
+        String id = lake.ask(StoreApi.ANSWER, week)
+                .body()
+                .buffer()
+                .toJsonObject()
+                .getJsonArray("entries")
+                .getJsonObject(0)
+                .getString("id");
+        var read = new SearchApi.ReadRecord(other, Set.of(KindGroup.CALENDAR), id);
+        assertEquals("Choir", lake.ask(SearchApi.READ, read).texts().title());
     }
 
     @Test

@@ -96,6 +96,8 @@ public final class Documents {
         Language language = Language.of(body);
         language = language == Language.UNKNOWN ? Language.of(title) : language;
         add(title, language, false);
+        // A word counts twice in the title.
+        stems.repeat();
         add(body, language, false);
         add(Tokens.of(item.labels()), language, false);
         for (String person : texts.people()) {

@@ -26,6 +26,13 @@ final class TermList extends TokenStream {
         terms.add(bytes);
     }
 
+    /** Adds all terms once more. */
+    void repeat() {
+        for (int i = 0, size = terms.size(); i < size; i++) {
+            add(terms.get(i), 1);
+        }
+    }
+
     @Override
     public void reset() {
         next = 0;

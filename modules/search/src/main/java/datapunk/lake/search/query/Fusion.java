@@ -38,7 +38,13 @@ record Fusion(List<Integer> byWords, List<Neighbour> byMeaning, IntPredicate isW
     static List<Integer> bestByWords(Matcher matcher, Query query) throws IOException {
         List<Integer> best = new ArrayList<>();
         Map<Repeat, Integer> seen = new HashMap<>();
-        for (Candidate candidate : matcher.top(query, Sort.RELEVANCE, EXAMINED, null, Match.WORDS)) {
+        List<Candidate> candidates = matcher.top(query, Sort.RELEVANCE, EXAMINED, null, Match.WORDS);
+        for (Candidate candidate : candidates) {
+            // Beside whole words, a mere prefix is too weak to count: "sleep" is not about the sleepiest village.
+            if (candidate.score() == WordQuery.PREFIX_SCORE
+                    && candidates.getFirst().score() > candidate.score()) {
+                continue;
+            }
             Columns columns = matcher.snapshot().columns(candidate.doc());
             if (seen.merge(new Repeat(candidate.score(), columns.kind(), columns.textHash()), 1, Integer::sum)
                     <= REPEATS) {

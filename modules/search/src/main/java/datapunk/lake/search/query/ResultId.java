@@ -3,6 +3,7 @@ package datapunk.lake.search.query;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.feed.FeedItem;
 import datapunk.lake.model.Fix;
+import datapunk.lake.search.index.Kinds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -40,8 +41,9 @@ record ResultId(long time, UUID item) {
         List<Integer> docs = new ArrayList<>();
         visible.forEach(MatchAllDocsQuery.INSTANCE, (doc, columns, _) -> {
             long stored = columns.time(0);
-            // The time of a visited place moves with every visit, and a wall-clock time depends on the zone.
+            // The ID may be that of a later occurrence or visit, and a wall-clock time depends on the zone.
             boolean isNear = stored == time
+                    || Kinds.CODES.get(columns.kind()).equals("event")
                     || (columns.isWallClock() && Math.abs(stored - (double) time) < Fix.DAY)
                     || visible.snapshot().derived(doc).isPresent();
             if (isNear && columns.key().id().equals(item)) {

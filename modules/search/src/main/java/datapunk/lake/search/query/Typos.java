@@ -1,5 +1,6 @@
 package datapunk.lake.search.query;
 
+import datapunk.lake.embedding.EnglishWords;
 import datapunk.lake.search.index.Documents;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,13 +24,14 @@ final class Typos {
 
     private record Similar(String word, int documents) {}
 
-    /** The most common first. Numbers and codes get none, because a similar one is a different one. */
+    /** The most common first. Numbers, codes and correct English words get none: a similar one is a different one. */
     static List<String> of(String word, Matcher visible) throws IOException {
         Terms terms = MultiTerms.getTerms(visible.snapshot().reader(), Documents.WORDS);
         if (terms == null
                 || word.length() < ONE_EDIT_LENGTH
                 || word.length() > MAX_LENGTH
-                || word.chars().anyMatch(Character::isDigit)) {
+                || word.chars().anyMatch(Character::isDigit)
+                || EnglishWords.contains(word)) {
             return List.of();
         }
         List<String> found = within(1, word, terms, visible);

@@ -37,7 +37,7 @@ final class WordQuery {
     private static final int MIN_PREFIX_LENGTH = 2;
 
     /** Below the score of all but the most common whole words. */
-    private static final float PREFIX_SCORE = 0.05f;
+    static final float PREFIX_SCORE = 0.05f;
 
     private static final float EXACT_BOOST = 0.5f;
     private static final float TYPO_BOOST = 0.8f;
