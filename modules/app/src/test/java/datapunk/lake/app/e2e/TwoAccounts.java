@@ -29,18 +29,6 @@ final class TwoAccounts implements AutoCloseable {
     /** A text that is longer than one page of the tool {@code get_record}. */
     static final String LONG_TEXT = "Broth 🍜 takes hours. ".repeat(1_200).strip();
 
-    private static final String MAIL = """
-            From a@example.org Mon Apr 22 03:00:00 2019
-            From: %s
-            Message-ID: <%s@example.org>
-            Date: %s +0000
-            Subject: %s
-            Content-Type: text/plain; charset=utf-8
-
-            %s
-
-            """;
-
     final LakeUnderTest lake;
 
     TwoAccounts(Path folder, boolean meaning) throws SQLException {
@@ -89,8 +77,18 @@ final class TwoAccounts implements AutoCloseable {
     }
 
     private static String mail(String from, String date, String subject, String text) {
-        return MAIL.formatted(
-                from, UUID.nameUUIDFromBytes(subject.getBytes(StandardCharsets.UTF_8)), date, subject, text);
+        UUID id = UUID.nameUUIDFromBytes(subject.getBytes(StandardCharsets.UTF_8));
+        return """
+                From a@example.org Mon Apr 22 03:00:00 2019
+                From: %s
+                Message-ID: <%s@example.org>
+                Date: %s +0000
+                Subject: %s
+                Content-Type: text/plain; charset=utf-8
+
+                %s
+
+                """.formatted(from, id, date, subject, text);
     }
 
     private static Path takeout(Path folder) {
