@@ -45,7 +45,9 @@ final class Protocol {
         json = new JacksonMcpJsonMapper(mapper);
         var tools = new ToolCatalogue(json);
         McpServer.async(transport)
-                .serverInfo(new McpSchema.Implementation("datapunk-lake", "Datapunk Lake", version))
+                .serverInfo(McpSchema.Implementation.builder("datapunk-lake", version)
+                        .title("Datapunk Lake")
+                        .build())
                 .instructions(INSTRUCTIONS)
                 .capabilities(
                         McpSchema.ServerCapabilities.builder().tools(false).build())
