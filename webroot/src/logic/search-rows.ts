@@ -79,7 +79,7 @@ function rowOf(hit: Hit, life: Life | null | undefined): Row {
   const reason = reasonOf(hit)
   return {
     key: keyOf(hit), kind: hit.kind, id: hit.id, to: destination(hit, life),
-    title: title && title === hit.title ? { text: title, spans: hit.title_highlights } : unmarked(title || kindLabel(hit.kind)),
+    title: title && title === hit.title ? { text: title, spans: hit.title_highlights } : unmarked(title || (hit.kind === 'message' ? w.entries.untitled.mail : kindLabel(hit.kind))),
     detail: [person === title ? '' : person, hit.date && longDay(dayOf(hit.date)), hit.town].filter(Boolean).join(', '),
     reason: reason === undefined ? undefined : unmarked(reason),
     snippet: nearFirstSpan({ text: hit.snippet, spans: hit.highlights }, SNIPPET_LEAD),

@@ -93,7 +93,7 @@
     const advice = chips.length ? s.noneFiltered : s.none
     if (!isActive) heading = undefined
     else if (stale) heading = untrack(() => heading) ?? { words: query ? s.searchingFor : s.searching, query, lead: '' }
-    else if (outcome?.error && !total) heading = { words: s.failed, query: '', lead: '' }
+    else if (outcome?.error && !total) heading = { words: outcome.invalid ? s.invalid : s.failed, query: '', lead: '' }
     else heading = { words: query ? s.resultsFor(total) : s.results(total), query, lead: days[0] && total ? s.days(days.length, monthYear(days[0].day)) : total ? '' : advice }
   })
 </script>

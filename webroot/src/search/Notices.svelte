@@ -16,7 +16,7 @@
 </script>
 
 <div class="dim" role="status" data-testid="notices">
-  {#if outcome?.error}<p class="error">{outcome.error} <button class="link" onclick={onretry}>{w.tryAgain}</button></p>{/if}
+  {#if outcome?.error}<p class="error">{outcome.error} {#if !outcome.invalid}<button class="link" onclick={onretry}>{w.tryAgain}</button>{/if}</p>{/if}
   {#if outcome && response?.corrections.length}
     <p>{s.corrected} <a class="link" href={formatRoute(withText(router.route, corrected(outcome.text, response.corrections)))}>{response.corrections.map((c) => c.suggestion).join(', ')}</a></p>
   {/if}

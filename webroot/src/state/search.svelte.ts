@@ -20,6 +20,8 @@ export interface Outcome {
   /** The days and years with results, regardless of the selected period. */
   when?: SearchResponse['counts']
   error?: string
+  /** Whether the request caused the error, so that repeating it cannot help. */
+  invalid?: boolean
 }
 
 /** Loads results for the kinds that a frequent kind has pushed off the first page. */
@@ -104,7 +106,7 @@ class Search {
       return { key, text: request.q, response, others: byKind ? await otherKinds(request, response, signal) : [], when: (when ?? response).counts }
     } catch (e) {
       if (e instanceof ApiError && [0, 401].includes(e.status)) lake.report(e)
-      return { key, text: request.q, error: errorText(e) }
+      return { key, text: request.q, error: errorText(e), invalid: e instanceof ApiError && [400, 404].includes(e.status) }
     }
   }
 }

@@ -7,6 +7,7 @@ export const search: typeof en = {
   results: (n) => (n ? `*${count(n)}* ${n === 1 ? 'Ergebnis' : 'Ergebnisse'}` : 'Keine Ergebnisse'),
   searching: 'Suche läuft …',
   failed: 'Suche fehlgeschlagen',
+  invalid: 'Prüfe deine Suche',
   days: (n, first) => (n === 1 ? `An einem Tag, im ${first}.` : `An ${count(n)} Tagen, erstmals im ${first}.`),
   none: 'Prüfe die Schreibweise oder versuche es mit anderen Wörtern.',
   noneFiltered: 'Entferne einen Filter, um mehr zu finden.',

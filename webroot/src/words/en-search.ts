@@ -8,6 +8,7 @@ export const search = {
   results: (n: number) => (n ? `*${count(n)}* ${n === 1 ? 'result' : 'results'}` : 'No results'),
   searching: 'Searching…',
   failed: 'Search failed',
+  invalid: 'Check your search',
   days: (n: number, first: string) => (n === 1 ? `On one day, in ${first}.` : `On ${count(n)} days, starting in ${first}.`),
   none: 'Check the spelling, or try other words.',
   noneFiltered: 'Try removing a filter.',
