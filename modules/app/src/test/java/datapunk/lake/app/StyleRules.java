@@ -38,6 +38,8 @@ final class StyleRules {
             Map.entry(
                     "ingest/job/ImportJob.java",
                     "a mistake in a reader is damage of one file; a failed run ends as failed, once"),
+            Map.entry("search/JobQueue.java", "hands what a task throws to whoever waits for it"),
+            Map.entry("search/index/IndexFolder.java", "Lucene throws unchecked exceptions at damaged bytes"),
             Map.entry("store/consumer/Consumers.java", "a consumer that fails must not hinder the others"),
             Map.entry("store/live/Fold.java", "what one device has sent must not hinder the others"),
             Map.entry(

@@ -9,6 +9,7 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.logging.Level;
@@ -26,7 +27,7 @@ final class EmbeddingVerticle extends VerticleBase {
 
     private final Bus bus;
     private final Accounts accounts;
-    private final JobQueue queue = new JobQueue("search-embed", this::run);
+    private final JobQueue queue = new JobQueue("search-embed", this::run, this::failed);
     private final Map<Owner, Long> pausedUntil = new ConcurrentHashMap<>();
 
     EmbeddingVerticle(Bus bus, Accounts accounts) {
@@ -44,27 +45,29 @@ final class EmbeddingVerticle extends VerticleBase {
         queue.schedule(owner, Duration.ZERO);
     }
 
-    private Duration run(Owner owner) {
+    private Duration run(Owner owner) throws IOException {
         long start = System.nanoTime();
-        try {
-            if (start - pausedUntil.getOrDefault(owner, start) < 0
-                    && accounts.of(owner).index().head().importing()) {
-                return WHILE_WAITING;
-            }
-            Outcome outcome = accounts.embeddingUpdate(owner).run(this::isLeader, queue::isStopped);
-            if (outcome == Outcome.YIELD) {
-                long now = System.nanoTime();
-                pausedUntil.put(owner, now + IMPORT_PAUSE_FACTOR * (now - start));
-            }
-            return switch (outcome) {
-                case DONE -> WHILE_IDLE;
-                case MORE -> Duration.ZERO;
-                case YIELD, WAIT -> WHILE_WAITING;
-            };
-        } catch (FaultException e) {
-            LOG.log(Level.FINE, "event=search-embedding-delayed", e);
-        } catch (IOException | RuntimeException | InternalError e) {
-            LOG.log(Level.WARNING, "event=search-embedding-failed", e);
+        if (start - pausedUntil.getOrDefault(owner, start) < 0
+                && accounts.of(owner).index().head().importing()) {
+            return WHILE_WAITING;
+        }
+        Outcome outcome = accounts.embeddingUpdate(owner).run(this::isLeader, queue::isStopped);
+        if (outcome == Outcome.YIELD) {
+            long now = System.nanoTime();
+            pausedUntil.put(owner, now + IMPORT_PAUSE_FACTOR * (now - start));
+        }
+        return switch (outcome) {
+            case DONE -> WHILE_IDLE;
+            case MORE -> Duration.ZERO;
+            case YIELD, WAIT -> WHILE_WAITING;
+        };
+    }
+
+    /** Other components report a database that is down or full. */
+    private Duration failed(Owner owner, Throwable failure) {
+        boolean isExpected = failure instanceof FaultException || queue.isStopped();
+        LOG.log(isExpected ? Level.FINE : Level.WARNING, "event=search-embedding-failed", failure);
+        if (!isExpected) {
             accounts.of(owner).index().words().suspect();
         }
         return AFTER_FAILURE;
@@ -80,6 +83,6 @@ final class EmbeddingVerticle extends VerticleBase {
 
     @Override
     public Future<?> stop() {
-        return queue.stop(() -> {});
+        return queue.stop(List.of());
     }
 }

@@ -5,8 +5,11 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.feed.FeedApi.Head;
 import datapunk.lake.model.Owner;
+import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.search.index.AccountIndex;
+import datapunk.lake.search.index.WordIndex;
 import datapunk.lake.search.index.WordIndex.Outcome;
+import datapunk.lake.search.vector.EmbeddingUpdate;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.io.IOException;
@@ -14,6 +17,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.logging.Level;
@@ -24,6 +28,7 @@ final class IndexVerticle extends VerticleBase {
     private static final Logger LOG = Logger.getLogger(IndexVerticle.class.getName());
     private static final Duration AFTER_CHANGE = Duration.ofMillis(500);
     private static final Duration WHILE_LOCKED = Duration.ofMillis(100);
+    private static final Duration WHILE_DATABASE_IS_DOWN = Duration.ofSeconds(2);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
 
     /** Finds what a process on the same folder has left unfinished. */
@@ -40,7 +45,7 @@ final class IndexVerticle extends VerticleBase {
     private final Bus bus;
     private final Accounts accounts;
     private final Consumer<Owner> onUpdated;
-    private final JobQueue queue = new JobQueue("search-index", this::run);
+    private final JobQueue queue = new JobQueue("search-index", this::run, this::failed);
     private final Set<Owner> requested = ConcurrentHashMap.newKeySet();
     private final Map<Owner, Long> deferredSince = new HashMap<>();
     private final Map<Owner, String> lastSeen = new HashMap<>();
@@ -67,36 +72,36 @@ final class IndexVerticle extends VerticleBase {
         queue.schedule(owner, Duration.ZERO);
     }
 
-    private Duration run(Owner owner) {
+    private Duration run(Owner owner) throws IOException {
         AccountIndex index = accounts.of(owner).index();
-        try {
-            Head head = index.head();
-            if (isDeferred(owner, head)) {
-                return AFTER_CHANGE;
-            }
-            Outcome outcome = index.words().update(queue::isStopped);
-            index.words().setProblem("");
-            // Points arrive all day and change no text.
-            String seen = head.epoch() + " " + head.edits();
-            if (!seen.equals(lastSeen.put(owner, seen)) || head.backlog() > 0) {
-                onUpdated.accept(owner);
-            }
-            return switch (outcome) {
-                case CURRENT -> WHILE_IDLE;
-                case MORE -> Duration.ZERO;
-                case LOCKED -> WHILE_LOCKED;
-            };
-        } catch (FaultException e) {
-            index.words().setProblem(e.fault().detail());
-        } catch (IOException | RuntimeException | InternalError e) {
-            String problem = describe(e);
-            LOG.log(
-                    problem.equals(index.words().problem()) ? Level.FINE : Level.WARNING,
-                    "event=search-index-failed",
-                    e);
-            index.words().setProblem(problem);
-            index.words().suspect();
+        Head head = index.head();
+        if (isDeferred(owner, head)) {
+            return AFTER_CHANGE;
         }
+        Outcome outcome = index.words().update(queue::isStopped);
+        index.words().setProblem("");
+        // Points arrive all day and change no text.
+        String seen = head.epoch() + " " + head.edits();
+        if (!seen.equals(lastSeen.put(owner, seen)) || head.backlog() > 0) {
+            onUpdated.accept(owner);
+        }
+        return switch (outcome) {
+            case CURRENT -> WHILE_IDLE;
+            case MORE -> Duration.ZERO;
+            case LOCKED -> WHILE_LOCKED;
+        };
+    }
+
+    private Duration failed(Owner owner, Throwable failure) {
+        if (failure instanceof FaultException e && e.fault().code().equals(SqlFaults.AWAY)) {
+            return WHILE_DATABASE_IS_DOWN;
+        }
+        WordIndex words = accounts.of(owner).index().words();
+        String problem = describe(failure);
+        boolean isNews = !problem.equals(words.problem()) && !queue.isStopped();
+        LOG.log(isNews ? Level.WARNING : Level.FINE, "event=search-index-failed", failure);
+        words.setProblem(problem);
+        words.suspect();
         return AFTER_FAILURE;
     }
 
@@ -123,24 +128,19 @@ final class IndexVerticle extends VerticleBase {
     @Override
     public Future<?> stop() {
         unsubscribe.run();
-        return queue.stop(() -> accounts.known().forEach(this::finish));
+        return queue.stop(accounts.known().stream()
+                .<Callable<?>>map(owner -> () -> finish(owner))
+                .toList());
     }
 
     /** Removes deleted text from the files and the embeddings, if that is quick. Otherwise the next start does. */
-    private void finish(Owner owner) {
+    private EmbeddingUpdate.Outcome finish(Owner owner) throws IOException {
         long deadline = System.nanoTime() + TIME_AT_STOP.toNanos();
         AccountIndex index = accounts.of(owner).index();
-        try {
-            if (!index.words().problem().isEmpty()) {
-                return;
-            }
-            long limit = index.words().openFiles() ? BACKLOG_AT_STOP : 0;
-            if (index.head().backlog() <= limit) {
-                index.words().update(() -> System.nanoTime() - deadline > 0);
-            }
-            accounts.embeddingUpdate(owner).run(() -> false, () -> true);
-        } catch (IOException | RuntimeException | InternalError e) {
-            LOG.log(Level.FINE, "event=search-stop-incomplete", e);
+        long limit = index.words().openFiles() ? BACKLOG_AT_STOP : 0;
+        if (index.head().backlog() <= limit) {
+            index.words().update(() -> System.nanoTime() - deadline > 0);
         }
+        return accounts.embeddingUpdate(owner).run(() -> false, () -> true);
     }
 }

@@ -16,7 +16,6 @@ import datapunk.lake.search.index.IndexSnapshot;
 import datapunk.lake.search.query.Requests;
 import datapunk.lake.search.query.Search;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import java.io.IOException;
 import java.util.List;
@@ -101,25 +100,15 @@ final class SearchVerticle extends VerticleBase {
     }
 
     private <T> Future<T> submit(Owner owner, Work<T> work) {
-        Promise<T> result = Promise.promise();
         try {
-            executor.execute(() -> {
-                try {
-                    result.complete(work.run(accounts.of(owner)));
-                } catch (FaultException e) {
-                    result.fail(e);
-                } catch (IOException | RuntimeException | InternalError e) {
-                    result.fail(verifyIndex(owner, e));
-                }
-            });
+            return JobQueue.submit(executor, () -> work.run(accounts.of(owner)))
+                    .recover(e -> Future.failedFuture(e instanceof FaultException ? e : verifyIndex(owner, e)));
         } catch (RejectedExecutionException e) {
-            result.fail(new Fault(Fault.Category.CAPACITY, "search-busy", "Too many searches at once. Try again.")
-                    .exception());
+            throw new Fault(Fault.Category.CAPACITY, "search-busy", "Too many searches at once. Try again.")
+                    .exception();
         }
-        return result.future();
     }
 
-    /** Damaged files can make Lucene throw anything. */
     private FaultException verifyIndex(Owner owner, Throwable failure) {
         LOG.log(Level.SEVERE, "event=search-failed", failure);
         accounts.of(owner).index().words().suspect();

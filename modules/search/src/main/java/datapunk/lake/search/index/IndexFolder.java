@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class IndexFolder implements Closeable {
     private static final Logger LOG = Logger.getLogger(IndexFolder.class.getName());
     private static final String LOCK = "update.lock";
-    private static final int BUFFER_MB = 24;
+    private static final int BUFFER_MB = 32;
 
     /** Removing one text rewrites its segment, so segments stay small. */
     private static final int SEGMENT_MB = 64;

@@ -3,6 +3,7 @@ package datapunk.lake.search.index;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.feed.FeedApi;
 import datapunk.lake.bus.store.feed.FeedApi.ChangedDay;
+import datapunk.lake.bus.store.feed.FeedApi.Head;
 import datapunk.lake.bus.store.feed.FeedApi.ItemKey;
 import datapunk.lake.bus.store.feed.FeedApi.Watermark;
 import datapunk.lake.bus.store.feed.FeedItem;
@@ -45,17 +46,21 @@ final class IndexUpdate {
     private final IndexReader before;
     private final IndexWriter writer;
     private final BooleanSupplier isStopped;
-    private final Documents documents = new Documents();
+    private final Head head;
+    private final DocumentWriter documents;
 
-    IndexUpdate(Feed feed, IndexReader before, IndexWriter writer, BooleanSupplier isStopped) {
+    IndexUpdate(Feed feed, Head head, IndexReader before, IndexWriter writer, BooleanSupplier isStopped) {
         this.feed = feed;
+        this.head = head;
+        this.documents = new DocumentWriter(writer, !head.importing());
         this.before = before;
         this.writer = writer;
         this.isStopped = isStopped;
     }
 
-    /** Applies changes up to a generation, and returns how far it got. */
-    Watermark run(Watermark start, long generation) throws IOException {
+    /** Applies changes up to the head, and returns how far it got. */
+    Watermark run(Watermark start) throws IOException {
+        long generation = head.generation();
         long deadline = System.nanoTime() + SLICE.toNanos();
         Watermark done = start;
         while (System.nanoTime() - deadline < 0) {
@@ -115,19 +120,14 @@ final class IndexUpdate {
             }
             Future<FeedApi.Items> next =
                     feed.page(stream, numbers, Optional.of(page.getLast().key()), withTexts);
-            List<ItemKey> unread = new ArrayList<>();
-            for (FeedItem item : page) {
-                Day day = days.get(item.key().day());
-                if (day == null || day.keep(item)) {
-                    continue;
-                }
-                if (withTexts) {
-                    add(item);
-                } else {
-                    unread.add(item.key());
-                }
+            List<FeedItem> fresh = notIndexed(page, days);
+            if (withTexts) {
+                documents.add(fresh);
+            } else {
+                // An item may have changed back to its indexed version since its key was read.
+                List<ItemKey> keys = fresh.stream().map(FeedItem::key).toList();
+                feed.items(keys, false, item -> documents.add(notIndexed(List.of(item), days)));
             }
-            addUnread(unread, days);
             page = next.await().items();
         }
         for (Day day : days.values()) {
@@ -136,20 +136,15 @@ final class IndexUpdate {
         return true;
     }
 
-    /** An item may have changed back to its indexed version since its key was read. */
-    private void addUnread(List<ItemKey> keys, Map<Integer, Day> days) throws IOException {
-        feed.items(keys, false, item -> {
+    private static List<FeedItem> notIndexed(List<FeedItem> items, Map<Integer, Day> days) {
+        List<FeedItem> fresh = new ArrayList<>();
+        for (FeedItem item : items) {
             Day day = days.get(item.key().day());
             if (day != null && !day.keep(item)) {
-                add(item);
+                fresh.add(item);
             }
-        });
-    }
-
-    private void add(FeedItem item) throws IOException {
-        if (Documents.isSearchable(item)) {
-            writer.addDocument(documents.of(item));
         }
+        return fresh;
     }
 
     /** The indexed versions of one day, and which of them still exist. */

@@ -169,8 +169,7 @@ public final class WordIndex implements Closeable {
         }
         try (View before = acquire();
                 IndexWriter writer = files.writer()) {
-            Watermark done = new IndexUpdate(feed, before.reader(), writer, isStopped)
-                    .run(commit.watermark(), head.generation());
+            Watermark done = new IndexUpdate(feed, head, before.reader(), writer, isStopped).run(commit.watermark());
             writer.setLiveCommitData(commit.at(done).data().entrySet());
             writer.commit();
             refresh(files);

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Turns documents into results.
@@ -31,15 +32,17 @@ import java.util.stream.Collectors;
  */
 record Hits(IndexSnapshot snapshot, Highlighter highlighter, boolean showsPlaces, ZoneId zone) {
 
-    /** The results by document. Those whose record is gone are missing. */
-    Map<Integer, SearchHit> of(List<Candidate> candidates) throws IOException {
+    /** The results in the same order, without those whose record is gone. */
+    List<SearchHit> of(List<Candidate> candidates) throws IOException {
         Map<Integer, Match> matches = candidates.stream().collect(Collectors.toMap(Candidate::doc, Candidate::match));
         Map<Integer, SearchHit> hits = new HashMap<>();
         snapshot.load(
                 matches.keySet(),
                 true,
                 (doc, item) -> hits.put(doc, of(doc, item, matches.getOrDefault(doc, Match.FILTER))));
-        return hits;
+        return candidates.stream()
+                .flatMap(one -> Stream.ofNullable(hits.get(one.doc())))
+                .toList();
     }
 
     SearchHit of(int doc, FeedItem item, Match match) {

@@ -23,7 +23,6 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -37,6 +36,10 @@ public final class Search {
     /** How often a page is filled up when the index still has records that were removed. */
     private static final int MAX_ROUNDS = 5;
 
+    /** Titles are returned whole, so a page with very long ones ends early. */
+    private static final int MAX_TITLE_CHARS = 1 << 20;
+
+    private static final int LOADED_AT_ONCE = 50;
     private static final int LIKE_WORDS = 50;
 
     private final SearchRequest request;
@@ -157,17 +160,25 @@ public final class Search {
         Candidate last = page.after()
                 .map(cursor -> Candidate.ofCursor(cursor, page.sort()))
                 .orElse(null);
+        long titleChars = 0;
         for (int round = 0; round < MAX_ROUNDS && hits.size() < page.limit(); round++) {
             int wanted = page.limit() - hits.size();
             List<Candidate> found = ranking.page(wanted + 1, last);
-            List<Candidate> used = found.subList(0, Math.min(wanted, found.size()));
-            Map<Integer, SearchHit> loaded = loader.of(used);
-            used.forEach(candidate ->
-                    Optional.ofNullable(loaded.get(candidate.doc())).ifPresent(hits::add));
+            int usable = Math.min(wanted, found.size());
+            for (int from = 0; from < usable; from += LOADED_AT_ONCE) {
+                if (titleChars > MAX_TITLE_CHARS) {
+                    return last;
+                }
+                List<Candidate> used = found.subList(from, Math.min(usable, from + LOADED_AT_ONCE));
+                for (SearchHit hit : loader.of(used)) {
+                    hits.add(hit);
+                    titleChars += hit.title().value().length();
+                }
+                last = used.getLast();
+            }
             if (found.size() <= wanted) {
                 return null;
             }
-            last = used.getLast();
         }
         return last;
     }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.lucene.util.FixedBitSet;
+import org.apache.lucene.util.NumericUtils;
 
 /**
  * Finds the nearest texts in three steps, each on fewer and with more precision: signs against signs, the query against
@@ -40,11 +41,14 @@ final class NearestTexts {
                 .thenComparingLong(Scored::hash)
                 .reversed();
         Map<Long, Integer> candidates = new HashMap<>();
-        Arrays.stream(bySigns(slots))
-                .mapToObj(slot -> new Scored(slot, table.hash(slot), estimate(sums, slot)))
-                .sorted(bestFirst)
-                .limit(RESCORED)
-                .forEach(scored -> candidates.put(scored.hash(), scored.slot()));
+        // The estimate in the upper half and the slot in the lower, so that plain numbers are sorted.
+        long[] estimated = Arrays.stream(bySigns(slots))
+                .mapToLong(slot -> (long) NumericUtils.floatToSortableInt(estimate(sums, slot)) << Integer.SIZE | slot)
+                .sorted()
+                .toArray();
+        for (int i = Math.max(0, estimated.length - RESCORED); i < estimated.length; i++) {
+            candidates.put(table.hash((int) estimated[i]), (int) estimated[i]);
+        }
         long[] hashes = candidates.keySet().stream().mapToLong(hash -> hash).toArray();
         return rows.read(hashes).stream()
                 .map(row -> new Scored(
@@ -58,15 +62,11 @@ final class NearestTexts {
 
     /** The slots with the fewest differing signs, including all ties, so that every process picks the same. */
     private int[] bySigns(FixedBitSet slots) {
-        short[] distances = new short[slots.length()];
+        short[] distances = table.distances(signs, slots);
         int[] histogram = new int[signs.length * Long.SIZE + 1];
-        for (int slot = 0; slot < distances.length; slot++) {
-            if (slots.get(slot)) {
-                int distance = table.distance(slot, signs);
-                distances[slot] = (short) distance;
+        for (short distance : distances) {
+            if (distance != Short.MAX_VALUE) {
                 histogram[distance]++;
-            } else {
-                distances[slot] = Short.MAX_VALUE;
             }
         }
         int farthest = 0;

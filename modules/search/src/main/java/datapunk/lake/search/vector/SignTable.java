@@ -4,6 +4,8 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.Arrays;
+import org.apache.lucene.search.DocIdSetIterator;
+import org.apache.lucene.util.FixedBitSet;
 
 /**
  * The hash of each embedded text and one bit per dimension of its vector, outside the heap. A text keeps its slot
@@ -79,15 +81,30 @@ final class SignTable implements AutoCloseable {
         return pages[slot >> PAGE_SHIFT].getAtIndex(ValueLayout.JAVA_LONG, offset(slot) + word + 1);
     }
 
-    /** The number of signs that differ. */
-    int distance(int slot, long[] signs) {
-        MemorySegment page = pages[slot >> PAGE_SHIFT];
-        long offset = offset(slot) + 1;
-        int distance = 0;
-        for (int word = 0; word < signs.length; word++) {
-            distance += Long.bitCount(signs[word] ^ page.getAtIndex(ValueLayout.JAVA_LONG, offset + word));
+    /** For each of some slots, the number of signs that differ; {@code Short.MAX_VALUE} for the other slots. */
+    short[] distances(long[] signs, FixedBitSet slots) {
+        short[] distances = new short[slots.length()];
+        Arrays.fill(distances, Short.MAX_VALUE);
+        MemorySegment[] all = pages;
+        // A page is copied at once, because each access to shared memory is checked.
+        long[] rows = new long[(words + 1) << PAGE_SHIFT];
+        for (int first = 0; first < distances.length; first += PAGE_MASK + 1) {
+            int end = Math.min(distances.length, first + PAGE_MASK + 1);
+            if (slots.nextSetBit(first, end) == DocIdSetIterator.NO_MORE_DOCS) {
+                continue;
+            }
+            MemorySegment.copy(all[first >> PAGE_SHIFT], ValueLayout.JAVA_LONG, 0, rows, 0, rows.length);
+            for (int slot = first, at = 1; slot < end; slot++, at += words + 1) {
+                if (slots.get(slot)) {
+                    int distance = 0;
+                    for (int word = 0; word < signs.length; word++) {
+                        distance += Long.bitCount(signs[word] ^ rows[at + word]);
+                    }
+                    distances[slot] = (short) distance;
+                }
+            }
         }
-        return distance;
+        return distances;
     }
 
     private void set(int slot, int word, long value) {
