@@ -18,6 +18,8 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -31,6 +33,9 @@ import picocli.CommandLine.Spec;
         description = "Measure ranking, recall, latency, indexing and memory against Lucene and PostgreSQL.",
         mixinStandardHelpOptions = true)
 final class SearchBench extends ServerBench {
+    /** It advises an incubator module, which the lake does not use either. */
+    private static final Logger VECTOR_API_LOG = Logger.getLogger("org.apache.lucene.internal.vectorization");
+
     /** A part that can run alone. */
     enum Part {
         RELEVANCE,
@@ -77,6 +82,7 @@ final class SearchBench extends ServerBench {
 
     @Override
     void measure(Path folder, PrivatePostgres postgres) throws IOException, InterruptedException {
+        VECTOR_API_LOG.setLevel(Level.SEVERE);
         int textCount = size("--texts", texts, quick ? 20_000 : 1_000_000, 100);
         int embeddingCount = size("--embeddings", embeddings, quick ? 2_000 : 20_000, 100);
         int queryCount = size("--queries", queries, quick ? 40 : 200, 1);

@@ -28,7 +28,7 @@ class SearchBenchIT {
         for (int i = 0; i < TOPICS.size(); i++) {
             mailbox.append("From a@a.invalid Wed Jan  1 00:00:00 2020\nFrom: a@a.invalid\n")
                     .append("Date: Wed, 01 Jan 2020 0" + i + ":00:00 +0000\nMessage-ID: <" + i + "@test.invalid>\n\n");
-            for (int copy = 0; copy < 3; copy++) {
+            for (int copy = 0; copy < 6; copy++) {
                 mailbox.append(TOPICS.get(i)).append(copy).append('\n');
             }
             mailbox.append('\n');

@@ -74,10 +74,11 @@ final class Encoder implements AutoCloseable {
 
     /** The first output has one row per token, or a single row if the graph pools by itself. */
     private float[] pool(OnnxValue output) {
-        if (!(output instanceof OnnxTensor tensor) || !(tensor.getFloatBuffer() instanceof FloatBuffer rows)) {
+        FloatBuffer rows = output instanceof OnnxTensor tensor ? tensor.getFloatBuffer() : null;
+        if (rows == null) {
             throw new IllegalArgumentException("its first output is not a tensor of floats");
         }
-        long[] shape = tensor.getInfo().getShape();
+        long[] shape = ((OnnxTensor) output).getInfo().getShape();
         if (shape.length < 2 || shape[shape.length - 1] != manifest.dimensions()) {
             throw new IllegalArgumentException("its output has the shape " + Arrays.toString(shape)
                     + ", but \"dimensions\" is " + manifest.dimensions());

@@ -113,6 +113,10 @@ public final class ScalePart {
                 throw new IOException("The lake did not use the " + vectors + " vectors: " + meaning.encode());
             }
             run.progress("searching");
+            // The code that all modes share needs some hundred requests until it is compiled.
+            for (String query : Stream.concat(warmUp.stream(), warmUp.stream()).toList()) {
+                client.firstPage(query, "words");
+            }
             for (String mode : List.of("words", "meaning", "hybrid")) {
                 Latency.of(warmUp, queries, query -> client.firstPage(query, mode))
                         .report(run, mode, "");

@@ -35,6 +35,7 @@ class StandaloneJarIT {
     @Test
     void importsTheSampleAndServesItWithTheCommandOfItsServiceUnit() throws Exception {
         try (var shell = new UserShell(home)) {
+            shell.environment.put("LAKE_SEARCH_MEANING", "false"); // embedding the sample would take a whole core
             assertContains(LAKE + "up", shell.run(1, LAKE + "link"));
             assertContains("Your access token", shell.run(0, LAKE + "demo --exit"));
             shell.run(0, LAKE + "settings | sed 's/^#lake.backup.keep=5/lake.backup.keep=0/' > data/lake.properties");
@@ -68,8 +69,24 @@ class StandaloneJarIT {
             assertContains("-Xmx", shell.run(0, "LAKE_HEAP=1g " + LAKE + "status"));
             assertContains("Set LANG=", shell.run(2, "LANG= " + LAKE + "import \"$(printf 'K\\303\\266ln')\""));
             assertContains("Commands:", shell.run(0, LAKE));
+            assertSearchesByMeaning(shell);
             shell.run(0, LAKE + "stop");
         }
+    }
+
+    /** The index, the native libraries and the model work from the shaded jar. */
+    private void assertSearchesByMeaning(UserShell shell) throws IOException, InterruptedException {
+        Files.writeString(home.resolve("mail.eml"), """
+                From: desk@hotel.invalid
+                Date: Wed, 01 Jan 2020 01:00:00 +0000
+                Message-ID: <1@hotel.invalid>
+                Subject: Your hotel room is booked
+
+                Two nights, double bed.
+                """);
+        shell.run(0, LAKE + "import mail.eml");
+        String search = LAKE + "search --mode meaning accommodation";
+        assertContains("hotel room", shell.run(0, "for i in $(seq 30); do " + search + " | grep hotel && break; done"));
     }
 
     @Test
