@@ -30,6 +30,7 @@ final class StyleRules {
             Map.entry("app/run/Umask.java", "Java declares that a C function may throw anything"),
             Map.entry("bus/Bus.java", "turns what a handler throws into a fault"),
             Map.entry("edge/PemPair.java", "Vert.x declares that reading a key may throw anything"),
+            Map.entry("embedding/Tokenizer.java", "the native library throws plain RuntimeExceptions at invalid files"),
             Map.entry(
                     "formats/archive/UnpackGuard.java",
                     "the library for archives throws unchecked exceptions at damaged bytes"),

@@ -22,7 +22,7 @@ record LoadedModel(Tokenizer tokenizer, Encoder encoder, String location) implem
         } catch (OrtException e) {
             tokenizer.close();
             throw new ModelException("Cannot load " + location + " as an ONNX model: " + Messages.reason(e) + ".", e);
-        } catch (RuntimeException e) {
+        } catch (ModelException e) {
             tokenizer.close();
             throw e;
         }
@@ -51,7 +51,7 @@ record LoadedModel(Tokenizer tokenizer, Encoder encoder, String location) implem
         }
         try {
             return new Tokenizer(new String(json, StandardCharsets.UTF_8), manifest.maxTokens());
-        } catch (RuntimeException e) {
+        } catch (IllegalArgumentException e) {
             throw new ModelException(
                     "Cannot load " + files.location(manifest.tokenizer().name()) + " as a Hugging Face tokenizer: "
                             + Messages.reason(e) + ".",
@@ -62,7 +62,7 @@ record LoadedModel(Tokenizer tokenizer, Encoder encoder, String location) implem
     float[] embed(String text) {
         try {
             return encoder.encode(tokenizer.encode(text));
-        } catch (OrtException | RuntimeException e) {
+        } catch (OrtException | IllegalArgumentException e) {
             throw new ModelException(
                     "Cannot run " + location + ": " + Messages.reason(e)
                             + ". Check \"dimensions\" and \"max_tokens\" in the manifest, and that the tokenizer"

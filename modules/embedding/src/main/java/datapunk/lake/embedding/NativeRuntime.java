@@ -43,7 +43,7 @@ final class NativeRuntime {
             // The binding creates this empty folder and deletes it only on a normal exit.
             Files.deleteIfExists((Path) bindingField("tempDirectory"));
             return created;
-        } catch (OrtException | IOException | ReflectiveOperationException | RuntimeException | LinkageError e) {
+        } catch (OrtException | IOException | ReflectiveOperationException | IllegalStateException | LinkageError e) {
             throw new ModelException(
                     "Cannot start ONNX Runtime: " + Messages.reason(e) + ". Check that the temporary folder "
                             + System.getProperty("java.io.tmpdir") + " is writable, and restart the lake.",

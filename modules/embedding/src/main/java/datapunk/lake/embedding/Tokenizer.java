@@ -1,6 +1,7 @@
 package datapunk.lake.embedding;
 
 import ai.djl.huggingface.tokenizers.jni.TokenizersLibrary;
+import java.util.function.LongSupplier;
 
 /**
  * A Hugging Face tokenizer. It calls DJL's JNI binding directly, because DJL's own tokenizer class sends telemetry
@@ -16,7 +17,7 @@ final class Tokenizer implements AutoCloseable {
 
     /** Replaces the padding and truncation that the file specifies. Needs {@link NativeRuntime#start}. */
     Tokenizer(String json, int maxTokens) {
-        handle = LIBRARY.createTokenizerFromString(json);
+        handle = call(() -> LIBRARY.createTokenizerFromString(json));
         maxChars = maxTokens * MAX_CHARS_PER_TOKEN;
         LIBRARY.disablePadding(handle);
         LIBRARY.setTruncation(handle, maxTokens, "LONGEST_FIRST", 0);
@@ -24,11 +25,21 @@ final class Tokenizer implements AutoCloseable {
 
     /** The token ids, including special tokens. */
     long[] encode(String text) {
-        long encoding = LIBRARY.encode(handle, prepare(text), true);
+        String prepared = prepare(text);
+        long encoding = call(() -> LIBRARY.encode(handle, prepared, true));
         try {
             return LIBRARY.getTokenIds(encoding);
         } finally {
             LIBRARY.deleteEncoding(encoding);
+        }
+    }
+
+    /** The binding reports an invalid tokenizer file as a plain {@link RuntimeException}. */
+    private static long call(LongSupplier nativeCall) {
+        try {
+            return nativeCall.getAsLong();
+        } catch (RuntimeException e) {
+            throw new IllegalArgumentException(e);
         }
     }
 
