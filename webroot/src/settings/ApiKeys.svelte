@@ -87,17 +87,19 @@
   {/if}
   <details bind:open={adding} data-testid="api-keys">
     <summary class="link" bind:this={summary}>{s.add}</summary>
-    <form onsubmit={create}>
-      <label>{s.name}<input class="input" bind:value={name} placeholder={s.nameExample} autocomplete="off" required /></label>
-      <p>{s.kinds} <button type="button" class="link" onclick={() => (chosen = kinds.all.map((kind) => kind.name))}>{s.all}</button></p>
-      <div class="kinds" role="group" aria-label={s.kinds}>
-        {#each kinds.all as { name: kind } (kind)}
-          <button type="button" class="chip" aria-pressed={chosen.includes(kind)} title={w.add.kinds[kind]?.about} onclick={() => toggle(kind)}>{kindName(kind)}</button>
-        {/each}
-      </div>
-      <p class="dim">{s.notice}</p>
-      <p><button class="button" disabled={busy}>{s.create}</button></p>
-    </form>
+    {#if adding}
+      <form onsubmit={create}>
+        <label>{s.name}<input class="input" bind:value={name} placeholder={s.nameExample} autocomplete="off" required /></label>
+        <p>{s.kinds} <button type="button" class="link" onclick={() => (chosen = kinds.all.map((kind) => kind.name))}>{s.all}</button></p>
+        <div class="kinds" role="group" aria-label={s.kinds}>
+          {#each kinds.all as { name: kind } (kind)}
+            <button type="button" class="chip" aria-pressed={chosen.includes(kind)} title={w.add.kinds[kind]?.about} onclick={() => toggle(kind)}>{kindName(kind)}</button>
+          {/each}
+        </div>
+        <p class="dim">{s.notice}</p>
+        <p><button class="button" disabled={busy}>{s.create}</button></p>
+      </form>
+    {/if}
   </details>
   {#if problem}<p class="wrong" role="alert">{problem}</p>{/if}
   {#if revoking}<ConfirmDialog bind:open={confirming} title={s.revokeTitle} confirm={s.revoke} onconfirm={() => revoking && revoke(revoking)}>{s.revokeText(revoking.name)}</ConfirmDialog>{/if}
