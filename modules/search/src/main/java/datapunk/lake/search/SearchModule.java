@@ -13,10 +13,19 @@ import io.vertx.core.Vertx;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 
 /** Search: a Lucene index in the data folder and embeddings in PostgreSQL, both following the store. */
 public final class SearchModule implements LakeModule {
     private static final int CONNECTIONS = 2;
+
+    /** Lucene recommends the incubating Vector API, which needs a flag that prints a warning. Held to keep its level. */
+    private static final Logger LUCENE_ADVICE = Logger.getLogger("org.apache.lucene.internal.vectorization");
+
+    static {
+        LUCENE_ADVICE.setLevel(Level.SEVERE);
+    }
 
     private final Vertx vertx;
     private final Database database;
