@@ -101,13 +101,16 @@ public final class ScalePart {
 
     private void measureLake(double luceneSeconds, int vectors) throws IOException, InterruptedException, SQLException {
         run.progress("rebuilding the lake's index");
-        if (!Files.isDirectory(index)) {
-            throw new IOException("The lake's index is not in " + index);
+        // After a short import there is none yet.
+        if (Files.exists(index)) {
+            FileTree.delete(index);
         }
-        FileTree.delete(index);
         try (SearchClient client = run.startLake(true);
                 MemoryWatch memory = new MemoryWatch(client.lake().pid())) {
             rebuild(client, luceneSeconds);
+            if (!Files.isDirectory(index)) {
+                throw new IOException("The lake's index is not in " + index);
+            }
             JsonObject meaning = client.status().getJsonObject("meaning");
             if (client.awaitMeaning() != size || embeddingsStored() != vectors) {
                 throw new IOException("The lake did not use the " + vectors + " vectors: " + meaning.encode());
