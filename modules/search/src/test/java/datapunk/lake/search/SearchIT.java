@@ -305,6 +305,9 @@ class SearchIT {
             assertEquals(SearchHit.Match.MEANING, first(request).match());
         }
         assertEquals(SearchHit.Match.BOTH, first(automatic("hotel booking")).match());
+        assertEquals(SearchHit.Match.BOTH, first(automatic("hotle")).match());
+        assertEquals(List.of(), lake.titles(automatic("asdfgh")));
+        assertEquals(List.of(), lake.titles(automatic("%")));
         assertFalse(lake.titles(automatic("place to sleep -breakfast").mode(Mode.MEANING))
                 .contains(BOOKING));
         assertEquals(

@@ -60,8 +60,9 @@ class SearchRecoveryIT {
 
     private String load(LakeClient client, String word) throws IOException {
         String mail =
-                "From: ann@example.org\nDate: Fri, 1 May 2020 09:00:00 +0000\nMessage-ID: <%s@example.org>\nSubject: %<s\n\nText\n";
-        String id = client.startImport(List.of(Files.writeString(folder.resolve(word + ".eml"), mail.formatted(word))));
+                "From: ann@example.org\nDate: Fri, 1 May 2020 09:00:00 +0000\nMessage-ID: <%s@example.org>\nSubject: %<s\n\nText\n"
+                        .formatted(word);
+        String id = client.startImport(List.of(Files.writeString(folder.resolve(word + ".eml"), mail)));
         LakeUnderTest.awaitEnd(client, id);
         settle(client);
         return id;

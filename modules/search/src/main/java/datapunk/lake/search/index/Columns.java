@@ -25,6 +25,7 @@ public final class Columns {
     private static final String CELL = "cell";
     private static final String TEXT = "text";
     private static final String KEY = "key";
+    private static final List<Language> LANGUAGES = List.of(Language.values());
     private static final int KIND_MASK = 63;
     private static final int WALL_CLOCK = 64;
     private static final int LANGUAGE_SHIFT = 7;
@@ -50,7 +51,8 @@ public final class Columns {
 
     static void add(List<IndexableField> fields, FeedItem item, Language language, long textHash) {
         ItemKey key = item.key();
-        int packed = Kinds.of(item) | (item.wallClock() ? WALL_CLOCK : 0) | (language.ordinal() << LANGUAGE_SHIFT);
+        int packed =
+                Kinds.of(item) | (item.wallClock() ? WALL_CLOCK : 0) | (LANGUAGES.indexOf(language) << LANGUAGE_SHIFT);
         fields.add(new NumericDocValuesField(TIME, key.start()));
         fields.add(new NumericDocValuesField(FLAGS, packed));
         fields.add(new NumericDocValuesField(CELL, item.cell()));
@@ -78,7 +80,7 @@ public final class Columns {
 
     /** The language of its text. */
     public Language language() {
-        return Language.at(docFlags >> LANGUAGE_SHIFT);
+        return LANGUAGES.get(docFlags >> LANGUAGE_SHIFT);
     }
 
     /** Its time in UTC milliseconds, or {@link FeedItem#NO_TIME}. A wall-clock time is taken to have this offset. */

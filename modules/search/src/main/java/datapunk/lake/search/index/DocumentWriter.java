@@ -3,48 +3,73 @@ package datapunk.lake.search.index;
 import datapunk.lake.bus.store.feed.FeedItem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.apache.lucene.index.IndexWriter;
 
-/** Adds items to an index, on two threads if a second core is free. Used by one thread. */
-final class DocumentWriter {
-    private static final int MIN_FOR_TWO_THREADS = 100;
+/** Adds items to an index, with the help of a second thread if a core is free. Used by one thread. */
+final class DocumentWriter implements AutoCloseable {
+    private static final int CHUNK = 250;
+
+    /** The helper's work while the first thread flushes a segment or waits for a page. */
+    private static final int QUEUED_CHUNKS = 24;
+
+    private static final int QUEUED_CHARS = 4 << 20;
 
     private final IndexWriter writer;
-    private final boolean mayUseTwoThreads;
-    private final Documents first = new Documents();
-    private final Documents second = new Documents();
+    private final boolean mayUseHelper;
+    private final Documents own = new Documents();
+    private final Documents helpers = new Documents();
+    private final ExecutorService helper = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().name("search-index-2").daemon().factory());
+    private final Deque<Chunk> queued = new ArrayDeque<>();
 
-    DocumentWriter(IndexWriter writer, boolean mayUseTwoThreads) {
+    private record Chunk(CompletableFuture<Void> done, long chars) {}
+
+    DocumentWriter(IndexWriter writer, boolean mayUseHelper) {
         this.writer = writer;
-        this.mayUseTwoThreads = mayUseTwoThreads && Runtime.getRuntime().availableProcessors() > 1;
+        this.mayUseHelper = mayUseHelper && Runtime.getRuntime().availableProcessors() > 1;
     }
 
+    /** Adds items now, or at the latest when it is closed. */
     void add(List<FeedItem> items) {
-        var next = new AtomicInteger();
-        CompletableFuture<Void> helper = mayUseTwoThreads && items.size() >= MIN_FOR_TWO_THREADS
-                ? CompletableFuture.runAsync(
-                        () -> add(items, next, second),
-                        Thread.ofPlatform().name("search-index-2").daemon()::start)
-                : CompletableFuture.completedFuture(null);
-        try {
-            add(items, next, first);
-        } finally {
-            helper.join();
+        for (int from = 0; from < items.size(); from += CHUNK) {
+            List<FeedItem> chunk = List.copyOf(items.subList(from, Math.min(items.size(), from + CHUNK)));
+            while (!queued.isEmpty() && queued.getFirst().done().isDone()) {
+                queued.removeFirst().done().join();
+            }
+            if (mayUseHelper
+                    && queued.size() < QUEUED_CHUNKS
+                    && queued.stream().mapToLong(Chunk::chars).sum() < QUEUED_CHARS) {
+                queued.add(new Chunk(
+                        CompletableFuture.runAsync(() -> add(chunk, helpers), helper),
+                        chunk.stream().mapToLong(item -> item.texts().length()).sum()));
+            } else {
+                add(chunk, own);
+            }
         }
     }
 
-    private void add(List<FeedItem> items, AtomicInteger next, Documents documents) {
+    private void add(List<FeedItem> items, Documents documents) {
         try {
-            for (int at = next.getAndIncrement(); at < items.size(); at = next.getAndIncrement()) {
-                if (Documents.isSearchable(items.get(at))) {
-                    writer.addDocument(documents.of(items.get(at)));
+            for (FeedItem item : items) {
+                if (Documents.isSearchable(item)) {
+                    writer.addDocument(documents.of(item));
                 }
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Waits for the helper, and throws if it has failed. */
+    @Override
+    public void close() {
+        helper.close();
+        queued.forEach(chunk -> chunk.done().join());
     }
 }

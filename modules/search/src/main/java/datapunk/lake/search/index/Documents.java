@@ -3,11 +3,11 @@ package datapunk.lake.search.index;
 import datapunk.lake.bus.store.feed.FeedItem;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Texts;
+import datapunk.lake.search.index.TokenBuffer.Role;
+import datapunk.lake.search.index.TokenBuffer.View;
 import datapunk.lake.search.text.EmbeddingText;
 import datapunk.lake.search.text.Language;
 import datapunk.lake.search.text.Stems;
-import datapunk.lake.search.text.Token;
-import datapunk.lake.search.text.Tokens;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.apache.lucene.search.Query;
 import org.apache.lucene.util.BytesRef;
 
 /**
- * Turns records into Lucene documents, which store no text. The text is split once for all fields. A document is valid
+ * Turns records into Lucene documents, which store no text. A document is valid
  * until the next one is made; not thread-safe.
  */
 public final class Documents {
@@ -36,20 +36,17 @@ public final class Documents {
     public static final String PEOPLE = "people";
 
     /** Raise the number when the same records would give other documents. An index of another format is rebuilt. */
-    static final String FORMAT = "1 " + String.join(",", Kinds.CODES);
+    static final String FORMAT = "2 " + String.join(",", Kinds.CODES);
 
     private static final String DAY = "day";
     private static final FieldType RANKED = type(IndexOptions.DOCS_AND_FREQS, true);
     private static final FieldType POSITIONED = type(IndexOptions.DOCS_AND_FREQS_AND_POSITIONS, false);
 
-    private final Stems stemmer = new Stems();
-    private final TermList stems = new TermList();
-    private final TermList words = new TermList();
-    private final TermList people = new TermList();
-    private final List<Field> textFields = List.of(
-            new Field(STEMS, stems, RANKED),
-            new Field(WORDS, words, POSITIONED),
-            new Field(PEOPLE, people, POSITIONED));
+    private final TokenBuffer tokens = new TokenBuffer();
+    private final Field english = new Field(STEMS, Stems.of(tokens.stream(View.RANKED), Language.EN), RANKED);
+    private final Field german = new Field(STEMS, Stems.of(tokens.stream(View.RANKED), Language.DE), RANKED);
+    private final Field words = new Field(WORDS, tokens.stream(View.PHRASES), POSITIONED);
+    private final Field people = new Field(PEOPLE, tokens.stream(View.PEOPLE), POSITIONED);
 
     /** The documents of one stream. */
     public static Query ofStream(int stream) {
@@ -88,47 +85,29 @@ public final class Documents {
 
     List<IndexableField> of(FeedItem item) {
         Texts texts = item.texts();
-        stems.clear();
-        words.clear();
-        people.clear();
-        List<Token> title = Tokens.of(texts.title());
-        List<Token> body = Tokens.of(texts.body());
-        Language language = Language.of(body);
-        language = language == Language.UNKNOWN ? Language.of(title) : language;
-        add(title, language, false);
-        // A word counts twice in the title.
-        stems.repeat();
-        add(body, language, false);
-        add(Tokens.of(item.labels()), language, false);
-        for (String person : texts.people()) {
-            add(Tokens.of(person), language, true);
+        tokens.clear();
+        tokens.add(texts.title(), Role.TITLE);
+        int title = tokens.size();
+        tokens.add(texts.body(), Role.OTHER);
+        Language language = language(title, tokens.size());
+        language = language == Language.UNKNOWN ? language(0, title) : language;
+        tokens.add(item.labels(), Role.OTHER);
+        texts.people().forEach(person -> tokens.add(person, Role.PERSON));
+        texts.links().forEach(link -> tokens.add(address(link), Role.OTHER));
+        List<IndexableField> fields = new ArrayList<>(List.of(language == Language.DE ? german : english, words));
+        if (!texts.people().isEmpty()) {
+            fields.add(people);
         }
-        for (String link : texts.links()) {
-            add(Tokens.of(address(link)), language, false);
-        }
-        List<IndexableField> fields = new ArrayList<>(textFields);
         fields.add(
                 new StringField(DAY, day(item.key().stream(), item.key().day()).bytes(), Field.Store.NO));
         Columns.add(fields, item, language, EmbeddingText.hash(embeddingText(item)));
         return fields;
     }
 
-    private void add(List<Token> tokens, Language language, boolean isPerson) {
-        // The gap keeps a phrase from matching across two texts.
-        int gap = 1;
-        for (Token token : tokens) {
-            Stems.Terms terms = stemmer.of(token.text(), language);
-            if (terms.stem().length > 0) {
-                stems.add(terms.stem(), 1);
-            }
-            if (token.type() != Token.Type.PAIR) {
-                words.add(terms.word(), 1 + gap);
-                if (isPerson) {
-                    people.add(terms.word(), 1 + gap);
-                }
-                gap = 0;
-            }
-        }
+    private Language language(int from, int to) {
+        return from == to
+                ? Language.UNKNOWN
+                : Language.ofWords(tokens.words(from, Math.min(to, from + Language.SAMPLE_WORDS)));
     }
 
     private static FieldType type(IndexOptions options, boolean hasNorms) {

@@ -28,6 +28,11 @@ final class IndexFolder implements Closeable {
     /** Removing one text rewrites its segment, so segments stay small. */
     private static final int SEGMENT_MB = 64;
 
+    /** More and smaller segments than by default: they need fewer merges, and queries mostly count matches anyway. */
+    private static final int SEGMENTS_PER_TIER = 30;
+
+    private static final int FLOOR_MB = 4;
+
     private final Path path;
     private final Directory directory;
     private @Nullable DirectoryReader reader;
@@ -144,6 +149,8 @@ final class IndexFolder implements Closeable {
                 .setMergeScheduler(merges)
                 .setMergePolicy(new TieredMergePolicy()
                         .setMaxMergedSegmentMB(SEGMENT_MB)
+                        .setSegmentsPerTier(SEGMENTS_PER_TIER)
+                        .setFloorSegmentMB(FLOOR_MB)
                         .setForceMergeDeletesPctAllowed(0));
         return new IndexWriter(directory, config);
     }

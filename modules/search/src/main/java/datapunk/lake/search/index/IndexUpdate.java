@@ -38,7 +38,9 @@ import org.apache.lucene.util.Bits;
  */
 final class IndexUpdate {
     /** An update ends with the first batch after this time, so that its results appear and other accounts get a turn. */
-    private static final Duration SLICE = Duration.ofSeconds(10);
+    private static final Duration SLICE = Duration.ofSeconds(30);
+
+    private static final Duration FIRST_SLICE = Duration.ofSeconds(5);
 
     private static final int BATCH_ITEMS = 50_000;
 
@@ -60,8 +62,14 @@ final class IndexUpdate {
 
     /** Applies changes up to the head, and returns how far it got. */
     Watermark run(Watermark start) throws IOException {
+        try (documents) {
+            return follow(start);
+        }
+    }
+
+    private Watermark follow(Watermark start) throws IOException {
         long generation = head.generation();
-        long deadline = System.nanoTime() + SLICE.toNanos();
+        long deadline = System.nanoTime() + (before.maxDoc() == 0 ? FIRST_SLICE : SLICE).toNanos();
         Watermark done = start;
         while (System.nanoTime() - deadline < 0) {
             List<ChangedDay> batch = batch(feed.changes(done, generation));

@@ -109,7 +109,7 @@ public final class WordIndex implements Closeable {
         return folder != null;
     }
 
-    /** Applies some seconds' worth of changes, and removes deleted text from the files. */
+    /** Applies up to half a minute's worth of changes, and removes deleted text from the files. */
     public Outcome update(BooleanSupplier isStopped) throws IOException {
         if (folder == null) {
             if (!Files.exists(path)) {

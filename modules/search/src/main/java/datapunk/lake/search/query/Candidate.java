@@ -26,7 +26,7 @@ record Candidate(int doc, float score, long timeRank, long version, Match match)
         ByteBuffer bytes = cursor.matches("[A-Za-z0-9_-]{28}")
                 ? ByteBuffer.wrap(Base64.getUrlDecoder().decode(cursor))
                 : ByteBuffer.allocate(0);
-        if (!bytes.hasRemaining() || bytes.get() != sort.ordinal()) {
+        if (!bytes.hasRemaining() || bytes.get() != sort.name().charAt(0)) {
             throw RecordFilter.invalid(
                     "Invalid cursor. Set `after` to the `next` value of the previous page, and keep the sort order.");
         }
@@ -35,7 +35,7 @@ record Candidate(int doc, float score, long timeRank, long version, Match match)
 
     String cursor(Sort sort) {
         ByteBuffer bytes = ByteBuffer.allocate(CURSOR_BYTES)
-                .put((byte) sort.ordinal())
+                .put((byte) sort.name().charAt(0))
                 .putFloat(score)
                 .putLong(timeRank)
                 .putLong(version);

@@ -16,10 +16,12 @@ import org.apache.lucene.search.CollectionTerminatedException;
 import org.apache.lucene.search.DocIdSetIterator;
 import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.LeafCollector;
+import org.apache.lucene.search.MatchAllDocsQuery;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.search.Scorable;
 import org.apache.lucene.search.ScoreMode;
 import org.apache.lucene.search.Weight;
+import org.apache.lucene.util.FixedBitSet;
 import org.jspecify.annotations.Nullable;
 
 /** Runs Lucene queries under a filter. Every document that a search sees passes through here. */
@@ -63,6 +65,21 @@ final class Matcher {
 
     void forEach(Query query, Visitor visitor) throws IOException {
         visit(query, ScoreMode.COMPLETE_NO_SCORES, visitor);
+    }
+
+    /** The matching documents. Without any condition, no doc values are read. */
+    FixedBitSet bits(Query query) throws IOException {
+        var bits = new FixedBitSet(snapshot.reader().maxDoc() + 1);
+        if (query instanceof MatchAllDocsQuery
+                && filter.matchesAll()
+                && excluded < 0
+                && !snapshot.reader().hasDeletions()
+                && snapshot.head().foreignStreams().isEmpty()) {
+            bits.set(0, snapshot.reader().maxDoc());
+        } else {
+            forEach(query, (doc, _, _) -> bits.set(doc));
+        }
+        return bits;
     }
 
     boolean exists(Query query) throws IOException {

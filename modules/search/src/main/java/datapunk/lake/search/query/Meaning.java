@@ -1,7 +1,9 @@
 package datapunk.lake.search.query;
 
 import datapunk.lake.bus.search.SearchStatus.State;
+import datapunk.lake.embedding.EnglishWords;
 import datapunk.lake.search.text.Language;
+import datapunk.lake.search.text.Tokens;
 import datapunk.lake.search.vector.AccountVectors;
 import datapunk.lake.search.vector.Coverage;
 import datapunk.lake.search.vector.Coverage.Neighbour;
@@ -27,6 +29,7 @@ final class Meaning {
     private static final int VOTERS = 20;
 
     private static final float MIN_SIMILARITY = 0.2f;
+    private static final float MIN_SIMILARITY_OF_UNKNOWN_WORDS = 0.4f;
     private static final float MIN_SHARE = 0.7f;
 
     private final AccountVectors vectors;
@@ -36,10 +39,11 @@ final class Meaning {
 
     /** The nearest documents in order, and which documents are not embedded yet. */
     record Nearest(List<Neighbour> neighbours, IntPredicate isWaiting) {
-        /** Without those that are far away, or much farther than the nearest. */
-        List<Neighbour> close() {
+        /** Without those that are far away, or much farther than the nearest. Nonsense is a little like any short text. */
+        List<Neighbour> close(String query) {
+            boolean hasWord = Tokens.sequence(query).stream().anyMatch(EnglishWords::contains);
             float least = Math.max(
-                    MIN_SIMILARITY,
+                    hasWord ? MIN_SIMILARITY : MIN_SIMILARITY_OF_UNKNOWN_WORDS,
                     neighbours.isEmpty() ? 0 : MIN_SHARE * neighbours.getFirst().similarity());
             return neighbours.stream().filter(one -> one.similarity() >= least).toList();
         }
@@ -82,8 +86,7 @@ final class Meaning {
         if (vector.isEmpty()) {
             return Optional.empty();
         }
-        var allowed = new FixedBitSet(matcher.snapshot().reader().maxDoc() + 1);
-        matcher.forEach(constraints, (doc, _, _) -> allowed.set(doc));
+        FixedBitSet allowed = matcher.bits(constraints);
         return Optional.of(new Nearest(coverage.nearest(vector.get(), allowed, TEXTS), coverage::isWaiting));
     }
 

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** Turns the name of a place into the times when the user was there. For one search. */
 final class Places {
     /** Between two stays in one area, the user is taken to have remained in it for at most this long. */
-    private static final long MAX_GAP = Duration.ofHours(48).toMillis();
+    private static final long MAX_GAP = Duration.ofDays(2).toMillis();
 
     private static final Map<String, List<String>> ALIASES = Map.of(
             "US", List.of("USA", "US", "America"),

@@ -66,6 +66,10 @@ record RecordFilter(long kinds, Period period, List<Places.Filter> places, long 
                 offset);
     }
 
+    boolean matchesAll() {
+        return Long.bitCount(kinds) == Kinds.CODES.size() && period.always() && places.isEmpty();
+    }
+
     boolean matches(Columns document) throws IOException {
         if ((kinds & (1L << document.kind())) == 0) {
             return false;

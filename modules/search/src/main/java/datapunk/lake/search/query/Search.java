@@ -22,7 +22,9 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -116,8 +118,8 @@ public final class Search {
 
     private Plan plan(AccountVectors vectors, Embedder embedder) throws IOException {
         Mode mode = request.mode().orElse(original.isPresent() ? Mode.MEANING : Mode.HYBRID);
-        String text =
-                original.map(found -> Documents.embeddingText(found.record())).orElse(parsed.meaning());
+        String text = original.map(found -> Documents.embeddingText(found.record()))
+                .orElseGet(() -> request.mode().isEmpty() ? corrected() : parsed.meaning());
         if (original.isPresent() && !words.hasText()) {
             return new Plan(mode, MatchNoDocsQuery.INSTANCE, Fusion.NONE, Optional.empty());
         }
@@ -144,7 +146,7 @@ public final class Search {
                     Optional.of(meaning.notice()).filter(_ -> isWorthSaying));
         }
         List<Neighbour> similar = (isAutomatic
-                        ? nearest.get().close()
+                        ? nearest.get().close(text)
                         : nearest.get().neighbours())
                 .stream()
                         .limit(mode == Mode.HYBRID ? Fusion.DEPTH : Long.MAX_VALUE)
@@ -181,6 +183,18 @@ public final class Search {
             }
         }
         return last;
+    }
+
+    /** The text to embed, with typos replaced: the model would read "hotle" as something hot. */
+    private String corrected() {
+        Map<String, String> suggestions = new HashMap<>();
+        words.corrections().forEach(typo -> suggestions.put(typo.word(), typo.suggestion()));
+        List<String> typed = Tokens.sequence(parsed.meaning());
+        return suggestions.isEmpty() && !typed.isEmpty()
+                ? parsed.meaning()
+                : typed.stream()
+                        .map(word -> suggestions.getOrDefault(word, word))
+                        .collect(Collectors.joining(" "));
     }
 
     private boolean showsPlaces() {

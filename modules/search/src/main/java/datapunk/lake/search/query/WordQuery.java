@@ -40,7 +40,7 @@ final class WordQuery {
     static final float PREFIX_SCORE = 0.05f;
 
     private static final float EXACT_BOOST = 0.5f;
-    private static final float TYPO_BOOST = 0.8f;
+    private static final float OTHER_SUGGESTION_BOOST = 0.3f;
 
     private final Matcher visible;
     private final Language language;
@@ -95,10 +95,12 @@ final class WordQuery {
 
     /** What every result must satisfy, however it was found. */
     Query constraints() {
-        return new BooleanQuery.Builder()
-                .add(MatchAllDocsQuery.INSTANCE, Occur.FILTER)
-                .add(required)
-                .build();
+        return required.isEmpty()
+                ? MatchAllDocsQuery.INSTANCE
+                : new BooleanQuery.Builder()
+                        .add(MatchAllDocsQuery.INSTANCE, Occur.FILTER)
+                        .add(required)
+                        .build();
     }
 
     /** The records that match by their words. */
@@ -161,8 +163,13 @@ final class WordQuery {
         }
         if (isShortQuery && !word.hasStar() && !anyExists(forms)) {
             List<String> similar = Typos.of(text, visible);
-            similar.forEach(other -> forms.add(new BoostQuery(marked(other), TYPO_BOOST)));
-            similar.stream().limit(1).forEach(best -> corrections.add(new Correction(text, best)));
+            for (String other : similar) {
+                boolean isBest = other.equals(similar.getFirst());
+                forms.add(new BoostQuery(marked(other), isBest ? 1 : OTHER_SUGGESTION_BOOST));
+                if (isBest) {
+                    corrections.add(new Correction(text, other));
+                }
+            }
         }
         return forms.size() == 1 ? forms.getFirst() : new DisjunctionMaxQuery(forms, 0);
     }

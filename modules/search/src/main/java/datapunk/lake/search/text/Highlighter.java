@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.lucene.util.BytesRef;
 
-/** Marks the words of a query in a text, and cuts out the passage that has most of them. Not thread-safe. */
+/** Marks the words of a query in a text, and cuts out the passage that has most of them. */
 public final class Highlighter {
     private static final int SNIPPET_CHARS = 200;
     private static final int LEAD_CHARS = 40;
@@ -21,7 +21,6 @@ public final class Highlighter {
     private final Set<BytesRef> stems;
     private final Set<String> words;
     private final List<String> prefixes;
-    private final Stems stemmer = new Stems();
 
     /** Marks words that have one of the stems, equal one of the words or start with one of the prefixes. */
     public Highlighter(Set<BytesRef> stems, Set<String> words, List<String> prefixes) {
@@ -103,7 +102,7 @@ public final class Highlighter {
 
     private boolean matches(String word, Language language) {
         return words.contains(word)
-                || stems.contains(stemmer.of(word, language).stem())
+                || stems.contains(Stems.of(word, language))
                 || prefixes.stream().anyMatch(word::startsWith);
     }
 

@@ -3,6 +3,8 @@ package datapunk.lake.search.text;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,7 +15,7 @@ import java.util.Set;
 import org.apache.lucene.analysis.WordlistLoader;
 import org.apache.lucene.analysis.snowball.SnowballFilter;
 
-/** The language of a text, estimated from its stop words and its script. The index stores the ordinal. */
+/** The language of a text, estimated from its stop words and its script. The index stores its position here. */
 public enum Language {
     UNKNOWN,
     EN,
@@ -35,47 +37,47 @@ public enum Language {
     /** Any other script. */
     OTHER;
 
-    private static final List<Language> ALL = List.of(values());
-    private static final int SAMPLE_TOKENS = 60;
+    /** How many words at the start of a text decide. */
+    public static final int SAMPLE_WORDS = 50;
 
-    /** For each stop word, a bit for each language that has it. */
-    private static final Map<String, Integer> STOP_WORDS = stopWords(Map.of(
+    /** The languages that have each stop word. */
+    private static final Map<String, Set<Language>> STOP_WORDS = stopWords(Map.of(
             EN, "english", DE, "german", FR, "french", ES, "spanish", IT, "italian", NL, "dutch", PT, "portuguese"));
 
     /** The language of the text with these tokens; {@link #UNKNOWN} for most short texts. */
     public static Language of(List<Token> tokens) {
-        int[] votes = new int[ALL.size()];
+        return ofWords(tokens.stream().limit(SAMPLE_WORDS).map(Token::text).toList());
+    }
+
+    /** The language of these folded words. */
+    public static Language ofWords(List<String> words) {
+        Map<Language, Integer> votes = new EnumMap<>(Language.class);
         Set<String> seen = new HashSet<>();
-        int sample = Math.min(SAMPLE_TOKENS, tokens.size());
-        for (Token token : tokens.subList(0, sample)) {
-            Integer languages = STOP_WORDS.get(token.text());
-            if (languages == null) {
-                votes[ofScript(token.text()).ordinal()]++;
-            } else if (seen.add(token.text())) {
-                for (int bits = languages; bits != 0; bits &= bits - 1) {
-                    votes[Integer.numberOfTrailingZeros(bits)]++;
-                }
+        for (String word : words) {
+            Set<Language> languages = STOP_WORDS.get(word);
+            if (languages != null && seen.add(word)) {
+                languages.forEach(language -> votes.merge(language, 1, Integer::sum));
+            } else if (!word.isEmpty() && word.charAt(0) >= 0x80) {
+                votes.merge(ofScript(word), 1, Integer::sum);
             }
         }
-        if (votes[JA.ordinal()] > 0) {
-            votes[JA.ordinal()] += votes[ZH.ordinal()];
-        }
-        Language best = EN;
-        boolean isTie = false;
-        for (Language other : ALL.subList(DE.ordinal(), ALL.size())) {
-            if (votes[other.ordinal()] >= votes[best.ordinal()]) {
-                isTie = votes[other.ordinal()] == votes[best.ordinal()];
-                best = isTie ? best : other;
+        votes.remove(UNKNOWN);
+        votes.computeIfPresent(JA, (_, kana) -> kana + votes.getOrDefault(ZH, 0));
+        Language best = UNKNOWN;
+        int most = 0;
+        for (var language : votes.entrySet()) {
+            if (language.getValue() >= most) {
+                best = language.getValue() == most ? UNKNOWN : language.getKey();
+                most = language.getValue();
             }
         }
         // One stop word proves little: "red hat" and "cold war" are not German.
-        int needed = best == EN ? 1 : best.compareTo(PT) <= 0 ? 2 : (sample + 1) / 2;
-        return isTie || votes[best.ordinal()] < needed ? UNKNOWN : best;
-    }
-
-    /** The language with this ordinal. */
-    public static Language at(int ordinal) {
-        return ALL.get(ordinal);
+        int needed = switch (best) {
+            case EN -> 1;
+            case DE, FR, ES, IT, NL, PT -> 2;
+            default -> (words.size() + 1) / 2;
+        };
+        return most < needed ? UNKNOWN : best;
     }
 
     /** The ISO 639-1 code. */
@@ -85,13 +87,10 @@ public enum Language {
 
     /** Whether a folded word is one of its stop words. */
     public boolean isStopWord(String word) {
-        return (STOP_WORDS.getOrDefault(word, 0) & (1 << ordinal())) != 0;
+        return STOP_WORDS.getOrDefault(word, Set.of()).contains(this);
     }
 
     private static Language ofScript(String word) {
-        if (word.isEmpty() || word.charAt(0) < 0x80) {
-            return UNKNOWN;
-        }
         return switch (Character.UnicodeScript.of(word.codePointAt(0))) {
             case LATIN, COMMON, INHERITED, UNKNOWN -> UNKNOWN;
             case CYRILLIC -> RU;
@@ -107,15 +106,16 @@ public enum Language {
         };
     }
 
-    private static Map<String, Integer> stopWords(Map<Language, String> lists) {
-        Map<String, Integer> words = new HashMap<>();
+    private static Map<String, Set<Language>> stopWords(Map<Language, String> lists) {
+        Map<String, Set<Language>> words = new HashMap<>();
         lists.forEach((language, name) -> {
             try (InputStream list = SnowballFilter.class.getResourceAsStream(name + "_stop.txt")) {
                 for (Object entry : WordlistLoader.getSnowballWordSet(Objects.requireNonNull(list))) {
                     String word = Tokens.fold(new String((char[]) entry));
                     // Single letters are initials and parts of contractions in any language.
                     if (word.length() > 1) {
-                        words.merge(word, 1 << language.ordinal(), (a, b) -> a | b);
+                        words.computeIfAbsent(word, _ -> EnumSet.noneOf(Language.class))
+                                .add(language);
                     }
                 }
             } catch (IOException e) {

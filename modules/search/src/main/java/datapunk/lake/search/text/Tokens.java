@@ -36,25 +36,39 @@ public final class Tokens {
 
     private Tokens() {}
 
+    /** Receives tokens. The attributes are reused for the next one. */
+    public interface Consumer {
+        /** Receives one. */
+        void accept(CharTermAttribute term, OffsetAttribute offset, Token.Type type);
+    }
+
     /** The tokens of a text. */
     public static List<Token> of(String text) {
+        List<Token> tokens = new ArrayList<>();
+        forEach(
+                text,
+                (term, offset, type) ->
+                        tokens.add(new Token(term.toString(), offset.startOffset(), offset.endOffset(), type)));
+        return tokens;
+    }
+
+    /** Passes on the tokens of a text. */
+    public static void forEach(String text, Consumer consumer) {
         if (text.isEmpty()) {
-            return List.of();
+            return;
         }
-        List<Token> tokens = new ArrayList<>(Math.min(4_096, text.length() / 5 + 1));
         try (TokenStream stream = ANALYZER.tokenStream("", separated(text))) {
             CharTermAttribute term = stream.getAttribute(CharTermAttribute.class);
             OffsetAttribute offset = stream.getAttribute(OffsetAttribute.class);
             TypeAttribute type = stream.getAttribute(TypeAttribute.class);
             stream.reset();
             while (stream.incrementToken()) {
-                tokens.add(new Token(term.toString(), offset.startOffset(), offset.endOffset(), type(type.type())));
+                consumer.accept(term, offset, type(type.type()));
             }
             stream.end();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return tokens;
     }
 
     /** The tokens that have a position of their own, as in a phrase. */

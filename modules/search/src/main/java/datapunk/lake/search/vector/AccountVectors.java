@@ -10,6 +10,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.lucene.index.IndexReader;
@@ -34,7 +35,15 @@ public final class AccountVectors implements AutoCloseable {
     private Map<IndexReader.CacheKey, SegmentSlots> segments = Map.of();
 
     /** The slot of each document of a segment, as of a size of the table. */
-    private record SegmentSlots(int[] slots, int tableSize) {}
+    private static final class SegmentSlots {
+        final int[] slots;
+        int tableSize = -1;
+
+        SegmentSlots(int documents) {
+            slots = new int[documents];
+            Arrays.fill(slots, SignTable.ABSENT);
+        }
+    }
 
     /**
      * The result of a refresh.
@@ -128,25 +137,20 @@ public final class AccountVectors implements AutoCloseable {
         int[][] slots = new int[reader.leaves().size()][];
         for (LeafReaderContext leaf : reader.leaves()) {
             IndexReader.CacheKey key = leaf.reader().getCoreCacheHelper().getKey();
-            SegmentSlots known = segments.get(key);
-            if (known == null || known.tableSize() != table.size()) {
-                known = new SegmentSlots(
-                        resolve(leaf.reader(), known == null ? absent(leaf.reader()) : known.slots()), table.size());
+            SegmentSlots known = Objects.requireNonNullElseGet(
+                    segments.get(key), () -> new SegmentSlots(leaf.reader().maxDoc()));
+            if (known.tableSize != table.size()) {
+                resolve(leaf.reader(), known.slots);
+                known.tableSize = table.size();
             }
             current.put(key, known);
-            slots[leaf.ord] = known.slots();
+            slots[leaf.ord] = known.slots;
         }
         segments = current;
         return new Coverage(reader, slots, (BitSet) embedded.clone(), table, rows);
     }
 
-    private static int[] absent(LeafReader segment) {
-        int[] slots = new int[segment.maxDoc()];
-        Arrays.fill(slots, SignTable.ABSENT);
-        return slots;
-    }
-
-    private int[] resolve(LeafReader segment, int[] slots) throws IOException {
+    private void resolve(LeafReader segment, int[] slots) throws IOException {
         var columns = new Columns(segment);
         for (int doc = 0; doc < slots.length; doc++) {
             if (slots[doc] == SignTable.ABSENT) {
@@ -154,7 +158,6 @@ public final class AccountVectors implements AutoCloseable {
                 slots[doc] = hash == EmbeddingText.NONE ? Coverage.NO_TEXT : table.find(hash);
             }
         }
-        return slots;
     }
 
     @Override

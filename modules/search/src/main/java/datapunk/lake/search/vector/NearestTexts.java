@@ -14,7 +14,7 @@ import org.apache.lucene.util.NumericUtils;
  * signs, and the query against the stored vectors. Filters apply before the first step, so they do not reduce recall.
  */
 final class NearestTexts {
-    private static final int AFTER_SIGNS = 10_000;
+    private static final int AFTER_SIGNS = 8_000;
     private static final int RESCORED = 600;
 
     private final SignTable table;

@@ -86,6 +86,7 @@ final class SignTable implements AutoCloseable {
         short[] distances = new short[slots.length()];
         Arrays.fill(distances, Short.MAX_VALUE);
         MemorySegment[] all = pages;
+        long[] wanted = slots.getBits();
         // A page is copied at once, because each access to shared memory is checked.
         long[] rows = new long[(words + 1) << PAGE_SHIFT];
         for (int first = 0; first < distances.length; first += PAGE_MASK + 1) {
@@ -94,17 +95,31 @@ final class SignTable implements AutoCloseable {
                 continue;
             }
             MemorySegment.copy(all[first >> PAGE_SHIFT], ValueLayout.JAVA_LONG, 0, rows, 0, rows.length);
-            for (int slot = first, at = 1; slot < end; slot++, at += words + 1) {
-                if (slots.get(slot)) {
-                    int distance = 0;
-                    for (int word = 0; word < signs.length; word++) {
-                        distance += Long.bitCount(signs[word] ^ rows[at + word]);
-                    }
-                    distances[slot] = (short) distance;
+            for (int group = first; group < end; group += Long.SIZE) {
+                for (long bits = wanted[group / Long.SIZE]; bits != 0; bits &= bits - 1) {
+                    int slot = group + Long.numberOfTrailingZeros(bits);
+                    distances[slot] = distance(signs, rows, (slot - first) * (words + 1) + 1);
                 }
             }
         }
         return distances;
+    }
+
+    private static short distance(long[] signs, long[] rows, int at) {
+        // Unrolled for 384 dimensions, which small models have: a loop this short costs more than its work.
+        if (signs.length == 6) {
+            return (short) (Long.bitCount(signs[0] ^ rows[at])
+                    + Long.bitCount(signs[1] ^ rows[at + 1])
+                    + Long.bitCount(signs[2] ^ rows[at + 2])
+                    + Long.bitCount(signs[3] ^ rows[at + 3])
+                    + Long.bitCount(signs[4] ^ rows[at + 4])
+                    + Long.bitCount(signs[5] ^ rows[at + 5]));
+        }
+        int distance = 0;
+        for (int word = 0; word < signs.length; word++) {
+            distance += Long.bitCount(signs[word] ^ rows[at + word]);
+        }
+        return (short) distance;
     }
 
     private void set(int slot, int word, long value) {
