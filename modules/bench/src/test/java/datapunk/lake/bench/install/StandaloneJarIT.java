@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,7 @@ class StandaloneJarIT {
     }
 
     @Test
+    @Tag("slow")
     void importsTheSampleAndServesItWithTheCommandOfItsServiceUnit() throws Exception {
         try (var shell = new UserShell(home)) {
             shell.environment.put("LAKE_SEARCH_MEANING", "false"); // embedding the sample would take a whole core
