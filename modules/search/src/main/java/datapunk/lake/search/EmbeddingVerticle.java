@@ -4,6 +4,7 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.live.DutyApi;
 import datapunk.lake.model.Owner;
+import datapunk.lake.search.index.DiskReserve;
 import datapunk.lake.search.vector.EmbeddingUpdate.Outcome;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -27,10 +28,12 @@ final class EmbeddingVerticle extends VerticleBase {
 
     private final Bus bus;
     private final Accounts accounts;
+    private final DiskReserve disk;
     private final JobQueue queue = new JobQueue("search-embed", this::run, this::failed);
     private final Map<Owner, Long> pausedUntil = new ConcurrentHashMap<>();
 
-    EmbeddingVerticle(Bus bus, Accounts accounts) {
+    EmbeddingVerticle(Bus bus, Accounts accounts, DiskReserve disk) {
+        this.disk = disk;
         this.bus = bus;
         this.accounts = accounts;
     }
@@ -51,7 +54,7 @@ final class EmbeddingVerticle extends VerticleBase {
                 && accounts.of(owner).index().head().importing()) {
             return WHILE_WAITING;
         }
-        Outcome outcome = accounts.embeddingUpdate(owner).run(this::isLeader, queue::isStopped);
+        Outcome outcome = accounts.embeddingUpdate(owner).run(() -> disk.hasRoom() && isLeader(), queue::isStopped);
         if (outcome == Outcome.YIELD) {
             long now = System.nanoTime();
             pausedUntil.put(owner, now + IMPORT_PAUSE_FACTOR * (now - start));

@@ -6,6 +6,7 @@ import datapunk.lake.embedding.EmbeddingModels;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.Purpose;
+import datapunk.lake.search.index.DiskReserve;
 import datapunk.lake.search.vector.Embedder;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
@@ -48,7 +49,7 @@ public final class SearchModule implements LakeModule {
                 config.data().resolve("search"),
                 embedder,
                 this::updateIndex);
-        embeddings = new EmbeddingVerticle(bus, accounts);
+        embeddings = new EmbeddingVerticle(bus, accounts, new DiskReserve(config.data()));
         index = new IndexVerticle(bus, accounts, embeddings::request);
         search = new SearchVerticle(bus, accounts, index::request, embeddings::request);
     }

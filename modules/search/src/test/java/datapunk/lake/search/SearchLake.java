@@ -45,6 +45,7 @@ final class SearchLake implements AutoCloseable {
     SearchLake(TestDatabase database, Path data, boolean meaning) {
         this.database = database;
         this.data = data;
+        data.toFile().mkdirs();
         modules = List.of(
                 new MonitorModule(vertx, bus),
                 new StoreModule(vertx, bus, new StoreConfig(database.url(), 2, true, StoreConfig.LocalFiles.NONE)),

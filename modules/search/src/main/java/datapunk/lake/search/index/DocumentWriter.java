@@ -21,6 +21,7 @@ final class DocumentWriter implements AutoCloseable {
     private static final int QUEUED_CHARS = 4 << 20;
 
     private final IndexWriter writer;
+    private final DiskReserve disk;
     private final boolean mayUseHelper;
     private final Documents own = new Documents();
     private final Documents helpers = new Documents();
@@ -30,13 +31,17 @@ final class DocumentWriter implements AutoCloseable {
 
     private record Chunk(CompletableFuture<Void> done, long chars) {}
 
-    DocumentWriter(IndexWriter writer, boolean mayUseHelper) {
+    DocumentWriter(IndexWriter writer, DiskReserve disk, boolean mayUseHelper) {
         this.writer = writer;
+        this.disk = disk;
         this.mayUseHelper = mayUseHelper && Runtime.getRuntime().availableProcessors() > 1;
     }
 
     /** Adds items now, or at the latest when it is closed. */
-    void add(List<FeedItem> items) {
+    void add(List<FeedItem> items) throws IOException {
+        if (!items.isEmpty() && !disk.hasRoom()) {
+            throw new IOException("No space left above the reserve in " + disk.folder());
+        }
         for (int from = 0; from < items.size(); from += CHUNK) {
             List<FeedItem> chunk = List.copyOf(items.subList(from, Math.min(items.size(), from + CHUNK)));
             while (!queued.isEmpty() && queued.getFirst().done().isDone()) {

@@ -30,6 +30,7 @@ import org.apache.lucene.search.BooleanClause.Occur;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.DocIdSetIterator;
 import org.apache.lucene.search.TermQuery;
+import org.apache.lucene.store.FSDirectory;
 import org.apache.lucene.util.Bits;
 
 /**
@@ -54,7 +55,8 @@ final class IndexUpdate {
     IndexUpdate(Feed feed, Head head, IndexReader before, IndexWriter writer, BooleanSupplier isStopped) {
         this.feed = feed;
         this.head = head;
-        this.documents = new DocumentWriter(writer, !head.importing());
+        this.documents = new DocumentWriter(
+                writer, new DiskReserve(((FSDirectory) writer.getDirectory()).getDirectory()), !head.importing());
         this.before = before;
         this.writer = writer;
         this.isStopped = isStopped;
