@@ -184,6 +184,8 @@ class SearchIT {
         assertEquals(List.of(), lake.titles(words("\"confirmed dear\"")), "no phrase spans title and body");
         assertEquals(List.of(CAFE), lake.titles(words("confirmed -hotels")));
         assertEquals(List.of(CAFE), lake.titles(words("confirmed -\"double room\"")));
+        String pasted = "is it \"gluten free\" -breakfast included- or is that not what it will be";
+        assertEquals(List.of(BOOKING), lake.titles(words(pasted)), "in a long text they are punctuation");
         assertEquals(List.of(BOOKING), lake.titles(words("breakf")));
         assertEquals(List.of(), lake.titles(words("breakf ")));
         assertEquals(List.of(BOOKING), lake.titles(words("breakf* ")));

@@ -25,9 +25,6 @@ import java.util.stream.Collectors;
  * German, such as "emails from Maren in Japan 2019". A name only counts if the user's data has it.
  */
 public final class FilterParser {
-    /** A longer query is probably pasted text. */
-    private static final int MAX_PARTS = 12;
-
     private static final int MAX_NAME_WORDS = 4;
     private static final Set<String> DURING =
             Set.of("in", "on", "from", "during", "between", "im", "am", "vom", "von", "aus", "zwischen");
@@ -105,7 +102,7 @@ public final class FilterParser {
         if (!part.operator().isEmpty() && !part.operator().equals(Part.EXCLUDE)) {
             return operator(at, part);
         }
-        if (parts.size() > MAX_PARTS) {
+        if (parts.size() > Part.MAX_TYPED) {
             return at;
         }
         int next = at == 0 ? kind() : at;

@@ -18,6 +18,9 @@ public record Part(String operator, String value, boolean isQuoted, int start, i
     /** The operator of an exclusion. */
     public static final String EXCLUDE = "-";
 
+    /** A query with more parts is probably pasted text, whose quotation marks and dashes are punctuation. */
+    static final int MAX_TYPED = 12;
+
     private static final String FILTER = "(?i:(kind|in|place|from|with|person|before|after):)";
     private static final String QUOTED = "[\"“„]([^\"“”„]*+)[\"”“]";
 
@@ -42,7 +45,13 @@ public record Part(String operator, String value, boolean isQuoted, int start, i
                     match.start(),
                     match.end()));
         }
-        return parts;
+        return parts.size() <= MAX_TYPED
+                ? parts
+                : parts.stream().map(Part::asText).toList();
+    }
+
+    private Part asText() {
+        return operator.isEmpty() || operator.equals(EXCLUDE) ? new Part("", value, false, start, end) : this;
     }
 
     /** Whether it is a word without any syntax. */
