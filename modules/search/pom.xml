@@ -21,7 +21,7 @@
     </dependency>
     <dependency>
       <groupId>datapunk.lake</groupId>
-      <artifactId>lake-timeline</artifactId>
+      <artifactId>lake-geo</artifactId>
     </dependency>
     <dependency>
       <groupId>datapunk.lake</groupId>

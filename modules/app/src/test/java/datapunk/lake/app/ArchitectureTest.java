@@ -53,7 +53,7 @@ class ArchitectureTest {
             Map.entry("monitor", Set.of("bus", "model")),
             Map.entry("edge", Set.of("bus", "model")),
             Map.entry("embedding", Set.of()),
-            Map.entry("search", Set.of("embedding", "pg", "timeline", "geo", "bus", "model")),
+            Map.entry("search", Set.of("embedding", "pg", "geo", "bus", "model")),
             Map.entry("mcp", Set.of("bus", "model")),
             Map.entry("web", Set.of("mcp", "edge", "bus", "model")),
             Map.entry("mqtt", Set.of("edge", "bus", "model")),
