@@ -110,6 +110,32 @@ class ImportFaultsTest extends ImportTestCase {
     }
 
     @Test
+    void anImportThatEndsWhileItIsListedIsNotAnnouncedAgainAsThatOfAnotherProcess() throws Exception {
+        Promise<Void> listed = Promise.promise();
+        Promise<Void> ended = Promise.promise();
+        Promise<Void> listedAgain = Promise.promise();
+        store.closeGate = listed::future;
+        store.listGate = list -> {
+            if (list.imports().isEmpty()) {
+                if (listed.future().isComplete()) {
+                    listedAgain.tryComplete();
+                }
+                return Future.succeededFuture(list);
+            }
+            listed.tryComplete();
+            return ended.future().map(list);
+        };
+        start(SMALL);
+        importFile();
+        awaitEnd();
+
+        ended.complete();
+        listedAgain.future().await(RealLake.GUARD_SECONDS, TimeUnit.SECONDS);
+
+        assertEquals(0, store.ledgerReads.get());
+    }
+
+    @Test
     void anImportThatWaitsForTheDatabaseCanBeCancelled() throws Exception {
         for (int i = 0; i < 10_000; i++) {
             store.faults.add(Fault.outside("database-away", "Away."));

@@ -24,6 +24,8 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** A store in memory that answers the calls of ingest as the real one does. */
@@ -39,7 +41,11 @@ final class MemoryStore {
     /** Holds the end of an import. */
     Supplier<Future<Void>> closeGate = Future::succeededFuture;
 
+    /** Holds a list of unfinished imports after it was read. */
+    Function<UnfinishedImports, Future<UnfinishedImports>> listGate = Future::succeededFuture;
+
     int indexUpdates;
+    final AtomicInteger ledgerReads = new AtomicInteger();
 
     void answer(Bus bus) {
         bus.answer(StoreWriteApi.OPEN_IMPORT, o -> {
@@ -48,7 +54,7 @@ final class MemoryStore {
         });
         bus.answer(
                 StoreWriteApi.LIST_UNFINISHED,
-                _ -> Future.succeededFuture(new UnfinishedImports(
+                _ -> listGate.apply(new UnfinishedImports(
                         open.values().stream()
                                 .map(o -> new StoreWriteApi.UnfinishedImport(o, 1, true, false, false, 0))
                                 .toList(),
@@ -87,9 +93,10 @@ final class MemoryStore {
                 }));
         bus.answer(RereadApi.LIST_RELEASED, _ -> Future.succeededFuture(new RereadApi.ReleasedOriginals(List.of())));
         bus.answer(StoreWriteApi.UNDO, _ -> Future.succeededFuture(new StoreWriteApi.Undone(appends.size())));
-        bus.answer(
-                StoreApi.READ_IMPORT,
-                _ -> Future.failedFuture(Fault.missing("import-unknown", "No.").exception()));
+        bus.answer(StoreApi.READ_IMPORT, _ -> {
+            ledgerReads.incrementAndGet();
+            return Future.failedFuture(Fault.missing("import-unknown", "No.").exception());
+        });
     }
 
     private static Future<Done> done() {

@@ -112,6 +112,11 @@ final class ImportJob {
         return ended || suspension.isRequested();
     }
 
+    /** Whether it has ended for good, and has announced that. */
+    boolean hasEnded() {
+        return ended;
+    }
+
     /** Its progress. @param nanos current {@link System#nanoTime} */
     ImportProgress progress(long nanos) {
         ProgressEstimator.Estimate estimate = estimator.estimate(nanos, stageProgress.get(Stage.READ));

@@ -8,9 +8,11 @@ import datapunk.lake.bus.store.StoreWriteApi.OpenImport;
 import datapunk.lake.model.Owner;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -23,6 +25,7 @@ public final class ImportJobs {
     private final Semaphore permits;
     private final Map<UUID, RunningJob> running = new ConcurrentHashMap<>();
     private final Map<UUID, Attempts> attempts = new ConcurrentHashMap<>();
+    private final Set<UUID> ended = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
     /** @param parallelImports most imports that run at the same time; others queue */
@@ -74,6 +77,15 @@ public final class ImportJobs {
         return running.containsKey(id);
     }
 
+    /** The imports that run in this process, and those that have ended in it since the last call. */
+    Set<UUID> takeLocal() {
+        Set<UUID> local = new HashSet<>(running.keySet());
+        Set<UUID> taken = Set.copyOf(ended);
+        ended.removeAll(taken);
+        local.addAll(taken);
+        return local;
+    }
+
     /** Whether no import is queued or running in this process. */
     public boolean isIdle() {
         return running.isEmpty();
@@ -123,6 +135,9 @@ public final class ImportJobs {
         } finally {
             if (permitted) {
                 permits.release();
+            }
+            if (job.hasEnded()) {
+                ended.add(job.request().id());
             }
             running.remove(job.request().id());
             if (job.isSettled()) {

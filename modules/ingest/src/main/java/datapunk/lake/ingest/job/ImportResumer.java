@@ -104,7 +104,7 @@ public final class ImportResumer {
                     remote.put(unfinished.request().id(), unfinished.request().owner());
                 }
             }
-            remoteProgress.publish(remote);
+            remoteProgress.publish(remote, jobs.takeLocal());
             for (Owner owner : unfinishedImports.unindexed()) {
                 catchUp(owner);
             }

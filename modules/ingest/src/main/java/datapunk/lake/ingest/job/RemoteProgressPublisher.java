@@ -13,6 +13,7 @@ import datapunk.lake.model.Owner;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -27,8 +28,16 @@ final class RemoteProgressPublisher {
         this.bus = bus;
     }
 
-    /** Publishes what has changed. @param current the imports that other processes run now */
-    void publish(Map<UUID, Owner> current) {
+    /**
+     * Publishes what has changed.
+     *
+     * @param listed the unfinished imports that did not run here when they were listed
+     * @param local imports that announce their own end; one may be listed just before it starts or after it has ended
+     */
+    void publish(Map<UUID, Owner> listed, Set<UUID> local) {
+        Map<UUID, Owner> current = new HashMap<>(listed);
+        current.keySet().removeAll(local);
+        previous.keySet().removeAll(local);
         previous.forEach((id, owner) -> {
             if (!current.containsKey(id)) {
                 ledger(owner, id)
