@@ -1,39 +1,29 @@
 package datapunk.lake.search.query;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.feed.FeedItem;
 import datapunk.lake.model.Fix;
 import datapunk.lake.search.index.Kinds;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 import org.apache.lucene.search.MatchAllDocsQuery;
 
-/** The ID of a result: its time and the ID of its item, encoded like the ID of an entry. */
+/** The {@link ItemId} of a result, with its time as the index has it. */
 record ResultId(long time, UUID item) {
-    private static final long NO_TIME = Long.MAX_VALUE;
-
     /** A document with its record. */
     record Found(int doc, FeedItem record) {}
 
     static ResultId parse(String text) {
-        if (!text.matches("[A-Za-z0-9_-]{32}")) {
-            throw RecordFilter.invalid("Invalid result ID. Use the exact `id` of a search result.");
-        }
-        ByteBuffer bytes = ByteBuffer.wrap(Base64.getUrlDecoder().decode(text));
-        long time = bytes.getLong();
-        return new ResultId(time == NO_TIME ? FeedItem.NO_TIME : time, new UUID(bytes.getLong(), bytes.getLong()));
+        ItemId id = ItemId.parse(text)
+                .orElseThrow(() -> RecordFilter.invalid("Invalid result ID. Use the exact `id` of a search result."));
+        return new ResultId(id.time() == ItemId.NO_TIME ? FeedItem.NO_TIME : id.time(), id.item());
     }
 
     String text() {
-        ByteBuffer bytes = ByteBuffer.allocate(24)
-                .putLong(time == FeedItem.NO_TIME ? NO_TIME : time)
-                .putLong(item.getMostSignificantBits())
-                .putLong(item.getLeastSignificantBits());
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.array());
+        return new ItemId(time == FeedItem.NO_TIME ? ItemId.NO_TIME : time, item).text();
     }
 
     /** Its record; fault {@code record-unknown} if that is gone or not visible. */

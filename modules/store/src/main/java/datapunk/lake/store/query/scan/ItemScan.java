@@ -1,17 +1,16 @@
 package datapunk.lake.store.query.scan;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.pg.Sql;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
-import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -79,8 +78,6 @@ public final class ItemScan {
 
     /** Where a page ends. The next one begins after it. @param start null without time */
     public record Cursor(@Nullable OffsetDateTime start, UUID id) {
-        private static final int BYTES = 24;
-
         /** A cursor at a time, UTC milliseconds. */
         public static Cursor of(long millis, UUID id) {
             return new Cursor(time(millis), id);
@@ -95,24 +92,17 @@ public final class ItemScan {
 
         /** Reads what {@link #text} wrote; fault {@code cursor-unknown} when the text is something else. */
         public static Cursor parse(String text) {
-            if (!text.matches("[A-Za-z0-9_-]{32}")) {
-                throw Fault.user(
-                                "cursor-unknown", "Invalid cursor or ID. Use the exact value from a previous response.")
-                        .exception();
-            }
-            var bytes = ByteBuffer.wrap(Base64.getUrlDecoder().decode(text));
-            long millis = bytes.getLong();
-            return new Cursor(
-                    millis == Long.MAX_VALUE ? null : time(millis), new UUID(bytes.getLong(), bytes.getLong()));
+            ItemId id = ItemId.parse(text)
+                    .orElseThrow(() -> Fault.user(
+                                    "cursor-unknown",
+                                    "Invalid cursor or ID. Use the exact value from a previous response.")
+                            .exception());
+            return new Cursor(id.time() == ItemId.NO_TIME ? null : time(id.time()), id.item());
         }
 
         /** The cursor as text that needs no escaping in a URL. */
         public String text() {
-            var bytes = ByteBuffer.allocate(BYTES)
-                    .putLong(start == null ? Long.MAX_VALUE : start.toInstant().toEpochMilli())
-                    .putLong(id.getMostSignificantBits())
-                    .putLong(id.getLeastSignificantBits());
-            return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.array());
+            return new ItemId(start == null ? ItemId.NO_TIME : start.toInstant().toEpochMilli(), id).text();
         }
     }
 

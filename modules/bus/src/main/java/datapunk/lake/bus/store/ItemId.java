@@ -1,0 +1,36 @@
+package datapunk.lake.bus.store;
+
+import java.nio.ByteBuffer;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * The public ID of an entry or a search result, which is also the cursor of a list of items.
+ *
+ * @param time UTC milliseconds, or {@link #NO_TIME}
+ */
+public record ItemId(long time, UUID item) {
+    /** The time of an item that has none. */
+    public static final long NO_TIME = Long.MAX_VALUE;
+
+    private static final int BYTES = 24;
+
+    /** Reads what {@link #text} wrote; empty for any other text. */
+    public static Optional<ItemId> parse(String text) {
+        if (!text.matches("[A-Za-z0-9_-]{32}")) {
+            return Optional.empty();
+        }
+        var bytes = ByteBuffer.wrap(Base64.getUrlDecoder().decode(text));
+        return Optional.of(new ItemId(bytes.getLong(), new UUID(bytes.getLong(), bytes.getLong())));
+    }
+
+    /** The ID as text that needs no escaping in a URL. */
+    public String text() {
+        var bytes = ByteBuffer.allocate(BYTES)
+                .putLong(time)
+                .putLong(item.getMostSignificantBits())
+                .putLong(item.getLeastSignificantBits());
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.array());
+    }
+}
