@@ -18,7 +18,8 @@ final class StatusReader {
 
     /** The status. Removed text that is still in a file or an embedding counts as pending. */
     static SearchStatus of(Accounts.Account account, Embedder embedder) throws IOException {
-        AccountVectors.Loaded loaded = account.vectors().refresh(LOAD_LIMIT);
+        AccountVectors.Loaded loaded =
+                account.vectors().refresh(account.index().isFarBehind() ? Duration.ZERO : LOAD_LIMIT);
         try (IndexSnapshot snapshot = account.index().forBackground()) {
             State state = embedder.state(loaded.isEnabled());
             Progress progress = state != State.ON && loaded.stored().isEmpty()

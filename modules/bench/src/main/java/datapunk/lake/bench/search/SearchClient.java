@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 
 /** The search API of a lake, which is stopped on closing. */
 record SearchClient(LakeProcess lake) implements AutoCloseable {
-    private static final int POLL_MILLIS = 250;
+    private static final int POLL_MILLIS = 1_000;
     private static final Duration STALLED_AFTER = Duration.ofMinutes(5);
 
     /** Imports files, and fails unless exactly this many records are stored. */

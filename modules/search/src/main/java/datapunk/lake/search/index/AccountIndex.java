@@ -24,6 +24,7 @@ public final class AccountIndex {
     private final WordIndex words;
     private final DerivedIndex derived;
     private final Runnable requestUpdate;
+    private volatile boolean wasFarBehind;
 
     /** An index in this folder. {@code requestUpdate} makes the indexing thread update it at once. */
     public AccountIndex(Feed feed, Path folder, Runnable requestUpdate) {
@@ -43,6 +44,11 @@ public final class AccountIndex {
         try (View view = words.acquire()) {
             return head(view);
         }
+    }
+
+    /** Whether the backlog was long when last read, and still is. Words then come before any work on embeddings. */
+    public boolean isFarBehind() throws IOException {
+        return wasFarBehind && head().backlog() > SHORT_BACKLOG;
     }
 
     /** A snapshot for a search, which has the latest commit unless indexing it takes long. */
@@ -89,7 +95,11 @@ public final class AccountIndex {
     private Head head(View view) {
         Watermark watermark = view.commit().watermark();
         Head head = feed.head(watermark);
-        return view.commit().belongsTo(head) || watermark.equals(Watermark.START) ? head : feed.head(Watermark.START);
+        if (!view.commit().belongsTo(head) && !watermark.equals(Watermark.START)) {
+            head = feed.head(Watermark.START);
+        }
+        wasFarBehind = head.backlog() > SHORT_BACKLOG;
+        return head;
     }
 
     private static boolean isCurrent(View view, Head head) {

@@ -99,12 +99,12 @@ public final class AccountVectors implements AutoCloseable {
             seenEmbedded.clear();
         }
         while (loaded < state.last()) {
+            if (System.nanoTime() - deadline > 0) {
+                return false;
+            }
             List<Stored> page = rows.since(loaded, state.last());
             add(page);
             loaded = page.isEmpty() ? state.last() : page.getLast().number();
-            if (loaded < state.last() && System.nanoTime() - deadline > 0) {
-                return false;
-            }
         }
         dropUnseen();
         return true;

@@ -36,6 +36,9 @@ public record EmbeddingUpdate(AccountIndex index, AccountVectors vectors, Embedd
 
     /** Deletes the embeddings of removed texts; then embeds the newest texts, if {@code mayEmbed} agrees. */
     public Outcome run(BooleanSupplier mayEmbed, BooleanSupplier isStopped) throws IOException {
+        if (index.isFarBehind()) {
+            return Outcome.WAIT;
+        }
         // Loaded before the snapshot is taken, so a current snapshot has every one of these texts that still exists.
         AccountVectors.Loaded loaded = vectors.refresh(STEP);
         if (!loaded.isComplete()) {
