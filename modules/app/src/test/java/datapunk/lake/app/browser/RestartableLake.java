@@ -38,16 +38,23 @@ final class RestartableLake implements AutoCloseable {
     /** One without a token. @param data its folder @param redis number of its Redis database */
     static RestartableLake withoutToken(Path data, int redis) {
         TestDatabase database = TestServers.database();
-        return new RestartableLake(database, config(database, data, redis).opened());
+        return new RestartableLake(
+                database, config(database, data, redis, false).opened());
     }
 
     /** One with a token. @param data its folder @param redis number of its Redis database */
     static RestartableLake withToken(Path data, int redis) {
         TestDatabase database = TestServers.database();
-        return new RestartableLake(database, config(database, data, redis));
+        return new RestartableLake(database, config(database, data, redis, false));
     }
 
-    private static LakeConfig config(TestDatabase database, Path data, int redis) {
+    /** One with a token and with search by meaning. */
+    static RestartableLake withMeaning(Path data, int redis) {
+        TestDatabase database = TestServers.database();
+        return new RestartableLake(database, config(database, data, redis, true));
+    }
+
+    private static LakeConfig config(TestDatabase database, Path data, int redis, boolean meaning) {
         return new LakeConfig(
                 data.toAbsolutePath(),
                 "127.0.0.1",
@@ -62,7 +69,7 @@ final class RestartableLake implements AutoCloseable {
                 1L << 30,
                 true,
                 true,
-                new SearchConfig(data.toAbsolutePath(), false, ""),
+                new SearchConfig(data.toAbsolutePath(), meaning, ""),
                 new LakeConfig.Backup(data.toAbsolutePath().resolve("backups"), 0, true),
                 "WARNING");
     }

@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.RequestOptions;
 import datapunk.lake.app.client.LakeClient;
+import datapunk.lake.app.client.SearchClient;
 import datapunk.lake.app.e2e.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +34,7 @@ class SearchPageIT extends BrowserTestCase {
             """;
 
     SearchPageIT() {
-        super(data -> RestartableLake.withToken(data, 8));
+        super(data -> RestartableLake.withMeaning(data, 8));
     }
 
     private static String email(String sender, String date, String subject, String body) {
@@ -68,6 +70,13 @@ class SearchPageIT extends BrowserTestCase {
                 + email("Maren", "3 May 2020 12:00:00", "Spring?", "I have not made a booking yet.");
         importFile(folder.resolve("mail.mbox"), emails);
         importFile(folder.resolve("maren.vcf"), CONTACT);
+        setMeaning(false);
+    }
+
+    private void setMeaning(boolean on) {
+        try (LakeClient client = lake.client()) {
+            new SearchClient(client).setMeaning(on);
+        }
     }
 
     private BrowserSession open(Screen screen, String hash) {
@@ -170,10 +179,28 @@ class SearchPageIT extends BrowserTestCase {
     }
 
     @Test
+    void meaningIsSwitchedOnInSettingsAndFindsSimilarRecords() {
+        try (BrowserSession session = open(Screen.DESKTOP, "#/search?find=place%20to%20sleep&mode=meaning")) {
+            assertThat(session.byTestId("notices")).containsText("Search by meaning is turned off.");
+            session.awaitText("Open settings").click();
+            session.byTestId("search-meaning").getByRole(AriaRole.SWITCH).click();
+            assertThat(session.byTestId("search-meaning")).containsText("62 records processed.");
+
+            session.go("#/search?find=accommodation");
+            assertThat(results(session).first()).containsText("Your booking confirmation");
+            assertThat(results(session).first()).containsText("Similar meaning");
+            session.page.getByLabel("More like this: Your booking confirmation").click();
+            assertThat(results(session).first()).containsText("Spring?");
+            assertThat(session.byTestId("results")).not().containsText("Your booking confirmation");
+        } finally {
+            setMeaning(false);
+        }
+    }
+
+    @Test
     void anApiKeyIsShownOnceAndWorksUntilItIsRevoked() {
         try (BrowserSession session = open(Screen.DESKTOP, "#/settings")) {
             assertThat(session.byTestId("search-index")).containsText("up to date");
-            assertThat(session.byTestId("search-meaning")).containsText("turned off on this server");
             Locator form = session.byTestId("api-keys");
             form.locator("summary").click();
             form.getByLabel("Name").fill("Assistant");

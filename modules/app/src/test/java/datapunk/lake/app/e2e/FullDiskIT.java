@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import datapunk.lake.app.client.SearchClient;
 import datapunk.lake.model.hash.Sha256;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -87,6 +88,27 @@ class FullDiskIT {
                 assertTrue(run("mount", "-o", "remount,size=800m", disk.toString()));
                 assertEquals(200_000, lake.awaitEnd(id).getLong("stored"));
             }
+        } finally {
+            run("umount", "-l", disk.toString());
+        }
+    }
+
+    @Test
+    void theSearchIndexLeavesSomeSpaceFreeAndGoesOnWhenThereIsMore() throws IOException, InterruptedException {
+        Path disk = Files.createDirectories(folder.resolve("data/search"));
+        assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=100m", "lake-test", disk.toString()), "no right to mount");
+        try (var lake = LakeUnderTest.fresh(folder.resolve("data"))) {
+            Path file = Files.writeString(folder.resolve("ann.vcf"), "BEGIN:VCARD\nVERSION:3.0\nFN:Ann\nEND:VCARD\n");
+            assertEquals(
+                    1, lake.awaitEnd(lake.client.startImport(List.of(file))).getLong("stored"));
+            var search = new SearchClient(lake.client);
+            Await.until("the status says why", () -> search.status().encode().contains("the disk is full"));
+            assertEquals(1, search.status().getJsonObject("words").getLong("pending"));
+
+            assertTrue(run("mount", "-o", "remount,size=200m", disk.toString()));
+            Await.until(
+                    "the contact is found",
+                    () -> search.search(JsonObject.of("q", "Ann")).getLong("total") == 1);
         } finally {
             run("umount", "-l", disk.toString());
         }
