@@ -34,15 +34,18 @@ error_prone() {
     -Xmaxwarns 1000 -proc:none -implicit:none -parameters -encoding UTF-8 -d "$work/classes" \
     -XDcompilePolicy=simple --should-stop=ifError=FLOW -XDaddTypeAnnotationsToSymbol=true \
     -processorpath "$(cat "$work/processor.classpath")" -Xplugin:ErrorProne \
-    "@$work/options" "@$work/files" 2>"$work/javac.log" || echo "error: javac failed" >>"$work/javac.log"
+    "@$work/options" "@$work/java" 2>"$work/javac.log" || echo "error: javac failed" >>"$work/javac.log"
   cat "$work/javac.log" >&2
   # Not -Werror, which would stop at the first class with a warning.
   ! grep -Eq '(^|: )(warning|error): ' "$work/javac.log"
 }
 
 failed=
+javac=
 if select_files '^(modules/[^/]+/src/(main|test)/java|tools)/.*\.java$'; then
-  error_prone || failed="$failed Error-Prone"
+  mv "$work/files" "$work/java"
+  error_prone &
+  javac=$!
 fi
 if select_files '\.(ts|js|mjs|svelte)$'; then
   xargs webroot/node_modules/.bin/eslint --config webroot/eslint.config.js --max-warnings 0 <"$work/files" \
@@ -51,6 +54,7 @@ fi
 if select_files '\.sh$|^lake$|^\.ci/'; then
   xargs shellcheck <"$work/files" || failed="$failed ShellCheck"
 fi
+[ -z "$javac" ] || wait "$javac" || failed="$failed Error-Prone"
 [ -z "$failed" ] || {
   echo "lint failed:$failed" >&2
   exit 1

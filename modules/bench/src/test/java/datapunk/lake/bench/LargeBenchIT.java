@@ -3,10 +3,12 @@ package datapunk.lake.bench;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** A small form of the benchmark on a real lake. */
+@Tag("slow")
 class LargeBenchIT {
     /** Built by the module {@code app}; {@code ./lake test} makes it first. */
     private static final String JAR = "lake.jar";

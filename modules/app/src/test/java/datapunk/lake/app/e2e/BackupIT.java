@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -158,6 +159,7 @@ class BackupIT {
     }
 
     @Test
+    @Tag("slow")
     void killedInTheMiddleABackupIsNoneAndARestorationChangesNothing() throws Exception {
         Path backups = data().resolve("backups");
         Path records = Takeout.file(folder.resolve("records.json"), Takeout.records(0, RECORDS));

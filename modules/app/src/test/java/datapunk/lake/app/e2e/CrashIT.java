@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +66,7 @@ class CrashIT {
     }
 
     @Test
+    @Tag("slow")
     void anImportThatIsKilledAgainAndAgainEndsLikeAnUndisturbedOne() {
         var random = new Random(SEED);
         TestDatabase database = TestServers.database();
@@ -101,6 +103,7 @@ class CrashIT {
     }
 
     @Test
+    @Tag("slow")
     void anImportDuringWhichTheLakeDiesAgainAndAgainIsSetAsideAndTheOthersGoOn() {
         TestDatabase database = TestServers.database();
         try (var program = new LakeProgram(folder.resolve("aside"), database.url())) {

@@ -87,6 +87,7 @@ class ExternalServersIT {
     }
 
     @Test
+    @Tag("slow")
     void everyConnectionAndTheBackupProgramsUseTls() throws Exception {
         Path data = folder.resolve("data");
         Path key = postgres.client().key();

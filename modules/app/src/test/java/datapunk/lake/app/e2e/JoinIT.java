@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -97,6 +98,7 @@ class JoinIT {
     }
 
     @Test
+    @Tag("slow")
     void anImportWhoseProcessIsKilledIsFinishedByAnother() {
         Path takeout = Takeout.zip(folder.resolve("long.zip"), "Takeout/Records.json", Takeout.records(0, RECORDS));
         List<String> calm = undisturbed(takeout);

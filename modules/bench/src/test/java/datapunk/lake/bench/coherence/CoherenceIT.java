@@ -7,6 +7,7 @@ import datapunk.lake.bench.coherence.Disturbance.Hints;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * <p>How soon a change is visible depends on how busy the machine is. So the limits grow in proportion when the same
  * lakes answer more slowly than on a quiet one.
  */
+@Tag("slow")
 class CoherenceIT {
     private static final long SEED = 4;
     private static final double MAX_AGE_MILLIS = 6_000;

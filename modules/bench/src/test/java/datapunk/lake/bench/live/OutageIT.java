@@ -16,11 +16,13 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Phones send by HTTP and MQTT, with garbage and broken connections, while the database and the lake go away. */
+@Tag("slow")
 class OutageIT {
     private static final ServerSettings DURABLE = new ServerSettings(true, 512L << 20, 50, 64);
     private static final List<String> FLAGS =
