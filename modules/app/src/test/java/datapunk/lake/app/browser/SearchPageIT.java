@@ -143,6 +143,10 @@ class SearchPageIT extends BrowserTestCase {
                     .click();
             assertThat(results(session)).hasCount(NEWSLETTERS);
             assertThat(results(session).last()).containsText("Newsletter 59");
+            assertEquals(
+                    false,
+                    session.page.evaluate("document.documentElement.scrollHeight > innerHeight"),
+                    "only the results scroll, not the window too");
         }
     }
 
