@@ -37,6 +37,17 @@ class ReferenceIT {
         }
     }
 
+    @Test
+    void eachModelHasItsOwnSimilarityFloor(@TempDir Path folder) throws Exception {
+        ModelFolder files = ModelFolder.e5(folder);
+        try (EmbeddingModel bundled = EmbeddingModels.open(folder, "");
+                EmbeddingModel e5 = files.open(files.manifest())) {
+            assertEquals(0, SimilarityFloor.of(bundled));
+            // The model card of e5 says that its similarities lie between about 0.7 and 1.
+            assertEquals(0.7, SimilarityFloor.of(e5), 0.05);
+        }
+    }
+
     private static List<float[]> reference(ChildJvm child, ModelFolder e5) throws IOException, InterruptedException {
         ProcessBuilder builder = child.java(
                 List.of(),

@@ -28,6 +28,7 @@ final class Meaning {
     /** How many matches by words decide the language of a query that has no stop words. */
     private static final int VOTERS = 20;
 
+    // On a scale from the model's floor to 1.
     private static final float MIN_SIMILARITY = 0.2f;
     private static final float MIN_SIMILARITY_OF_UNKNOWN_WORDS = 0.4f;
     private static final float MIN_SHARE = 0.7f;
@@ -40,11 +41,14 @@ final class Meaning {
     /** The nearest documents in order, and which documents are not embedded yet. */
     record Nearest(List<Neighbour> neighbours, IntPredicate isWaiting) {
         /** Without those that are far away, or much farther than the nearest. Nonsense is a little like any short text. */
-        List<Neighbour> close(String query) {
+        List<Neighbour> close(String query, float floor) {
             boolean hasWord = Tokens.sequence(query).stream().anyMatch(EnglishWords::contains);
-            float least = Math.max(
-                    hasWord ? MIN_SIMILARITY : MIN_SIMILARITY_OF_UNKNOWN_WORDS,
-                    neighbours.isEmpty() ? 0 : MIN_SHARE * neighbours.getFirst().similarity());
+            float least = floor
+                    + Math.max(
+                            (1 - floor) * (hasWord ? MIN_SIMILARITY : MIN_SIMILARITY_OF_UNKNOWN_WORDS),
+                            neighbours.isEmpty()
+                                    ? 0
+                                    : MIN_SHARE * (neighbours.getFirst().similarity() - floor));
             return neighbours.stream().filter(one -> one.similarity() >= least).toList();
         }
     }

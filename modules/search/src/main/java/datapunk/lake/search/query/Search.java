@@ -145,12 +145,13 @@ public final class Search {
                     Fusion.NONE,
                     Optional.of(meaning.notice()).filter(_ -> isWorthSaying));
         }
-        List<Neighbour> similar = (isAutomatic
-                        ? nearest.get().close(text)
-                        : nearest.get().neighbours())
-                .stream()
-                        .limit(mode == Mode.HYBRID ? Fusion.DEPTH : Long.MAX_VALUE)
-                        .toList();
+        List<Neighbour> similar = nearest.get().neighbours();
+        if (isAutomatic && !similar.isEmpty()) {
+            similar = nearest.get().close(text, embedder.similarityFloor());
+        }
+        if (mode == Mode.HYBRID) {
+            similar = similar.subList(0, Math.min(Fusion.DEPTH, similar.size()));
+        }
         Query query = mode == Mode.HYBRID ? byWords.query() : MatchNoDocsQuery.INSTANCE;
         return new Plan(mode, query, new Fusion(best, similar, nearest.get().isWaiting()), Optional.empty());
     }

@@ -3,6 +3,7 @@ package datapunk.lake.search.vector;
 import datapunk.lake.bus.search.SearchStatus.State;
 import datapunk.lake.embedding.EmbeddingModel;
 import datapunk.lake.embedding.ModelException;
+import datapunk.lake.embedding.SimilarityFloor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,7 @@ public final class Embedder implements AutoCloseable {
     private volatile String problem;
     private volatile long failedAt;
     private volatile boolean hasWorked;
+    private volatile float floor = Float.NaN;
 
     private Embedder(@Nullable EmbeddingModel model, boolean isEnabled, String problem) {
         this.model = model;
@@ -95,15 +97,23 @@ public final class Embedder implements AutoCloseable {
         return embed(loaded -> loaded.embedQuery(text));
     }
 
-    private Optional<float[]> embed(Function<EmbeddingModel, float[]> call) {
+    /** See {@link SimilarityFloor}; 0 while the model is unavailable. */
+    public float similarityFloor() {
+        if (Float.isNaN(floor)) {
+            floor = embed(SimilarityFloor::of).orElse(Float.NaN);
+        }
+        return Float.isNaN(floor) ? 0 : floor;
+    }
+
+    private <T> Optional<T> embed(Function<EmbeddingModel, T> call) {
         if (model == null || (!problem.isEmpty() && System.nanoTime() - failedAt < RETRY.toNanos())) {
             return Optional.empty();
         }
         try {
-            float[] vector = call.apply(model);
+            T result = call.apply(model);
             hasWorked = true;
             problem = "";
-            return Optional.of(vector);
+            return Optional.of(result);
         } catch (ModelException e) {
             failedAt = System.nanoTime();
             problem = logged(e);
