@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +75,7 @@ class DatabaseAwayIT {
     }
 
     @Test
+    @Tag("slow")
     void anImportAndItsCommandWaitForADatabaseThatIsRestarted() {
         PrivatePostgres server = postgres();
         Path data = folder.resolve("restarted");
