@@ -107,7 +107,14 @@ final class RecordsBench extends ImportBench {
         result.put("bytes_per_record_limit", rounded(1.3 * text / records + 260));
     }
 
+    /** Waits for the word index, which takes both cores for a while. Embedding takes hours, and goes on. */
     private void latency(LakeProcess lake) throws IOException, InterruptedException {
+        while (lake.json("/api/search/status", lake.key())
+                        .getJsonObject("words")
+                        .getLong("pending")
+                > 0) {
+            lake.pause(1_000);
+        }
         LocalDate last = LocalDate.parse(lake.json("/api/shapes?order=newest&limit=1", lake.key())
                 .getJsonArray("features")
                 .getJsonObject(0)
