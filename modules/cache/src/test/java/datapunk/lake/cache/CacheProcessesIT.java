@@ -236,6 +236,9 @@ class CacheProcessesIT {
             process.answer(FIVE);
         }
         redis.orElseThrow().stop();
+        for (CacheProcess process : processes) {
+            awaitUntil(() -> !process.receivesHints());
+        }
         processes.getFirst().store.commit(5);
         time.advance(1_000);
         awaitCurrentAnswers(FIVE);

@@ -158,8 +158,13 @@ class PagesIT extends BrowserTestCase {
             session.byTestId("back").click();
             session.byTestId("story").getByText(name).first().waitFor();
 
+            // The story can change before the message appears whose action the keys run.
+            session.page
+                    .locator(".toast:has-text('Correction undone') button:text('Undo')")
+                    .waitFor();
             session.page.keyboard().press("Control+z");
             session.byTestId("story").getByText("Where the cat lives").first().waitFor();
+            session.awaitText("Correction restored");
             session.page.keyboard().press("Control+z");
             session.byTestId("story").getByText(name).first().waitFor();
         }
