@@ -180,6 +180,18 @@ class PagesIT extends BrowserTestCase {
     }
 
     @Test
+    void settingsSayWhenSearchByMeaningIsDisabled() {
+        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+            session.go("#/settings").awaitText("Search by meaning is turned off on this server");
+            assertEquals(
+                    0,
+                    session.byTestId("search-meaning")
+                            .getByRole(AriaRole.SWITCH)
+                            .count());
+        }
+    }
+
+    @Test
     void theMapShowsWaysOrTheDaysOnWhichOnePassed() {
         try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
             session.go("#/map@5.13,52.08,13");
