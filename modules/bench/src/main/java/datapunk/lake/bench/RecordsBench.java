@@ -2,6 +2,7 @@ package datapunk.lake.bench;
 
 import datapunk.lake.bench.process.LakeProcess;
 import datapunk.lake.bench.process.LakeProcess.StartedImport;
+import datapunk.lake.bench.search.SearchClient;
 import datapunk.lake.sample.TextTakeout;
 import datapunk.lake.servers.PrivatePostgres;
 import io.vertx.core.json.JsonObject;
@@ -109,12 +110,7 @@ final class RecordsBench extends ImportBench {
 
     /** Waits for the word index, which takes both cores for a while. Embedding takes hours, and goes on. */
     private void latency(LakeProcess lake) throws IOException, InterruptedException {
-        while (lake.json("/api/search/status", lake.key())
-                        .getJsonObject("words")
-                        .getLong("pending")
-                > 0) {
-            lake.pause(1_000);
-        }
+        new SearchClient(lake).awaitWords(records);
         LocalDate last = LocalDate.parse(lake.json("/api/shapes?order=newest&limit=1", lake.key())
                 .getJsonArray("features")
                 .getJsonObject(0)

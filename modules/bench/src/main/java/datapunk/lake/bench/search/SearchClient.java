@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** The search API of a lake, which is stopped on closing. */
-record SearchClient(LakeProcess lake) implements AutoCloseable {
+public record SearchClient(LakeProcess lake) implements AutoCloseable {
     private static final int POLL_MILLIS = 1_000;
     private static final Duration STALLED_AFTER = Duration.ofMinutes(5);
 
@@ -27,7 +27,7 @@ record SearchClient(LakeProcess lake) implements AutoCloseable {
     }
 
     /** Waits until at least this many records are searchable by words. */
-    void awaitWords(long records) throws IOException, InterruptedException {
+    public void awaitWords(long records) throws IOException, InterruptedException {
         await(status -> status.getJsonObject("words").getLong("pending") == 0
                 && status.getJsonObject("words").getLong("indexed") >= records);
     }
