@@ -18,6 +18,7 @@
     <module>modules/servers</module>
     <module>modules/testkit</module>
     <module>modules/pg</module>
+    <module>modules/objects</module>
     <module>modules/store</module>
     <module>modules/ingest</module>
     <module>modules/warming</module>
@@ -32,6 +33,8 @@
     <module>modules/mqtt</module>
     <module>modules/pubsub</module>
     <module>modules/backup</module>
+    <module>modules/recovery</module>
+    <module>modules/cluster</module>
     <module>modules/boot</module>
     <module>modules/app</module>
     <module>modules/bench</module>
@@ -166,6 +169,11 @@
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
       </dependency>
@@ -249,6 +257,21 @@
       <dependency>
         <groupId>datapunk.lake</groupId>
         <artifactId>lake-model</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>datapunk.lake</groupId>
+        <artifactId>lake-objects</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>datapunk.lake</groupId>
+        <artifactId>lake-recovery</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>datapunk.lake</groupId>
+        <artifactId>lake-cluster</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

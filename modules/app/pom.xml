@@ -54,6 +54,18 @@
     </dependency>
     <dependency>
       <groupId>datapunk.lake</groupId>
+      <artifactId>lake-objects</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
+      <artifactId>lake-recovery</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
+      <artifactId>lake-cluster</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
       <artifactId>lake-servers</artifactId>
     </dependency>
     <dependency>
@@ -93,7 +105,6 @@
     <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.commonmark</groupId>

@@ -58,7 +58,10 @@ class ArchitectureTest {
             Map.entry("web", Set.of("mcp", "edge", "bus", "model")),
             Map.entry("mqtt", Set.of("edge", "bus", "model")),
             Map.entry("pubsub", Set.of("bus", "model")),
-            Map.entry("backup", Set.of("store", "servers", "pg", "bus", "model")),
+            Map.entry("objects", Set.of("bus", "model")),
+            Map.entry("backup", Set.of("objects", "store", "servers", "pg", "bus", "model")),
+            Map.entry("recovery", Set.of("backup", "store", "servers", "pg", "bus", "model")),
+            Map.entry("cluster", Set.of("recovery", "backup", "servers", "pg", "bus", "model")),
             Map.entry(
                     "app",
                     Set.of(
@@ -79,6 +82,9 @@ class ArchitectureTest {
                             "mqtt",
                             "pubsub",
                             "boot",
+                            "objects",
+                            "recovery",
+                            "cluster",
                             "search",
                             "embedding")),
             Map.entry("testkit", Set.of("servers")),
@@ -95,6 +101,9 @@ class ArchitectureTest {
                             "simulator",
                             "search",
                             "embedding",
+                            "cluster",
+                            "recovery",
+                            "pg",
                             "testkit")));
 
     /** The modules that answer calls, from the highest to the lowest layer. Calls only go down. */

@@ -7,7 +7,6 @@ import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.app.run.LakeBackups;
 import datapunk.lake.backup.Backup;
-import datapunk.lake.backup.BackupFolder;
 import datapunk.lake.backup.LakeRestore.Restored;
 import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
@@ -58,7 +57,7 @@ final class RestoreCommand implements Callable<Integer> {
             aside = backups.restore().takeBack(folder);
             out.say("The lake is back in the state it had before the restore.");
         } else {
-            Backup backup = new BackupFolder(config.backup().folder()).find(from);
+            Backup backup = backups.find(from);
             Restored restored = backups.restore(backup);
             aside = restored.aside();
             out.say("Restored " + TextFormat.number(backup.manifest().contents().fixes()) + " points in "

@@ -28,6 +28,7 @@ import java.util.logging.Level;
  * @param maskSecrets whether passwords, tokens and card numbers in imported text are masked
  * @param search the embedding model, and whether it is used
  * @param backup when and where the lake backs itself up
+ * @param storage cluster, point-in-time recovery and object storage
  * @param logLevel lowest level that is logged
  */
 public record LakeConfig(
@@ -46,6 +47,7 @@ public record LakeConfig(
         boolean maskSecrets,
         SearchConfig search,
         Backup backup,
+        StorageConfig storage,
         String logLevel) {
 
     private static final String CACHE = "lake.cache.";
@@ -111,6 +113,7 @@ public record LakeConfig(
                         s.path(Setting.BACKUP_FOLDER, data).orElse(data.resolve("backups")),
                         (int) s.number(Setting.BACKUP_KEEP, 0, 1000),
                         true),
+                StorageConfig.of(s, data),
                 s.text(Setting.LOG_LEVEL).orElse("INFO"));
     }
 
@@ -162,6 +165,7 @@ public record LakeConfig(
                 maskSecrets,
                 search,
                 new Backup(backup.folder(), backup.keep(), false),
+                storage,
                 logLevel);
     }
 
@@ -183,6 +187,7 @@ public record LakeConfig(
                 maskSecrets,
                 search,
                 backup,
+                storage,
                 logLevel);
     }
 
@@ -204,6 +209,7 @@ public record LakeConfig(
                 maskSecrets,
                 search,
                 backup,
+                storage,
                 logLevel);
     }
 }

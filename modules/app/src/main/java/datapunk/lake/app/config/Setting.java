@@ -56,6 +56,12 @@ public enum Setting {
     BACKUP_FOLDER("lake.backup.folder", ""),
     /** Number of nightly backups that are kept; 0 for none. */
     BACKUP_KEEP("lake.backup.keep", "5"),
+    /** Folder of the archive for point-in-time recovery; empty for none. */
+    RECOVERY_ARCHIVE("lake.recovery.archive", ""),
+    /** Number of days that point-in-time recovery reaches back. */
+    RECOVERY_DAYS("lake.recovery.days", "14"),
+    /** Folder of this host's cluster configuration; empty for a single machine. */
+    CLUSTER_FOLDER("lake.cluster.folder", ""),
     /** Port of the MQTT broker; empty for none. */
     MQTT_PORT("lake.mqtt.port", ""),
     /** Port of the MQTT broker with TLS; empty for none. */

@@ -76,6 +76,11 @@ public final class LakeBackups {
         return new BackupWriter(lake, new BackupFolder(to), progress).write(Manifest.Reason.REQUEST);
     }
 
+    /** The backup with this name or location. */
+    public Backup find(String from) {
+        return new BackupFolder(config.backup().folder()).find(from);
+    }
+
     /** Restores a backup while no lake is running. */
     public LakeRestore.Restored restore(Backup backup) {
         LakeRestore restore = restore();

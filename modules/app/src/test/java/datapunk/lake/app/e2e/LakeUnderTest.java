@@ -4,6 +4,7 @@ import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.client.LakeClientException;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.config.LiveConfig;
+import datapunk.lake.app.config.StorageConfig;
 import datapunk.lake.app.run.RunningLake;
 import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.app.run.StepPrinter;
@@ -57,6 +58,7 @@ final class LakeUnderTest implements AutoCloseable {
                 true,
                 new SearchConfig(data, meaning, ""),
                 new LakeConfig.Backup(data.resolve("backups"), 0, true),
+                StorageConfig.LOCAL,
                 "WARNING");
         this.lake = RunningLake.start(config, "test", new StepPrinter(line -> {}));
         RunningProcess runningProcess = RunningProcess.of(data).orElseThrow();

@@ -37,7 +37,9 @@ public final class Schema {
             "V023_sources_and_details",
             "V024_editing",
             "V025_search",
-            "V026_api_keys");
+            "V026_api_keys",
+            "V027_timeline",
+            "V028_originals");
 
     private Schema() {}
 

@@ -1,0 +1,1 @@
+-- PostgreSQL's timeline, by which a rewind is detected.

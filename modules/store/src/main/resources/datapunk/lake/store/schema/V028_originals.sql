@@ -1,0 +1,1 @@
+-- Uploaded files by account and content.
