@@ -12,6 +12,7 @@ import datapunk.lake.backup.Progress;
 import datapunk.lake.pg.DatabaseAddress;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.ServerSettings;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
@@ -77,7 +78,7 @@ public final class LakeBackups {
     }
 
     /** The backup with this name or location. */
-    public Backup find(String from) {
+    public Backup find(String from) throws IOException {
         return new BackupFolder(config.backup().folder()).find(from);
     }
 
