@@ -1,12 +1,16 @@
 package datapunk.lake.app.run;
 
 import datapunk.lake.app.config.LakeConfig;
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.LakeModule;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.PrivateRedis;
 import datapunk.lake.servers.ServerSettings;
+import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -59,6 +63,11 @@ final class Backends implements AutoCloseable {
                 ? Optional.empty()
                 : Optional.of(config.data().resolve("postgres"));
         return new Backends(database, folder, redis, own);
+    }
+
+    /** The modules that look after the servers, to be started with the lake's own. */
+    List<LakeModule> modules(Vertx vertx, Bus bus) {
+        return List.of();
     }
 
     String databaseUrl() {
