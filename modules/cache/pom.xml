@@ -29,7 +29,7 @@
     </dependency>
     <dependency>
       <groupId>datapunk.lake</groupId>
-      <artifactId>lake-servers</artifactId>
+      <artifactId>lake-testkit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -1,5 +1,6 @@
 package datapunk.lake.cache;
 
+import datapunk.lake.bus.cache.RedisUrl;
 import datapunk.lake.cache.admin.CacheSettings;
 import datapunk.lake.cache.log.RequestLogMode;
 import datapunk.lake.cache.region.RegionConfig;
@@ -31,11 +32,7 @@ public record CacheConfig(
     public CacheConfig {
         regions = List.copyOf(regions);
         notices = List.copyOf(notices);
-        if (redis.isPresent()
-                && !redis.get().startsWith("redis://")
-                && !redis.get().startsWith("rediss://")) {
-            throw new IllegalArgumentException("lake.redis.url must look like redis://:password@host:6379");
-        }
+        redis.ifPresent(RedisUrl::new);
     }
 
     /** The same, with a file for what warming has learned. */

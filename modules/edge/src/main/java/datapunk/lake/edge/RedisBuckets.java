@@ -4,9 +4,7 @@ import datapunk.lake.bus.cache.RedisUrl;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.redis.client.Command;
-import io.vertx.redis.client.ProtocolVersion;
 import io.vertx.redis.client.Redis;
-import io.vertx.redis.client.RedisOptions;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
 import java.util.List;
@@ -33,7 +31,7 @@ final class RedisBuckets {
             """;
 
     private final Vertx vertx;
-    private final String url;
+    private final RedisUrl url;
     private final RateLimits limits;
     private final Supplier<Future<UUID>> findLake;
     private Future<UUID> lake = Future.failedFuture("not asked yet");
@@ -44,7 +42,7 @@ final class RedisBuckets {
     /** @param findLake gives the id with which all keys begin, because several lakes may share a Redis */
     RedisBuckets(Vertx vertx, String url, RateLimits limits, Supplier<Future<UUID>> findLake) {
         this.vertx = vertx;
-        this.url = url;
+        this.url = new RedisUrl(url);
         this.limits = limits;
         this.findLake = findLake;
     }
@@ -105,11 +103,7 @@ final class RedisBuckets {
 
     private Redis client() {
         if (client == null) {
-            var options = new RedisOptions()
-                    .setConnectionString(url)
-                    .setNetClientOptions(new RedisUrl(url).network())
-                    .setMaxPoolSize(1);
-            client = Redis.createClient(vertx, options.setPreferredProtocolVersion(ProtocolVersion.RESP2));
+            client = Redis.createClient(vertx, url.nextClientOptions().setMaxPoolSize(1));
         }
         return client;
     }

@@ -8,9 +8,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import datapunk.lake.edge.EdgeConfig.Limits;
 import datapunk.lake.servers.PrivateRedis;
 import datapunk.lake.servers.ServerSettings;
+import datapunk.lake.testkit.SentinelRedis;
 import io.github.bucket4j.TimeMeter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
@@ -36,7 +38,11 @@ class RedisBucketsIT {
         final RedisBuckets buckets;
 
         Limiter(PrivateRedis redis, UUID id) {
-            buckets = new RedisBuckets(vertx, redis.url(), limits, () -> Future.succeededFuture(id));
+            this(redis.url(), id);
+        }
+
+        Limiter(String url, UUID id) {
+            buckets = new RedisBuckets(vertx, url, limits, () -> Future.succeededFuture(id));
         }
 
         long askAndShare(int requests) {
@@ -60,6 +66,15 @@ class RedisBucketsIT {
             assertEquals(4, second.askAndShare(1) + second.askAndShare(100));
             var stranger = new Limiter(redis, UUID.randomUUID());
             assertEquals(10, stranger.askAndShare(1) + stranger.askAndShare(100));
+        }
+    }
+
+    @Test
+    void aLimitIsSharedThroughSentinel() throws IOException {
+        try (var redis = new SentinelRedis(home)) {
+            assertEquals(6, new Limiter(redis.url(), lake).askAndShare(6));
+            var second = new Limiter(redis.url(), lake);
+            assertEquals(4, second.askAndShare(1) + second.askAndShare(100));
         }
     }
 

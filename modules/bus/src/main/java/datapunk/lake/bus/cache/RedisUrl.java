@@ -3,19 +3,26 @@ package datapunk.lake.bus.cache;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
+import io.vertx.redis.client.ProtocolVersion;
+import io.vertx.redis.client.RedisClientType;
+import io.vertx.redis.client.RedisOptions;
+import io.vertx.redis.client.RedisRole;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 
-/** The URL of Redis with its TLS options, read in the same way for every client. */
+/** The URL of a Redis server or of its sentinels, with the TLS options, read in the same way for every client. */
 public final class RedisUrl {
     /** Option for the PEM file of the trusted certificates. The three names are those of redis-py. */
     public static final String CA = "ssl_ca_certs";
@@ -30,17 +37,21 @@ public final class RedisUrl {
     private static final Pattern SECURITY = Pattern.compile("ssl|tls|cert|^ca|key|auth|pass|user|secur|verif|trust");
 
     private final String url;
+    private final Optional<SentinelAddress> sentinels;
+    private final AtomicInteger clients = new AtomicInteger();
     private final Map<String, String> files = new HashMap<>();
     private final List<String> notices = new ArrayList<>();
 
     /**
-     * Reads {@code redis://} or {@code rediss://}.
+     * Reads {@code redis://}, {@code rediss://}, {@code redis+sentinel://} or {@code rediss+sentinel://}.
      *
      * @throws IllegalArgumentException when it is not such a URL or has a security option that cannot be honoured
      */
     public RedisUrl(String url) {
         this.url = url;
-        String query = uri(url).getRawQuery();
+        this.sentinels = SentinelAddress.parse(url);
+        String query =
+                uri(sentinels.map(all -> all.urls().getFirst()).orElse(url)).getRawQuery();
         for (String pair : query == null ? new String[0] : query.split("&", -1)) {
             String[] parts = pair.split("=", 2);
             if (!pair.isEmpty()) {
@@ -49,7 +60,7 @@ public final class RedisUrl {
         }
         if (!files.isEmpty() && !isTls()) {
             throw new IllegalArgumentException(
-                    "Redis certificates require a lake.redis.url that starts with rediss://");
+                    "Redis certificates require a lake.redis.url that starts with rediss:// or rediss+sentinel://");
         }
         if (files.containsKey(CERTIFICATE) != files.containsKey(KEY)) {
             throw new IllegalArgumentException("Set both lake.redis.certificate and lake.redis.key, or neither");
@@ -91,7 +102,7 @@ public final class RedisUrl {
     }
 
     private boolean isTls() {
-        return url.startsWith("rediss://");
+        return url.startsWith("rediss");
     }
 
     /** The certificate files that it names. */
@@ -102,6 +113,26 @@ public final class RedisUrl {
     /** One sentence for each option that has no effect. */
     public List<String> notices() {
         return List.copyOf(notices);
+    }
+
+    /**
+     * The options for a new client. It uses protocol 2, which has no pushes that could be mistaken for replies.
+     *
+     * <p>A client asks the sentinels in order and waits indefinitely for one that is frozen. Each call therefore starts
+     * with the next sentinel, and callers replace a client that has timed out.
+     */
+    public RedisOptions nextClientOptions() {
+        var options =
+                new RedisOptions().setNetClientOptions(network()).setPreferredProtocolVersion(ProtocolVersion.RESP2);
+        if (sentinels.isEmpty()) {
+            return options.setConnectionString(url);
+        }
+        var urls = new ArrayList<>(sentinels.get().urls());
+        Collections.rotate(urls, -clients.getAndIncrement());
+        return options.setType(RedisClientType.SENTINEL)
+                .setRole(RedisRole.MASTER)
+                .setMasterName(sentinels.get().master())
+                .setEndpoints(urls);
     }
 
     /** The network options of a client. With TLS, the certificate and the host name are always verified. */

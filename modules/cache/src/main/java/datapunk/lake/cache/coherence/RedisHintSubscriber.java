@@ -4,10 +4,8 @@ import datapunk.lake.bus.cache.RedisUrl;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.redis.client.Command;
-import io.vertx.redis.client.ProtocolVersion;
 import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.RedisConnection;
-import io.vertx.redis.client.RedisOptions;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
 import java.util.Optional;
@@ -30,7 +28,7 @@ public final class RedisHintSubscriber {
     private static final long MAX_RETRY_MILLIS = 5_000;
 
     private final Vertx vertx;
-    private final String url;
+    private final RedisUrl url;
     private final LongSupplier millis;
     private final Listener listener;
     private Optional<Redis> client = Optional.empty();
@@ -56,7 +54,7 @@ public final class RedisHintSubscriber {
     /** Subscribes to hints of the Redis behind this connection string. @param millis a clock that only grows */
     public RedisHintSubscriber(Vertx vertx, String url, LongSupplier millis, Listener listener) {
         this.vertx = vertx;
-        this.url = url;
+        this.url = new RedisUrl(url);
         this.millis = millis;
         this.listener = listener;
     }
@@ -86,13 +84,7 @@ public final class RedisHintSubscriber {
     }
 
     private void connect() {
-        Redis fresh = Redis.createClient(
-                vertx,
-                new RedisOptions()
-                        .setConnectionString(url)
-                        .setNetClientOptions(new RedisUrl(url).network())
-                        .setPreferredProtocolVersion(ProtocolVersion.RESP2)
-                        .setMaxPoolSize(1));
+        Redis fresh = Redis.createClient(vertx, url.nextClientOptions().setMaxPoolSize(1));
         client = Optional.of(fresh);
         retryAt = millis.getAsLong() + retryDelay(++attempts);
         fresh.connect()

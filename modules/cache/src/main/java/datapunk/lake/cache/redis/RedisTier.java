@@ -5,9 +5,7 @@ import datapunk.lake.cache.redis.LookupResult.LeaseState;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.redis.client.Command;
-import io.vertx.redis.client.ProtocolVersion;
 import io.vertx.redis.client.Redis;
-import io.vertx.redis.client.RedisOptions;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
 import java.util.ArrayList;
@@ -32,7 +30,7 @@ public final class RedisTier {
     private static final int MAX_BYTES = 512 * 1024;
 
     private final Vertx vertx;
-    private final String url;
+    private final RedisUrl url;
     private final long timeoutMillis;
     private final CircuitBreaker breaker;
     private Redis redis;
@@ -48,20 +46,16 @@ public final class RedisTier {
      */
     public RedisTier(Vertx vertx, String url, LongSupplier millis, long timeoutMillis) {
         this.vertx = vertx;
-        this.url = url;
+        this.url = new RedisUrl(url);
         this.timeoutMillis = timeoutMillis;
         this.breaker = new CircuitBreaker(PROBE_PAUSE_MILLIS, millis);
         this.redis = client();
     }
 
-    /** Uses protocol 2, because it has no pushes: on these connections they could be mistaken for replies. */
     private Redis client() {
         return Redis.createClient(
                 vertx,
-                new RedisOptions()
-                        .setConnectionString(url)
-                        .setNetClientOptions(new RedisUrl(url).network())
-                        .setPreferredProtocolVersion(ProtocolVersion.RESP2)
+                url.nextClientOptions()
                         .setMaxPoolSize(CONNECTIONS)
                         .setMaxPoolWaiting(4_096)
                         .setMaxWaitingHandlers(16_384));
@@ -316,7 +310,9 @@ public final class RedisTier {
     }
 
     private void failed(Throwable error) {
-        markAway(String.valueOf(error.getMessage()).replaceFirst(" script: .*", ""));
+        markAway(String.valueOf(error.getMessage())
+                .replaceFirst(" script: .*", "")
+                .replaceAll("\\s+", " "));
     }
 
     private void markAway(String why) {
