@@ -13,12 +13,12 @@ import java.util.List;
  * root; else an unmapped user namespace, in which files stay root's and no account is needed; else the account
  * `postgres`, which then becomes the owner of the folder.
  */
-record OsAccount(String how, List<String> prefix) {
+public record OsAccount(String how, List<String> prefix) {
     private static final String POSTGRES = "postgres";
     private static final int FOLDERS_ABOVE = 2;
 
     /** Chooses the account for a server folder and gives it access to the folder. */
-    static OsAccount of(Path folder, Path data) throws IOException {
+    public static OsAccount of(Path folder, Path data) throws IOException {
         if (uid(Path.of("/proc/self"), System.getProperty("user.name").equals("root") ? 0 : 1) != 0) {
             return new OsAccount("self", List.of());
         }
@@ -34,7 +34,7 @@ record OsAccount(String how, List<String> prefix) {
     }
 
     /** The command to run a program under this account. */
-    List<String> command(Path program, String... arguments) {
+    public List<String> command(Path program, String... arguments) {
         var whole = new ArrayList<>(prefix);
         whole.add(program.toString());
         whole.addAll(List.of(arguments));
