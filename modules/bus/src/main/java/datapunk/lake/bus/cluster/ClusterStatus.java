@@ -1,0 +1,121 @@
+package datapunk.lake.bus.cluster;
+
+import datapunk.lake.bus.BusMessage;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A cluster at one moment.
+ *
+ * @param slots the primary's replication slots
+ * @param archive empty if archiving is off or there is no primary to ask
+ * @param problems the most serious first
+ */
+public record ClusterStatus(
+        String name,
+        State state,
+        boolean paused,
+        Quorum quorum,
+        List<Node> nodes,
+        List<Slot> slots,
+        Optional<Archive> archive,
+        List<Problem> problems)
+        implements BusMessage {
+    public ClusterStatus {
+        nodes = List.copyOf(nodes);
+        slots = List.copyOf(slots);
+        problems = List.copyOf(problems);
+    }
+
+    /** The node that accepts writes. */
+    public Optional<Node> primary() {
+        return nodes.stream().filter(node -> node.role() == NodeRole.PRIMARY).findFirst();
+    }
+
+    /** What the cluster can do. */
+    public enum State {
+        HEALTHY,
+        /** Reads and writes work, but there is a problem. */
+        DEGRADED,
+        /** There is a primary, but no standby to acknowledge writes. */
+        READ_ONLY,
+        /** There is no primary. */
+        UNAVAILABLE
+    }
+
+    /** What a host's PostgreSQL does. */
+    public enum NodeRole {
+        PRIMARY,
+        /** Acknowledges writes, and takes over if the primary fails. */
+        SYNC_STANDBY,
+        STANDBY,
+        /** Patroni answers, but PostgreSQL is stopped, starting or not receiving changes. */
+        NOT_REPLICATING,
+        UNREACHABLE,
+        /** The host runs no database. */
+        NONE
+    }
+
+    /** The state of a host's etcd. */
+    public enum Etcd {
+        UP,
+        /** Running, but not in touch with a majority. */
+        NO_MAJORITY,
+        DOWN,
+        NONE
+    }
+
+    /** The state of a host's Redis. */
+    public enum Redis {
+        PRIMARY,
+        REPLICA,
+        DOWN,
+        NONE
+    }
+
+    /**
+     * The copies of the data and the votes in etcd.
+     *
+     * @param durability {@code quorum}, {@code available}, or {@code asynchronous} if someone turned both off
+     * @param required the copies that a write needs
+     * @param copies the primary and the standbys that receive its changes
+     */
+    public record Quorum(String durability, int required, int copies, int etcdMembers, int etcdUp) {}
+
+    /**
+     * One host.
+     *
+     * @param state Patroni's word for what PostgreSQL is doing, or empty
+     * @param timeline PostgreSQL's timeline, which grows with each change of primary
+     * @param lagBytes the write-ahead log that a standby has not stored yet
+     */
+    public record Node(
+            String name,
+            String address,
+            NodeRole role,
+            String state,
+            Optional<Integer> timeline,
+            Optional<Long> lagBytes,
+            Etcd etcd,
+            Redis redis) {}
+
+    /** A replication slot, which makes the primary keep the write-ahead log for one standby. */
+    public record Slot(String name, boolean active, long retainedBytes) {}
+
+    /**
+     * The archive for point-in-time recovery.
+     *
+     * @param ageSeconds since the last log segment was archived; empty if none was
+     * @param waiting the segments that are not archived yet
+     */
+    public record Archive(Optional<Long> ageSeconds, int waiting, boolean failing) {}
+
+    /**
+     * Something that needs attention.
+     *
+     * @param code a stable name
+     * @param subject the host or slot, or empty
+     * @param message what is wrong and what to do
+     */
+    public record Problem(String code, String subject, String message) {}
+}

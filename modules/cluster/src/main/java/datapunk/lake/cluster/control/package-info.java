@@ -1,0 +1,5 @@
+/** Management operations on a running cluster. */
+@NullMarked
+package datapunk.lake.cluster.control;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,64 @@
+package datapunk.lake.cluster.status;
+
+import datapunk.lake.bus.cluster.ClusterJson;
+import datapunk.lake.bus.cluster.ClusterStatus.Problem;
+import datapunk.lake.cluster.spec.ClusterRules;
+import datapunk.lake.cluster.spec.Software;
+import datapunk.lake.model.program.CommandName;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.pointer.JsonPointer;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds settings of a running cluster that can lose acknowledged data, whoever made them. */
+final class UnsafeSettings {
+    private static final String STANDBY_NAMES = "synchronous_standby_names";
+
+    private UnsafeSettings() {}
+
+    static List<Problem> of(Observation seen, String durability) {
+        List<Problem> found = new ArrayList<>();
+        String apply = CommandName.with("cluster apply");
+        String wanted = ClusterJson.code(seen.spec().durability());
+        if (!durability.equals(wanted)) {
+            found.add(new Problem(
+                    "durability-differs",
+                    "",
+                    "Durability is " + durability + ", but the cluster file says " + wanted
+                            + ". Correct the file, or run: " + apply));
+        }
+        if (seen.config()
+                .map(JsonPointer.from("/postgresql/parameters/" + STANDBY_NAMES)::queryJson)
+                .isPresent()) {
+            found.add(new Problem("standby-names", "", ClusterRules.HAND_SET_STANDBYS + " Remove it with: " + apply));
+        }
+        seen.primary().ifPresent(primary -> settings(primary.getJsonObject("settings"), found));
+        for (Observation.Answers host : seen.hosts()) {
+            String version =
+                    host.patroni().getJsonObject("patroni", new JsonObject()).getString("version", "");
+            if (seen.spec().software().etcd3() && !version.isEmpty() && !Software.isSafeWithEtcd3(version)) {
+                found.add(new Problem("patroni-etcd3", host.host().name(), Software.etcd3Problem(version)));
+            }
+        }
+        return found;
+    }
+
+    private static void settings(JsonObject settings, List<Problem> found) {
+        if (settings.getJsonObject(STANDBY_NAMES).getString("file").endsWith(".auto.conf")) {
+            found.add(new Problem(
+                    "standby-names",
+                    "",
+                    ClusterRules.HAND_SET_STANDBYS + " On the primary, run: alter system reset " + STANDBY_NAMES
+                            + "; select pg_reload_conf();"));
+        }
+        for (String name : List.of("synchronous_commit", "fsync", "full_page_writes")) {
+            String value = settings.getJsonObject(name).getString("value");
+            if (!value.matches("on|remote_apply")) {
+                found.add(new Problem(
+                        "unsafe-parameter",
+                        name,
+                        "PostgreSQL's " + name + " is " + value + ", which can lose acknowledged data. Set it to on."));
+            }
+        }
+    }
+}
