@@ -32,6 +32,16 @@ public record ClusterStatus(
         return nodes.stream().filter(node -> node.role() == NodeRole.PRIMARY).findFirst();
     }
 
+    /** Whether writes are acknowledged. */
+    public boolean isWritable() {
+        return state == State.HEALTHY || state == State.DEGRADED;
+    }
+
+    /** Whether the named host has this role. */
+    public boolean has(String host, NodeRole role) {
+        return nodes.stream().anyMatch(node -> node.name().equals(host) && node.role() == role);
+    }
+
     /** What the cluster can do. */
     public enum State {
         HEALTHY,

@@ -35,6 +35,7 @@ import java.util.Base64;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Reaches the services of the cluster that a cluster file describes, with the secrets beside that file. */
 public final class ClusterClient implements AutoCloseable {
@@ -105,6 +106,20 @@ public final class ClusterClient implements AutoCloseable {
         return send(host, port, request.putHeader("Content-Type", "application/json"), body.encode());
     }
 
+    /** Waits for the answer to a request that changes something, and throws unless it succeeded. */
+    public static Reply require(Future<Reply> request, String what) {
+        Reply reply = request.recover(error -> Future.failedFuture(new ClusterException(
+                        "Cannot " + what + ": no answer (" + error.getMessage() + "). Check: "
+                                + CommandName.with("cluster status"),
+                        error)))
+                .await();
+        if (!reply.ok()) {
+            throw new ClusterException("Cannot " + what + ": " + reply.body().strip() + " (HTTP " + reply.status()
+                    + "). Check: " + CommandName.with("cluster status"));
+        }
+        return reply;
+    }
+
     /** The options of a request with a time limit. */
     public static RequestOptions request(HttpMethod method, String path, Duration limit) {
         return new RequestOptions()
@@ -127,7 +142,7 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /** Runs one command on a host's Redis or Sentinel. */
-    public Future<Response> redis(Host host, Port port, Command command, Object... arguments) {
+    public Future<@Nullable Response> redis(Host host, Port port, Command command, Object... arguments) {
         Redis redis = Redis.createClient(
                 vertx,
                 new RedisOptions()

@@ -103,7 +103,7 @@ public final class LocalCluster implements AutoCloseable {
     /** Throws with the end of the log if one of a host's services has exited. */
     public static void requireRunning(LocalHost host, Service... services) {
         for (Service service : services) {
-            if (Service.of(host.host()).contains(service) && !host.isRunning(service)) {
+            if (!host.isRunning(service)) {
                 throw new ClusterException(service.id() + " of host " + host.name() + " has exited. End of its log:\n"
                         + endOf(host.log(service)));
             }

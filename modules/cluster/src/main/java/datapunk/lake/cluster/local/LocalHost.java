@@ -41,9 +41,9 @@ public record LocalHost(Host host, Layout layout, Path folder, List<String> pref
         return folder.resolve(service.id() + ".log");
     }
 
-    /** Whether a service's main process is running. */
-    public boolean isRunning(Service service) {
-        return main(service).isPresent();
+    /** Whether the main processes of all these services are running. */
+    public boolean isRunning(Service... services) {
+        return chosen(services).stream().allMatch(service -> main(service).isPresent());
     }
 
     /** Starts the services that are not running, with the script that the systemd units run. */

@@ -90,6 +90,7 @@ public record HostFiles(ClusterSpec spec, Host host, Layout layout, Secrets secr
         values.put("redis_password", secrets.password(Password.REDIS));
         values.put("etcd_v2", spec.software().etcd3() ? "" : "ETCD_ENABLE_V2=true\n");
         values.put("first_redis", spec.hosts(Role.ETCD).getFirst().address());
+        values.put("sentinels", each(Role.ETCD, " ", Host::address));
         values.put("majority", Integer.toString(spec.hosts(Role.ETCD).size() / 2 + 1));
         values.put(
                 "databases",

@@ -39,17 +39,21 @@ public record Membership(ClusterSpec spec, Path hosts) {
         }
     }
 
-    void requireSameHosts() throws IOException {
-        List<String> members = names();
-        for (String name : members) {
+    /** Refuses while a member is missing from the cluster file. */
+    public void requireNoneDropped() throws IOException {
+        for (String name : names()) {
             if (spec.hosts().stream().noneMatch(host -> host.name().equals(name))) {
                 throw new ClusterException("Host " + name + " is no longer in the cluster file. To remove it, run: "
                         + CommandName.with("cluster remove-node " + name) + "\n" + START_AGAIN.strip());
             }
         }
+    }
+
+    void requireSameHosts() throws IOException {
+        requireNoneDropped();
         requireUnchanged("");
         for (Host host : spec.hosts()) {
-            if (!members.contains(host.name())) {
+            if (recorded(host.name()).isEmpty()) {
                 throw new ClusterException("Host " + host.name() + " is not a member yet. To add it, run: "
                         + CommandName.with("cluster add-node " + host.name()) + "\n" + START_AGAIN.strip());
             }

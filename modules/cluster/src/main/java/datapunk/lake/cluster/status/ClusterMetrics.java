@@ -5,7 +5,6 @@ import datapunk.lake.bus.cluster.ClusterStatus;
 import datapunk.lake.bus.cluster.ClusterStatus.Node;
 import datapunk.lake.bus.cluster.ClusterStatus.NodeRole;
 import datapunk.lake.bus.cluster.ClusterStatus.Quorum;
-import datapunk.lake.bus.cluster.ClusterStatus.State;
 import datapunk.lake.bus.monitor.MonitorApi.Metric;
 import datapunk.lake.bus.monitor.MonitorApi.Report;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
@@ -32,9 +31,8 @@ public final class ClusterMetrics {
 
     private static List<Metric> metrics(ClusterStatus status) {
         Quorum quorum = status.quorum();
-        boolean writable = status.state() == State.HEALTHY || status.state() == State.DEGRADED;
         List<Metric> all = new ArrayList<>(List.of(
-                Metric.of("lake_cluster_writable", writable ? 1 : 0),
+                Metric.of("lake_cluster_writable", status.isWritable() ? 1 : 0),
                 Metric.of("lake_cluster_paused", status.paused() ? 1 : 0),
                 Metric.of("lake_cluster_problems", status.problems().size()),
                 Metric.of("lake_cluster_copies", quorum.copies()),

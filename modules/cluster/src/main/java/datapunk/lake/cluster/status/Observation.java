@@ -35,6 +35,11 @@ public record Observation(
      * @param patroni the body of {@code GET /patroni}; empty if there was no answer
      */
     public record Answers(Host host, JsonObject patroni, Etcd etcd, Redis redis) {
+        /** Empty if Patroni did not answer. */
+        public String patroniVersion() {
+            return patroni.getJsonObject("patroni", new JsonObject()).getString("version", "");
+        }
+
         boolean claimsPrimary() {
             return List.of("master", "primary").contains(patroni.getString("role", ""))
                     && patroni.getString("state", "").equals("running")
@@ -48,10 +53,7 @@ public record Observation(
                 client.spec().hosts().stream().map(host -> ask(client, host)).toList();
         List<Answers> hosts = asked.stream().map(answers -> answers.await()).toList();
         Optional<Host> primary = primaryOf(hosts);
-        Optional<JsonObject> config = primary.or(() -> hosts.stream()
-                        .filter(answers -> !answers.patroni().isEmpty())
-                        .map(Answers::host)
-                        .findFirst())
+        Optional<JsonObject> config = anyPatroniOf(hosts)
                 .map(host -> json(client.get(host, Port.PATRONI, "/config")).await())
                 .filter(json -> !json.isEmpty());
         return new Observation(client.spec(), hosts, config, primary.flatMap(host -> query(client, host)));
@@ -60,6 +62,19 @@ public record Observation(
     /** The primary. If a deposed one has not noticed yet, the later timeline decides. */
     public Optional<Host> primaryHost() {
         return primaryOf(hosts);
+    }
+
+    /** The primary, or else any host whose Patroni answered. */
+    public Optional<Host> anyPatroni() {
+        return anyPatroniOf(hosts);
+    }
+
+    private static Optional<Host> anyPatroniOf(List<Answers> hosts) {
+        return primaryOf(hosts)
+                .or(() -> hosts.stream()
+                        .filter(answers -> !answers.patroni().isEmpty())
+                        .map(Answers::host)
+                        .findFirst());
     }
 
     private static Optional<Host> primaryOf(List<Answers> hosts) {
@@ -80,7 +95,7 @@ public record Observation(
                 .map(reply -> reply.ok() ? Etcd.UP : Etcd.NO_MAJORITY)
                 .otherwise(Etcd.DOWN);
         Future<Redis> redis = client.redis(host, Port.REDIS, Command.ROLE)
-                .map(role -> role.get(0).toString().equals("master") ? Redis.PRIMARY : Redis.REPLICA)
+                .map(role -> role != null && role.get(0).toString().equals("master") ? Redis.PRIMARY : Redis.REPLICA)
                 .otherwise(Redis.DOWN);
         return Future.all(patroni, etcd, redis)
                 .map(_ -> new Answers(host, patroni.result(), etcd.result(), redis.result()));

@@ -34,8 +34,7 @@ final class UnsafeSettings {
         }
         seen.primary().ifPresent(primary -> settings(primary.getJsonObject("settings"), found));
         for (Observation.Answers host : seen.hosts()) {
-            String version =
-                    host.patroni().getJsonObject("patroni", new JsonObject()).getString("version", "");
+            String version = host.patroniVersion();
             if (seen.spec().software().etcd3() && !version.isEmpty() && !Software.isSafeWithEtcd3(version)) {
                 found.add(new Problem("patroni-etcd3", host.host().name(), Software.etcd3Problem(version)));
             }

@@ -1,0 +1,174 @@
+package datapunk.lake.cluster.control;
+
+import datapunk.lake.bus.cluster.ClusterStatus;
+import datapunk.lake.bus.cluster.ClusterStatus.Node;
+import datapunk.lake.bus.cluster.ClusterStatus.NodeRole;
+import datapunk.lake.cluster.client.ClusterClient;
+import datapunk.lake.cluster.client.ClusterClient.Reply;
+import datapunk.lake.cluster.setup.PatroniConfig;
+import datapunk.lake.cluster.spec.ClusterException;
+import datapunk.lake.cluster.spec.Host;
+import datapunk.lake.cluster.spec.Port;
+import datapunk.lake.cluster.spec.Role;
+import datapunk.lake.cluster.status.Assessment;
+import datapunk.lake.cluster.status.Observation;
+import datapunk.lake.cluster.status.Waiting;
+import datapunk.lake.model.program.CommandName;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Asks Patroni for a change and waits until it has happened. All methods block and return the status afterwards. */
+public record Operations(ClusterClient client) {
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration COPY_LIMIT = Duration.ofDays(1);
+    private static final String SYNC_COUNT = "synchronous_node_count";
+
+    /** Makes a standby the primary without losing a write; by default the synchronous one. */
+    public ClusterStatus switchover(Optional<String> target) {
+        target.ifPresent(this::databaseHost);
+        ClusterStatus before = Assessment.of(client);
+        Host primary = primary(before, "switch over");
+        if (before.paused()) {
+            throw new ClusterException("The cluster is paused. Resume it first: " + CommandName.with("cluster resume"));
+        }
+        String next = target.or(() -> before.nodes().stream()
+                        .filter(node -> node.role() == NodeRole.SYNC_STANDBY)
+                        .map(Node::name)
+                        .findFirst())
+                .orElseThrow(
+                        () -> new ClusterException("There is no synchronous standby to switch to. Start a standby."));
+        if (before.has(next, NodeRole.SYNC_STANDBY)) {
+            handOver(primary, next);
+        } else if (before.has(next, NodeRole.STANDBY)) {
+            handOverToAsynchronous(primary, next);
+        } else if (!next.equals(primary.name())) {
+            throw new ClusterException("Host " + next + " is not replicating, so it cannot become the primary. Check: "
+                    + CommandName.with("cluster status"));
+        }
+        return Waiting.until(
+                client,
+                next + " to accept writes",
+                LIMIT,
+                status -> status.has(next, NodeRole.PRIMARY)
+                        && status.isWritable()
+                        && status.nodes().stream().anyMatch(node -> node.role() == NodeRole.SYNC_STANDBY));
+    }
+
+    /** Patroni promotes only synchronous standbys and chooses them itself, so all become synchronous for a moment. */
+    private void handOverToAsynchronous(Host primary, String next) {
+        int standbys = client.spec().hosts(Role.DATABASE).size() - 1;
+        configure(primary, HttpMethod.PATCH, JsonObject.of(SYNC_COUNT, standbys));
+        try {
+            Waiting.until(client, next + " to catch up", LIMIT, status -> status.has(next, NodeRole.SYNC_STANDBY));
+            handOver(primary, next);
+        } finally {
+            configure(primary, HttpMethod.PATCH, JsonObject.of(SYNC_COUNT, 1));
+        }
+    }
+
+    private void handOver(Host primary, String next) {
+        Reply reply = client.send(
+                        primary,
+                        Port.PATRONI,
+                        ClusterClient.request(HttpMethod.POST, "/switchover", LIMIT),
+                        JsonObject.of("leader", primary.name(), "candidate", next))
+                .otherwise(new Reply(503, "status unknown"))
+                .await();
+        // Patroni stops waiting after 20 seconds, but the switchover goes on.
+        if (!reply.ok() && !reply.body().contains("status unknown")) {
+            throw new ClusterException("Patroni refused the switchover: " + reply.body() + ". Check: "
+                    + CommandName.with("cluster status"));
+        }
+    }
+
+    /** Refuses unless a host is a standby whose data can be copied again. */
+    public void checkReinit(String name) {
+        databaseHost(name);
+        if (primary(Assessment.of(client), "copy from").name().equals(name)) {
+            throw new ClusterException(
+                    "Host " + name + " is the primary. Switch over first: " + CommandName.with("cluster switchover"));
+        }
+    }
+
+    /** Replaces a standby's data with a new copy of the primary's. */
+    public ClusterStatus reinit(String name) {
+        checkReinit(name);
+        Host host = databaseHost(name);
+        String oldStart = startTime(host);
+        post(host, HttpMethod.POST, "/reinitialize", JsonObject.of("force", true), "reinitialise " + name);
+        return Waiting.until(client, name + " to copy the data", COPY_LIMIT, status -> {
+            if (status.has(name, NodeRole.UNREACHABLE)) {
+                throw new ClusterException("Patroni on " + name + " stopped answering. See its log there.");
+            }
+            return (status.has(name, NodeRole.STANDBY) || status.has(name, NodeRole.SYNC_STANDBY))
+                    && !List.of("", oldStart).contains(startTime(host));
+        });
+    }
+
+    private String startTime(Host host) {
+        return client.get(host, Port.PATRONI, "/patroni")
+                .map(reply -> reply.json().getString("postmaster_start_time", ""))
+                .otherwise("")
+                .await();
+    }
+
+    /** Turns automatic failover off or on. */
+    public ClusterStatus pause(boolean paused) {
+        configure(anyPatroni(Observation.take(client)), HttpMethod.PATCH, JsonObject.of("pause", paused));
+        return Waiting.until(
+                client,
+                "all hosts to notice",
+                LIMIT,
+                _ -> Observation.take(client).hosts().stream()
+                        .map(Observation.Answers::patroni)
+                        .allMatch(patroni -> patroni.isEmpty() || patroni.getBoolean("pause", false) == paused));
+    }
+
+    /** Replaces the shared configuration with the cluster file's durability and parameters. */
+    public ClusterStatus apply() {
+        Observation seen = Observation.take(client);
+        JsonObject config = PatroniConfig.shared(client.spec());
+        if (new Assessment(seen).status().paused()) {
+            config.put("pause", true);
+        }
+        configure(anyPatroni(seen), HttpMethod.PUT, config);
+        return Waiting.until(
+                client,
+                "the change to take effect",
+                LIMIT,
+                status -> status.problems().stream()
+                        .noneMatch(problem -> problem.code().equals("durability-differs")));
+    }
+
+    private void configure(Host through, HttpMethod method, JsonObject config) {
+        post(through, method, "/config", config, "change Patroni's configuration");
+    }
+
+    private void post(Host host, HttpMethod method, String path, JsonObject body, String what) {
+        ClusterClient.require(client.send(host, Port.PATRONI, ClusterClient.request(method, path, LIMIT), body), what);
+    }
+
+    private static Host anyPatroni(Observation seen) {
+        return seen.anyPatroni()
+                .orElseThrow(
+                        () -> new ClusterException("No host answers. Check: " + CommandName.with("cluster status")));
+    }
+
+    private Host primary(ClusterStatus status, String purpose) {
+        return status.primary()
+                .map(node -> client.spec().host(node.name()))
+                .orElseThrow(() -> new ClusterException(
+                        "There is no primary to " + purpose + ". Check: " + CommandName.with("cluster status")));
+    }
+
+    private Host databaseHost(String name) {
+        Host host = client.spec().host(name);
+        if (!host.runs(Role.DATABASE)) {
+            throw new ClusterException("Host " + name + " runs no database. Choose one that does.");
+        }
+        return host;
+    }
+}
