@@ -53,6 +53,13 @@ use_newer_postgres() { # for the tests of a newer pg_restore, which are skipped 
   export LAKE_TEST_NEWER_PG_BIN="$home/target/postgresql-18/bin"
 }
 
+use_seaweedfs() { # for the tests of object storage, which are skipped without it
+  [ -z "${LAKE_TEST_SEAWEEDFS:-}" ] || return 0
+  have micromamba || { say "micromamba is missing, so the tests with SeaweedFS are skipped" && return 0; }
+  [ -x target/seaweedfs/bin/weed ] || micromamba create -q -y -p "$home/target/seaweedfs" -c conda-forge seaweedfs >&2
+  export LAKE_TEST_SEAWEEDFS="$home/target/seaweedfs/bin/weed"
+}
+
 use_release() { # for the tests of the archive and of the Compose file, which are skipped without them
   LAKE_TEST_RELEASE=$(sh "$home/lake" release)
   export LAKE_TEST_RELEASE
@@ -137,6 +144,10 @@ if [ -z "$fast$lint_only" ]; then
   have strace || ! can_install || want strace
   have mosquitto_pub || want mosquitto-clients
   have pgbouncer || [ -x /usr/sbin/pgbouncer ] || want pgbouncer
+  if can_install; then # without these, the tests of failover and recovery are skipped
+    want_cluster
+    have pgbackrest || want pgbackrest
+  fi
 fi
 use_build_tools
 if [ -n "$lint_only" ]; then
@@ -146,7 +157,7 @@ if [ -n "$lint_only" ]; then
   exec sh tools/lint/lint.sh
 fi
 rm -rf modules/*/target/surefire-reports
-[ -z "$all" ] || { use_newer_postgres; use_release; }
+[ -z "$all" ] || { use_newer_postgres; use_seaweedfs; use_release; }
 [ -z "$coverage" ] || { use_jacoco; set -- "$@" "-Dlake.test.args=-javaagent:$jacoco/agent.jar=destfile=$jacoco/all.exec,includes=datapunk.*"; }
 
 folders=datapunk/lake

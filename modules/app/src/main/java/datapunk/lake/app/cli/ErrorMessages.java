@@ -5,6 +5,7 @@ import datapunk.lake.app.client.LakeClientException;
 import datapunk.lake.app.config.ConfigException;
 import datapunk.lake.backup.BackupException;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.cluster.spec.ClusterException;
 import datapunk.lake.servers.ServerException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,6 +26,7 @@ final class ErrorMessages {
                     LakeClientException _,
                     ConfigException _,
                     BackupException _,
+                    ClusterException _,
                     ServerException _,
                     IllegalArgumentException _ -> String.valueOf(error.getMessage());
             case FaultException e -> e.fault().detail();

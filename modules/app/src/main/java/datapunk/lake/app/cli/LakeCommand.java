@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli;
 
+import datapunk.lake.app.cli.cluster.ClusterCommand;
 import datapunk.lake.app.cli.edit.EditCommand;
 import datapunk.lake.app.cli.imports.ImportCommand;
 import datapunk.lake.app.cli.imports.ImportsCommand;
@@ -47,6 +48,7 @@ import picocli.CommandLine.ScopeType;
             KeysCommand.class,
             BackupCommand.class,
             RestoreCommand.class,
+            ClusterCommand.class,
             CacheCommand.class,
             SettingsCommand.class,
             DbCommand.class,

@@ -16,8 +16,7 @@ public record StorageConfig(Optional<Path> cluster, RecoveryConfig recovery) {
 
     static StorageConfig of(Settings s, Path data) {
         return new StorageConfig(
-                s.path(Setting.CLUSTER_FOLDER, data),
-                new RecoveryConfig(
-                        s.path(Setting.RECOVERY_ARCHIVE, data), (int) s.number(Setting.RECOVERY_DAYS, 1, 3650)));
+                s.path(Setting.CLUSTER_FOLDER, data), new RecoveryConfig(s.path(Setting.RECOVERY_ARCHIVE, data), (int)
+                        s.number(Setting.RECOVERY_DAYS, 1, 3650)));
     }
 }

@@ -1,0 +1,5 @@
+/** The {@code cluster} command. */
+@NullMarked
+package datapunk.lake.app.cli.cluster;
+
+import org.jspecify.annotations.NullMarked;
