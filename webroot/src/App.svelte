@@ -36,6 +36,7 @@
     settings: () => import('./pages/SettingsPage.svelte'),
     health: () => import('./pages/HealthPage.svelte'),
     cache: () => import('./pages/CachePage.svelte'),
+    cluster: () => import('./pages/ClusterPage.svelte'),
     sessions: () => import('./pages/SessionsPage.svelte'),
     about: () => import('./pages/AboutPage.svelte'),
     parts: () => import('./pages/PartsPage.svelte'),

@@ -65,7 +65,7 @@
           {#each health.latest?.parts ?? [] as p (p.name)}
             <li class="part {p.status}">
               {#if p.status === 'up'}<Check size={18} aria-label={s.status['up']} />{:else}<TriangleAlert size={18} aria-label={s.status[p.status]} />{/if}
-              <b>{name(p.name)}</b>
+              <b>{#if p.name === 'cluster' && lake.isOwner}<a class="link" href="#/cluster">{name(p.name)}</a>{:else}{name(p.name)}{/if}</b>
               <span class="dim" lang="en">{p.detail}</span>
               <span class="num">{figures[p.name] ?? ''}</span>
             </li>

@@ -152,7 +152,7 @@
       </table>
       <nav aria-label={s.system}>
         <a class="button" href="#/health">{s.health}</a>
-        {#if lake.isOwner}<a class="button plain" href="#/cache">{s.cache}</a>{/if}
+        {#if lake.isOwner}<a class="button plain" href="#/cache">{s.cache}</a><a class="button plain" href="#/cluster">{s.cluster.title}</a>{/if}
         <a class="button plain" href="#/about">{s.about}</a>
       </nav>
     </aside>

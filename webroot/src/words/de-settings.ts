@@ -1,4 +1,5 @@
 import { bytes, count, plural } from '../logic/format'
+import { cluster } from './de-cluster'
 import { system } from './de-system'
 
 export const settings: typeof import('./en-settings').settings = {
@@ -264,6 +265,7 @@ export const settings: typeof import('./en-settings').settings = {
   },
 
   ...system,
+  cluster,
 
   partsPage: {
     title: { light: 'Hell', dark: 'Dunkel' },

@@ -1,4 +1,5 @@
 import { bytes, count, plural } from '../logic/format'
+import { cluster } from './en-cluster'
 import { system } from './en-system'
 
 /** The settings, signing in, messages, keys and the page of all parts. */
@@ -266,6 +267,7 @@ export const settings = {
   },
 
   ...system,
+  cluster,
 
   partsPage: {
     title: { light: 'Light', dark: 'Dark' },

@@ -16,6 +16,7 @@ import datapunk.lake.web.auth.SameOrigin;
 import datapunk.lake.web.auth.SessionRoutes;
 import datapunk.lake.web.auth.SignInHandler;
 import datapunk.lake.web.cache.CacheRoutes;
+import datapunk.lake.web.cluster.ClusterRoute;
 import datapunk.lake.web.devices.DeviceRoutes;
 import datapunk.lake.web.devices.PhoneAddress;
 import datapunk.lake.web.events.EventRoute;
@@ -147,6 +148,7 @@ final class WebRoutes {
         new StreetMapRoutes(vertx, config.maps(), uploads, WebConfig.OWNER).add(router);
         tileServer.add(router);
         new CacheRoutes(bus, WebConfig.OWNER).add(router);
+        ClusterRoute.add(router, bus, WebConfig.OWNER);
         router.get("/api/openapi.yaml").handler(WebRoutes::document);
     }
 

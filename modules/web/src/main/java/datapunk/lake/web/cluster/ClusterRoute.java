@@ -1,0 +1,34 @@
+package datapunk.lake.web.cluster;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.cluster.ClusterApi;
+import datapunk.lake.bus.cluster.ClusterJson;
+import datapunk.lake.model.Owner;
+import datapunk.lake.web.auth.OwnerOnly;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+
+/** {@code GET /api/cluster}, for the owner of the lake only. */
+public final class ClusterRoute {
+    private ClusterRoute() {}
+
+    /** Adds the route. */
+    public static void add(Router router, Bus bus, Owner owner) {
+        router.get("/api/cluster").handler(new OwnerOnly(owner)).respond(ctx -> {
+            ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+            return bus.ask(ClusterApi.STATUS, new ClusterApi.ReadCluster())
+                    .map(ClusterJson::of)
+                    .recover(ClusterRoute::singleMachine);
+        });
+    }
+
+    /** The {@code cluster} module runs only in a cluster. */
+    private static Future<JsonObject> singleMachine(Throwable error) {
+        return error instanceof FaultException fault && fault.fault().code().equals("not-running")
+                ? Future.succeededFuture(JsonObject.of("clustered", false))
+                : Future.failedFuture(error);
+    }
+}

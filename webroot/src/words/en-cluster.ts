@@ -1,0 +1,48 @@
+import { plural } from '../logic/format'
+
+/** The Cluster page. */
+export const cluster = {
+  title: 'Cluster',
+  loading: 'Loading cluster status…',
+  forbidden: 'Only the owner of this lake can view the cluster.',
+  retrying: (why: string) => `${why} Retrying automatically.`,
+  asOf: (time: string, why: string) => `Last updated at ${time}. ${why}`,
+  single: '*This lake runs on one machine*',
+  singleText: 'On three hosts, it keeps working when one of them fails, and loses nothing that it has acknowledged.',
+  tryIt: 'Try a failover on this machine',
+  setUp: 'Set up a cluster',
+  states: {
+    healthy: '*The cluster is healthy*',
+    degraded: '*Needs attention:* reads and writes still work',
+    read_only: '*Read-only:* no standby is available',
+    unavailable: '*Unavailable:* there is no primary',
+  },
+  durability: {
+    quorum: 'A write is acknowledged only when two hosts have stored it.',
+    available: 'While no standby is available, writes are acknowledged with only one copy.',
+    asynchronous: 'Replication is asynchronous. A failover can lose acknowledged writes.',
+  },
+  problems: 'Problems',
+  hosts: 'Hosts',
+  columns: { host: 'Host', role: 'Database', timeline: 'Timeline', lag: 'Lag', etcd: 'etcd', redis: 'Redis' },
+  roles: { primary: 'Primary', sync_standby: 'Synchronous standby', standby: 'Standby', not_replicating: 'Not replicating', unreachable: 'Unreachable', none: 'None' },
+  etcdStates: { up: 'Up', no_majority: 'No majority', down: 'Down', none: '–' },
+  redisStates: { primary: 'Primary', replica: 'Replica', down: 'Down', none: '–' },
+  quorum: 'Quorum',
+  copies: 'Copies of the data',
+  votes: 'etcd members up',
+  outOf: (have: number, all: number, needed: number) => `${have} of ${all}, ${needed} needed`,
+  slots: 'Replication slots',
+  slot: (active: boolean, size: string) => `${active ? 'Active' : 'Inactive'}, holds ${size} of log`,
+  noSlots: 'No standby is connected.',
+  unknown: 'Unknown without a primary.',
+  archive: 'Archive',
+  archiveOff: 'Off. Set “archive” in the cluster file to be able to restore to a point in time.',
+  archived: 'Last archived',
+  ago: (time: string) => `${time} ago`,
+  never: 'Not yet',
+  waiting: 'Waiting',
+  segments: (n: number) => plural(n, 'log segment'),
+  /** Translations of the server's messages, by code. `lake` turns arguments into a command line. */
+  messages: {} as Record<string, (subject: string, lake: (args: string) => string) => string>,
+}
