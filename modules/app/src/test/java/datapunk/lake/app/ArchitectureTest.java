@@ -46,7 +46,7 @@ class ArchitectureTest {
             Map.entry("bus", Set.of("geo", "model")),
             Map.entry("pg", Set.of("bus", "model")),
             Map.entry("store", Set.of("pg", "geo", "bus", "timeline", "model")),
-            Map.entry("ingest", Set.of("bus", "formats", "geo", "model")),
+            Map.entry("ingest", Set.of("objects", "bus", "formats", "geo", "model")),
             Map.entry("warming", Set.of()),
             Map.entry("cache", Set.of("warming", "bus", "model")),
             Map.entry("simulator", Set.of("cache", "warming", "bus", "geo", "model")),
@@ -55,7 +55,7 @@ class ArchitectureTest {
             Map.entry("embedding", Set.of()),
             Map.entry("search", Set.of("embedding", "pg", "geo", "bus", "model")),
             Map.entry("mcp", Set.of("bus", "model")),
-            Map.entry("web", Set.of("mcp", "edge", "bus", "model")),
+            Map.entry("web", Set.of("objects", "mcp", "edge", "bus", "model")),
             Map.entry("mqtt", Set.of("edge", "bus", "model")),
             Map.entry("pubsub", Set.of("bus", "model")),
             Map.entry("objects", Set.of("bus", "model")),
@@ -107,7 +107,8 @@ class ArchitectureTest {
                             "testkit")));
 
     /** The modules that answer calls, from the highest to the lowest layer. Calls only go down. */
-    private static final List<String> LAYERS = List.of("web", "search", "ingest", "cache", "store", "monitor");
+    private static final List<String> LAYERS =
+            List.of("web", "cluster", "search", "ingest", "cache", "store", "monitor");
 
     private static final Pattern ADDRESS = Pattern.compile("[a-z]+\\.[a-z]+\\.[a-z]+");
 

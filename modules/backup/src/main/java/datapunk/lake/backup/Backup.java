@@ -1,14 +1,25 @@
 package datapunk.lake.backup;
 
 import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.objects.ObjectStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** A backup that was finished. @param folder that holds it */
-public record Backup(Path folder, Manifest manifest) {
+/**
+ * A backup that was finished.
+ *
+ * @param folder that holds it
+ * @param remoteOriginals where its originals are if it was downloaded from a bucket
+ */
+public record Backup(Path folder, Manifest manifest, Optional<ObjectStore> remoteOriginals) {
     static final String DATABASE = "database";
+
+    /** A backup in a folder. */
+    public Backup(Path folder, Manifest manifest) {
+        this(folder, manifest, Optional.empty());
+    }
 
     /** Name of its folder. */
     public String name() {
@@ -22,7 +33,7 @@ public record Backup(Path folder, Manifest manifest) {
 
     /** The originals, which it shares with the other backups in the same folder. */
     Originals originals() {
-        return BackupFolder.originals(DurableFiles.folder(folder));
+        return new Originals(BackupFolder.originals(DurableFiles.folder(folder)).folder(), remoteOriginals);
     }
 
     /** The first file that is not as the manifest says. */

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  * A folder with backups, one subfolder each, and the uploaded originals that they share. A backup has its name only when
  * it is complete; before, and while it is deleted, the name ends in {@code .unfinished}.
  */
-public record BackupFolder(Path path) {
+public record BackupFolder(Path path) implements BackupTarget {
     private static final Logger LOG = Logger.getLogger(BackupFolder.class.getName());
 
     static final String PREFIX = "lake-";
@@ -46,7 +47,32 @@ public record BackupFolder(Path path) {
         return found;
     }
 
-    /** Whether the last backup is whole and holds the same data. */
+    @Override
+    public String location() {
+        return path.toString();
+    }
+
+    @Override
+    public List<Entry> entries() throws IOException {
+        return list().stream().map(BackupFolder::entry).toList();
+    }
+
+    private static Entry entry(Backup backup) {
+        return new Entry(backup.folder().toString(), backup.manifest());
+    }
+
+    @Override
+    public long revision() throws IOException {
+        return Files.exists(path) ? Files.getLastModifiedTime(path).to(TimeUnit.NANOSECONDS) : 0;
+    }
+
+    @Override
+    public Entry write(BackedUpLake lake, Reason reason, Progress progress) {
+        lake.requireApart(this);
+        return entry(new BackupWriter(lake, this, progress).write(reason));
+    }
+
+    @Override
     public boolean lastHolds(LakeContents contents) {
         try {
             List<Backup> all = list();
@@ -118,6 +144,7 @@ public record BackupFolder(Path path) {
     }
 
     /** Why no backup can be written into it, if so. A folder inside the data folder is created when it is needed. */
+    @Override
     public Optional<String> problem(Path data) {
         return path.startsWith(data) && Files.notExists(path) ? Optional.empty() : problem();
     }
@@ -149,14 +176,10 @@ public record BackupFolder(Path path) {
         return lock;
     }
 
-    /**
-     * Deletes backups that the lake made by itself and that newer ones replace. Those that somebody asked for stay.
-     *
-     * @param nights how many nightly ones are kept, or 0 for all; the last one before an update is kept besides
-     */
+    @Override
     public void deleteOld(int nights) throws IOException {
         try (var lock = lock()) {
-            for (Backup old : surplus(list(), nights)) {
+            for (Backup old : BackupTarget.surplus(list(), Backup::manifest, nights)) {
                 Path leaving = old.folder().resolveSibling(old.name() + UNFINISHED);
                 DurableFiles.move(old.folder(), leaving);
                 DurableFiles.delete(leaving);
@@ -169,17 +192,5 @@ public record BackupFolder(Path path) {
                 originals(path).keepOnly(needed);
             }
         }
-    }
-
-    /** Those to be deleted. @param all newest first */
-    static List<Backup> surplus(List<Backup> all, int nights) {
-        var surplus = new ArrayList<>(
-                of(all, Reason.NIGHT).skip(nights == 0 ? all.size() : nights).toList());
-        surplus.addAll(of(all, Reason.UPDATE).skip(1).toList());
-        return surplus;
-    }
-
-    private static Stream<Backup> of(List<Backup> all, Reason reason) {
-        return all.stream().filter(backup -> backup.manifest().reason() == reason);
     }
 }

@@ -1,5 +1,6 @@
 package datapunk.lake.backup;
 
+import datapunk.lake.backup.BackupTarget.Entry;
 import datapunk.lake.bus.monitor.MonitorApi.Metric;
 import datapunk.lake.bus.monitor.MonitorApi.Report;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
@@ -24,7 +25,7 @@ final class BackupReport {
      * @param plan a sentence that says when the next one is made
      * @param problem why the last one could not be made
      */
-    static Report of(List<Backup> backups, String plan, Optional<String> problem, ZoneId zone) {
+    static Report of(List<Entry> backups, String plan, Optional<String> problem, ZoneId zone) {
         String state = backups.isEmpty() ? "No backups yet." : existing(backups, zone);
         return new Report(
                 "backups",
@@ -33,7 +34,7 @@ final class BackupReport {
                 metrics(backups));
     }
 
-    private static String existing(List<Backup> backups, ZoneId zone) {
+    private static String existing(List<Entry> backups, ZoneId zone) {
         Instant last = backups.getFirst().manifest().made();
         return String.format(
                 Locale.ROOT,
@@ -44,11 +45,11 @@ final class BackupReport {
                 TIME.withZone(zone).format(last));
     }
 
-    private static long bytes(List<Backup> backups) {
+    private static long bytes(List<Entry> backups) {
         return backups.stream().mapToLong(backup -> backup.manifest().bytes()).sum();
     }
 
-    private static List<Metric> metrics(List<Backup> backups) {
+    private static List<Metric> metrics(List<Entry> backups) {
         Metric number = Metric.of("lake_backups", backups.size());
         Metric bytes = Metric.of("lake_backups_bytes", bytes(backups));
         return backups.isEmpty()

@@ -6,6 +6,8 @@ import datapunk.lake.backup.dump.DumpScope;
 import datapunk.lake.backup.dump.PostgresClient;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.model.program.CommandName;
+import datapunk.lake.objects.ObjectStore;
+import datapunk.lake.objects.StoreException;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.store.schema.LakeContents;
@@ -17,8 +19,11 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 
@@ -34,9 +39,16 @@ public final class BackupWriter {
     private final BackedUpLake lake;
     private final BackupFolder folder;
     private final Progress progress;
+    private final Optional<ObjectStore> remoteOriginals;
 
     /** Writes into this folder. */
     public BackupWriter(BackedUpLake lake, BackupFolder folder, Progress progress) {
+        this(lake, folder, progress, Optional.empty());
+    }
+
+    /** The same. @param remoteOriginals where the originals go; they only pass through the folder, one at a time */
+    BackupWriter(BackedUpLake lake, BackupFolder folder, Progress progress, Optional<ObjectStore> remoteOriginals) {
+        this.remoteOriginals = remoteOriginals;
         this.lake = lake;
         this.folder = folder;
         this.progress = progress;
@@ -71,6 +83,8 @@ public final class BackupWriter {
                     DurableFiles.delete(unfinished);
                 }
             }
+        } catch (StoreException e) {
+            throw new BackupException(e.getMessage(), e);
         } catch (IOException e) {
             throw failed(e);
         } catch (SQLException e) {
@@ -101,7 +115,7 @@ public final class BackupWriter {
             connection.setReadOnly(true);
             LakeContents contents = LakeContents.read(connection);
             long databaseBytes = Long.parseLong(value(connection, "select pg_database_size(current_database())"));
-            Map<String, Long> originals = new Originals(lake.originals()).list();
+            Map<String, Long> originals = lake.originals().list();
             FreeSpace space = FreeSpace.of(folder.path(), lake.data());
             space.require((long) (databaseBytes * SHARE) + copiedBytes(originals), "a backup");
             int postgres = connection.getMetaData().getDatabaseMajorVersion();
@@ -141,21 +155,38 @@ public final class BackupWriter {
 
     private long copiedBytes(Map<String, Long> originals) throws IOException {
         Originals kept = BackupFolder.originals(folder.path());
-        return kept.isBesideOf(new Originals(lake.originals())) ? 0 : kept.missingBytes(originals);
+        if (kept.isBesideOf(lake.originals())) {
+            return 0;
+        }
+        return remoteOriginals.isEmpty()
+                ? kept.missingBytes(originals)
+                : originals.values().stream().mapToLong(Long::longValue).max().orElse(0);
     }
 
     /** Removes those from the map that were deleted meanwhile or are damaged. */
     private void takeOriginals(Map<String, Long> originals, FreeSpace space) throws IOException {
         Originals kept = BackupFolder.originals(folder.path());
-        var from = new Originals(lake.originals());
+        var from = lake.originals();
         long[] copied = {0};
+        LongConsumer counter = bytes -> {
+            copied[0] += bytes;
+            space.look();
+            progress.at("copying uploaded files", copied[0]);
+        };
+        Map<String, Long> remote = new HashMap<>();
+        if (remoteOriginals.isPresent()) {
+            remoteOriginals.get().list("").forEach(object -> remote.put(object.key(), object.bytes()));
+        }
         for (var original : Map.copyOf(originals).entrySet()) {
-            boolean there = kept.has(original.getKey(), original.getValue())
-                    || kept.take(from, original.getKey(), bytes -> {
-                        copied[0] += bytes;
-                        space.look();
-                        progress.at("copying uploaded files", copied[0]);
-                    });
+            String key = original.getKey();
+            if (original.getValue().equals(remote.get(key))) {
+                continue;
+            }
+            boolean there = kept.has(key, original.getValue())
+                    || kept.take(from, key, remoteOriginals.isEmpty() ? counter : _ -> space.look());
+            if (there && remoteOriginals.isPresent()) {
+                remoteOriginals.get().move(kept.folder().resolve(key), key, counter);
+            }
             if (!there) {
                 originals.remove(original.getKey());
                 LOG.warning(() -> "event=original-not-backed-up file=" + original.getKey());

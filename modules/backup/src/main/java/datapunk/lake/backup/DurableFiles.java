@@ -15,11 +15,11 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Writes files so that they survive a power failure, and deletes folders. */
-final class DurableFiles {
+public final class DurableFiles {
     private DurableFiles() {}
 
     /** Writes a text, which is there as a whole or not at all. */
-    static void write(Path file, String text) throws IOException {
+    public static void write(Path file, String text) throws IOException {
         Path fresh = file.resolveSibling(file.getFileName() + ".new");
         Files.write(fresh, text.getBytes(StandardCharsets.UTF_8));
         force(fresh);
@@ -32,7 +32,7 @@ final class DurableFiles {
     }
 
     /** Renames a file or folder. Both paths are on one disk. */
-    static void move(Path from, Path to) throws IOException {
+    public static void move(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
         forceNames(folder(to));
         forceNames(folder(from));
@@ -53,7 +53,7 @@ final class DurableFiles {
     }
 
     /** Deletes a folder with all that is in it, if it is there. Links are not followed. */
-    static void delete(Path folder) throws IOException {
+    public static void delete(Path folder) throws IOException {
         if (!Files.exists(folder)) {
             return;
         }

@@ -122,14 +122,19 @@ public record Manifest(
      * @throws BackupException when its format is newer than this version
      */
     static Manifest read(Path folder) throws IOException {
+        return read(Files.readString(folder.resolve(NAME)), folder.resolve(NAME).toString());
+    }
+
+    /** The same from its text. @param location of the text, for the message */
+    static Manifest read(String text, String location) throws IOException {
         try {
-            return of(new JsonObject(Files.readString(folder.resolve(NAME))));
+            return of(new JsonObject(text));
         } catch (DecodeException
                 | ClassCastException
                 | IllegalArgumentException
                 | NullPointerException
                 | DateTimeException e) {
-            throw new IOException(folder.resolve(NAME) + " is damaged", e);
+            throw new IOException(location + " is damaged", e);
         }
     }
 

@@ -4,13 +4,12 @@ import datapunk.lake.backup.Manifest.Reason;
 import datapunk.lake.backup.dump.DumpCheck;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.monitor.MonitorApi.Report;
+import datapunk.lake.objects.StoreException;
 import datapunk.lake.pg.DatabaseTls;
 import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.servers.ServerException;
 import datapunk.lake.store.schema.LakeContents;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.attribute.FileTime;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -25,17 +24,17 @@ import java.util.logging.Logger;
 /** Makes a backup every night in which the lake has changed, and reports all the time, until its thread is interrupted. */
 final class NightlyBackups implements Runnable {
     private static final Logger LOG = Logger.getLogger(NightlyBackups.class.getName());
-    private static final FileTime NEVER = FileTime.fromMillis(0);
+    private static final long NEVER = -1;
     private static final Duration CHECK_EVERY = Duration.ofHours(1);
     private static final Duration RETRY = Duration.ofMinutes(10);
 
     private final BackedUpLake lake;
     private final BackupConfig config;
-    private final BackupFolder folder;
+    private final BackupTarget folder;
     private final Consumer<Report> reports;
     private final NightDuty duty;
 
-    private List<Backup> backups = List.of();
+    private List<BackupTarget.Entry> backups = List.of();
     private Optional<String> problem = Optional.empty();
     /** When the lake was last found to hold nothing new. */
     private Instant unchanged = Instant.MIN;
@@ -49,13 +48,18 @@ final class NightlyBackups implements Runnable {
 
     private Instant nextCheck = Instant.MIN;
 
-    private FileTime read = NEVER;
+    /** Why the bucket cannot be listed, and when that is tried again. */
+    private Optional<String> listProblem = Optional.empty();
+
+    private Instant nextList = Instant.MIN;
+
+    private long read = NEVER;
     private long reported;
 
     NightlyBackups(BackedUpLake lake, BackupConfig config, Consumer<Report> reports) {
         this.lake = lake;
         this.config = config;
-        this.folder = new BackupFolder(config.folder());
+        this.folder = config.target();
         this.reports = reports;
         this.duty = new NightDuty(lake.database());
         this.notBefore = Instant.now().plus(config.quiet());
@@ -83,8 +87,10 @@ final class NightlyBackups implements Runnable {
                 : config.keep() == 0
                         ? "Nightly backups are off (lake.backup.keep is 0)."
                         : "The next backup runs at night if data has changed.";
-        Optional<String> obstacle =
-                programProblem.or(() -> folder.problem(lake.data())).map(why -> "Backups are unavailable. " + why);
+        Optional<String> obstacle = programProblem
+                .or(() -> listProblem)
+                .or(() -> folder.problem(lake.data()))
+                .map(why -> "Backups are unavailable. " + why);
         if (config.keep() == 0 || elsewhere) {
             plan += obstacle.map(why -> " " + why).orElse("");
             obstacle = Optional.empty();
@@ -149,22 +155,29 @@ final class NightlyBackups implements Runnable {
             unchanged = now;
             return;
         }
-        new BackupWriter(lake, folder, (step, bytes) -> {
-                    if (System.nanoTime() - reported > config.interval().toNanos()) {
-                        report();
-                    }
-                })
-                .write(Reason.NIGHT);
+        folder.write(lake, Reason.NIGHT, (step, bytes) -> {
+            if (System.nanoTime() - reported > config.interval().toNanos()) {
+                report();
+            }
+        });
+        read = NEVER;
         folder.deleteOld(config.keep());
         readFolder();
     }
 
     /** Reads the manifests only if a backup has come or gone. */
     private void readFolder() throws IOException {
-        FileTime now = Files.exists(folder.path()) ? Files.getLastModifiedTime(folder.path()) : NEVER;
-        if (!now.equals(read)) {
-            backups = folder.list();
+        long now = folder.revision();
+        if (now == read || (listProblem.isPresent() && Instant.now().isBefore(nextList))) {
+            return;
+        }
+        try {
+            backups = folder.entries();
             read = now;
+            listProblem = Optional.empty();
+        } catch (StoreException e) {
+            listProblem = Optional.of(e.getMessage());
+            nextList = Instant.now().plus(config.quiet());
         }
     }
 }

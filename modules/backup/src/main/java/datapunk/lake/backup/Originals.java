@@ -1,6 +1,11 @@
 package datapunk.lake.backup;
 
 import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.objects.ObjectStore;
+import datapunk.lake.objects.StoreException;
+import datapunk.lake.objects.originals.LegacyOriginals;
+import datapunk.lake.objects.originals.OriginalKey;
+import datapunk.lake.objects.originals.OriginalStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -8,48 +13,52 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
- * A folder of uploaded originals, each as {@code SHA-256/NAME}. Its files never change, so equal ones are brought to
- * another folder only once, and on the same disk as a hard link, which needs no space.
+ * A folder of uploaded originals, each as {@code ACCOUNT/SHA-256} or, from earlier versions, as {@code SHA-256/NAME}. Its
+ * files never change, so equal ones are brought to another folder only once, and on the same disk as a hard link, which
+ * needs no space.
+ *
+ * @param remote has the originals that are not in the folder
  */
-record Originals(Path folder) {
-    private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
+record Originals(Path folder, Optional<ObjectStore> remote) {
+    private static final Pattern LEGACY = Pattern.compile("[0-9a-f]{64}/[^/]+");
+    private static final int HASH_DIGITS = 64;
     private static final int BUFFER_BYTES = 1 << 20;
+
+    Originals(Path folder) {
+        this(folder, Optional.empty());
+    }
+
+    /** Whether a text is the path of an original. */
+    static boolean isPath(String text) {
+        return OriginalKey.isKey(text) || LEGACY.matcher(text).matches();
+    }
 
     /** Size of each original in bytes, by its path in the folder. */
     Map<String, Long> list() throws IOException {
         var found = new TreeMap<String, Long>();
-        for (Path home : entries(folder)) {
-            if (HASH.matcher(home.getFileName().toString()).matches()) {
-                for (Path file : entries(home)) {
-                    if (Files.isRegularFile(file) && !file.toString().endsWith(".new")) {
-                        found.put(folder.relativize(file).toString(), Files.size(file));
-                    }
+        for (Path home : new LegacyOriginals(folder).list().values()) {
+            for (Path file : LegacyOriginals.entries(home)) {
+                if (Files.isRegularFile(file) && !file.toString().endsWith(".new")) {
+                    found.put(folder.relativize(file).toString(), Files.size(file));
                 }
             }
         }
+        found.putAll(new OriginalStore(folder, remote).list());
         return found;
-    }
-
-    private static List<Path> entries(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            return List.of();
-        }
-        try (Stream<Path> inside = Files.list(folder)) {
-            return inside.toList();
-        }
     }
 
     /** Whether originals of the other folder can be linked here, because both are on one disk. */
     boolean isBesideOf(Originals other) throws IOException {
-        return Files.getFileStore(existing(folder)).equals(Files.getFileStore(existing(other.folder)));
+        return remote.isEmpty()
+                && other.remote.isEmpty()
+                && Files.getFileStore(existing(folder)).equals(Files.getFileStore(existing(other.folder)));
     }
 
     private static Path existing(Path folder) {
@@ -82,39 +91,50 @@ record Originals(Path folder) {
      * @return false if it is not there any more or damaged
      */
     boolean take(Originals from, String path, LongConsumer copied) throws IOException {
-        Path source = from.folder.resolve(path);
+        if (!isPath(path)) {
+            return false;
+        }
+        String hash = OriginalKey.isKey(path) ? OriginalKey.sha256(path) : path.substring(0, HASH_DIGITS);
         Path target = folder.resolve(path);
         Files.createDirectories(target.getParent());
         Path fresh = target.resolveSibling(target.getFileName() + ".new");
         Files.deleteIfExists(fresh);
         try {
-            if (!link(source, fresh) && !copy(source, fresh, copied)) {
-                Files.delete(fresh);
-                return false;
+            if (!link(from.folder.resolve(path), fresh)) {
+                try (InputStream in = new OriginalStore(from.folder, from.remote).open(path)) {
+                    if (!copy(in, fresh, copied).equals(hash)) {
+                        return false;
+                    }
+                }
             }
             DurableFiles.move(fresh, target);
             return true;
         } catch (NoSuchFileException e) {
             return false;
+        } catch (StoreException e) {
+            if (e.kind() == StoreException.Kind.MISSING) {
+                return false;
+            }
+            throw new BackupException(e.getMessage(), e);
+        } finally {
+            Files.deleteIfExists(fresh);
         }
     }
 
-    private static boolean link(Path source, Path target) throws NoSuchFileException {
+    private static boolean link(Path source, Path target) {
         try {
             Files.createLink(target, source);
             return true;
-        } catch (NoSuchFileException e) {
-            throw e;
         } catch (UnsupportedOperationException | IOException e) {
-            return false; // another disk, or one without links
+            return false; // not in the folder, another disk, or one without links
         }
     }
 
-    private static boolean copy(Path source, Path target, LongConsumer copied) throws IOException {
+    /** @return the SHA-256 of what was copied */
+    private static String copy(InputStream in, Path target, LongConsumer copied) throws IOException {
         var hash = new Sha256();
         byte[] buffer = new byte[BUFFER_BYTES];
-        try (InputStream in = Files.newInputStream(source);
-                OutputStream out = Files.newOutputStream(target)) {
+        try (OutputStream out = Files.newOutputStream(target)) {
             for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
                 hash.add(buffer, n);
                 out.write(buffer, 0, n);
@@ -122,7 +142,7 @@ record Originals(Path folder) {
             }
         }
         DurableFiles.force(target);
-        return hash.hex().equals(DurableFiles.folder(source).getFileName().toString());
+        return hash.hex();
     }
 
     /** Deletes all originals but these. */
@@ -130,7 +150,8 @@ record Originals(Path folder) {
         for (String path : list().keySet()) {
             if (!needed.contains(path)) {
                 Files.delete(folder.resolve(path));
-                if (entries(DurableFiles.folder(folder.resolve(path))).isEmpty()) {
+                if (LegacyOriginals.entries(DurableFiles.folder(folder.resolve(path)))
+                        .isEmpty()) {
                     Files.delete(DurableFiles.folder(folder.resolve(path)));
                 }
             }

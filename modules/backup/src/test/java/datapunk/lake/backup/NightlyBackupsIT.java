@@ -57,7 +57,7 @@ class NightlyBackupsIT {
 
         Process(Path folder) {
             var lake = new BackedUpLake(DatabaseAddress.parse(database.url()), data, "place", "1.2");
-            var config = new BackupConfig(folder, 2, LONG_AGO, Duration.ZERO, Duration.ofMillis(20));
+            var config = new BackupConfig(new BackupFolder(folder), 2, LONG_AGO, Duration.ZERO, Duration.ofMillis(20));
             thread = Thread.ofVirtual().start(new NightlyBackups(lake, config, reports::add));
         }
 

@@ -45,8 +45,13 @@ public final class FileWalker {
      * @throws IOException when the file cannot be opened or read at all
      */
     public void walk(Path file, String name, ContentVisitor visitor) throws IOException {
+        walk(file, name, visitor, sibling -> Files.exists(file.resolveSibling(sibling)));
+    }
+
+    /** The same for a copy of a file. @param siblings whether a file of this name is beside the original */
+    public void walk(Path file, String name, ContentVisitor visitor, Predicate<String> siblings) throws IOException {
         try (var steady = SteadyFile.open(file)) {
-            walk(steady, name, visitor, sibling -> Files.exists(file.resolveSibling(sibling)));
+            walk(steady, name, visitor, siblings);
         }
     }
 

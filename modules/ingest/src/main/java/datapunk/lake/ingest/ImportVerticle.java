@@ -23,9 +23,9 @@ import datapunk.lake.bus.store.StoreWriteApi.OpenImport;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.ingest.job.ImportJobs;
 import datapunk.lake.ingest.job.ImportResumer;
-import datapunk.lake.ingest.job.OriginalsCleaner;
 import datapunk.lake.ingest.reread.RereadableFinder;
 import datapunk.lake.ingest.source.FolderExpander;
+import datapunk.lake.objects.bucket.Buckets;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.time.Duration;
@@ -45,12 +45,14 @@ final class ImportVerticle extends VerticleBase {
     private static final long FIRST_TERM = 1;
 
     private final Bus bus;
+    private final Buckets buckets;
     private final ImportJobs jobs;
     private final ImportResumer resumer;
     private final RereadableFinder rereadable;
     private final Map<UUID, ImportProgress> lastPublished = new HashMap<>();
 
-    ImportVerticle(Bus bus, ImportJobs jobs, ImportResumer resumer, RereadableFinder rereadable) {
+    ImportVerticle(Bus bus, ImportJobs jobs, ImportResumer resumer, RereadableFinder rereadable, Buckets buckets) {
+        this.buckets = buckets;
         this.bus = bus;
         this.jobs = jobs;
         this.resumer = resumer;
@@ -89,7 +91,7 @@ final class ImportVerticle extends VerticleBase {
 
     private Future<ImportStarted> startImport(StartImport start) {
         FileOptions options = checked(start.options());
-        return vertx.executeBlocking(() -> FolderExpander.expand(start.files()), false)
+        return vertx.executeBlocking(() -> FolderExpander.expand(start.files(), buckets), false)
                 .map(files -> new OpenImport(
                         start.owner(),
                         UUID.randomUUID(),
@@ -181,7 +183,7 @@ final class ImportVerticle extends VerticleBase {
         return bus.ask(StoreWriteApi.UNDO, new StoreWriteApi.Undo(undo.owner(), undo.id()))
                 .compose(undone -> vertx.executeBlocking(
                                 () -> {
-                                    new OriginalsCleaner(bus).clean();
+                                    resumer.cleanOriginals();
                                     return Done.DONE;
                                 },
                                 false)

@@ -3,7 +3,7 @@ package datapunk.lake.ingest;
 import datapunk.lake.formats.FormatReaders;
 import datapunk.lake.ingest.job.ImportLimits;
 import datapunk.lake.ingest.job.RetryPolicy;
-import java.nio.file.Path;
+import datapunk.lake.objects.originals.FileStores;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.function.LongSupplier;
@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
  *
  * @param limits how much of one import is processed at once
  * @param retryPolicy pauses between attempts while the database is away
- * @param temporaryFiles folder for temporary files, which is private and may be missing
+ * @param stores originals, buckets and temporary files
  * @param freeBytes what is free on the disk of the database, {@link Long#MAX_VALUE} when unknown
  * @param pollInterval interval between two searches for imports whose process has died and for requests to cancel
  * @param readers the readers of all formats
@@ -24,17 +24,17 @@ import java.util.function.LongSupplier;
 record IngestConfig(
         ImportLimits limits,
         RetryPolicy retryPolicy,
-        Path temporaryFiles,
+        FileStores stores,
         LongSupplier freeBytes,
         Duration pollInterval,
         FormatReaders readers,
         Clock clock,
         boolean maskSecrets) {
-    static IngestConfig standard(Path temporaryFiles, LongSupplier freeBytes, boolean maskSecrets) {
+    static IngestConfig standard(FileStores stores, LongSupplier freeBytes, boolean maskSecrets) {
         return new IngestConfig(
                 ImportLimits.DEFAULT,
                 RetryPolicy.DEFAULT,
-                temporaryFiles,
+                stores,
                 freeBytes,
                 Duration.ofSeconds(2),
                 FormatReaders.standard(),

@@ -5,7 +5,6 @@ import datapunk.lake.bus.LakeModule;
 import datapunk.lake.bus.monitor.MonitorApi;
 import datapunk.lake.bus.monitor.MonitorApi.Report;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
-import datapunk.lake.formats.FileWalker;
 import datapunk.lake.geo.Gazetteer;
 import datapunk.lake.ingest.enrich.EnrichVerticle;
 import datapunk.lake.ingest.enrich.Enricher;
@@ -16,9 +15,11 @@ import datapunk.lake.ingest.job.ImportJobs;
 import datapunk.lake.ingest.job.ImportResumer;
 import datapunk.lake.ingest.live.LiveVerticle;
 import datapunk.lake.ingest.live.MessageStages;
+import datapunk.lake.ingest.originals.OriginalsMover;
 import datapunk.lake.ingest.pipeline.Pipeline;
 import datapunk.lake.ingest.pipeline.StageMetrics;
 import datapunk.lake.ingest.reread.RereadableFinder;
+import datapunk.lake.ingest.source.InputSource;
 import datapunk.lake.ingest.source.WalkFunction;
 import datapunk.lake.ingest.transform.SecretFilter;
 import datapunk.lake.ingest.transform.TransformVerticle;
@@ -27,6 +28,8 @@ import datapunk.lake.ingest.validate.ValidateVerticle;
 import datapunk.lake.ingest.validate.Validator;
 import datapunk.lake.ingest.watch.FolderVerticle;
 import datapunk.lake.model.Locality;
+import datapunk.lake.objects.Scratch;
+import datapunk.lake.objects.originals.FileStores;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -56,6 +59,7 @@ public final class IngestModule implements LakeModule {
     private final IngestConfig config;
     private final WalkFunction walkFunction;
     private final Supplier<LongFunction<Locality>> gazetteer;
+    private final OriginalsMover mover;
     private final StageMetrics metrics = new StageMetrics();
     private final List<String> deployments = new ArrayList<>();
     private long reportTimer = -1;
@@ -67,17 +71,17 @@ public final class IngestModule implements LakeModule {
      * @param freeBytes what is free on the disk of the database, {@link Long#MAX_VALUE} when unknown; must not block
      */
     public IngestModule(Vertx vertx, Bus bus, Path temporaryFiles, LongSupplier freeBytes) {
-        this(vertx, bus, temporaryFiles, freeBytes, true);
+        this(vertx, bus, FileStores.temporary(temporaryFiles), freeBytes, true);
     }
 
-    /** The same. @param maskSecrets false to store passwords, tokens and card numbers as they are */
-    public IngestModule(Vertx vertx, Bus bus, Path temporaryFiles, LongSupplier freeBytes, boolean maskSecrets) {
-        this(vertx, bus, IngestConfig.standard(temporaryFiles, freeBytes, maskSecrets));
+    /** The same with uploads and buckets. @param maskSecrets false to store passwords, tokens and card numbers as they are */
+    public IngestModule(Vertx vertx, Bus bus, FileStores stores, LongSupplier freeBytes, boolean maskSecrets) {
+        this(vertx, bus, IngestConfig.standard(stores, freeBytes, maskSecrets));
     }
 
     /** A module with other limits and intervals, for tests. */
     IngestModule(Vertx vertx, Bus bus, IngestConfig config) {
-        this(vertx, bus, config, new FileWalker(config.readers())::walk, () -> Gazetteer.load()::localityOfCell);
+        this(vertx, bus, config, WalkFunction.of(config.readers()), () -> Gazetteer.load()::localityOfCell);
     }
 
     /** A module with its own way to read files and its own gazetteer, for tests. */
@@ -92,6 +96,7 @@ public final class IngestModule implements LakeModule {
         this.config = config;
         this.walkFunction = walkFunction;
         this.gazetteer = gazetteer;
+        this.mover = new OriginalsMover(bus, config.stores().originals());
     }
 
     @Override
@@ -101,13 +106,20 @@ public final class IngestModule implements LakeModule {
 
     @Override
     public Future<?> start() {
-        return vertx.executeBlocking(gazetteer::get, false)
+        return vertx.executeBlocking(
+                        () -> {
+                            Scratch.deleteAbandoned(config.stores().temporary());
+                            mover.start();
+                            return gazetteer.get();
+                        },
+                        false)
                 .compose(localityOfCell -> deploy(Objects.requireNonNull(localityOfCell)));
     }
 
     /** Deploys the stages from last to first, so that each finds the next one ready. */
     private Future<?> deploy(LongFunction<Locality> localityOfCell) {
         var validator = new Validator(config.clock());
+        var source = new InputSource(config.stores());
         var context = new ImportContext(
                 bus,
                 new Pipeline(bus, metrics),
@@ -117,18 +129,19 @@ public final class IngestModule implements LakeModule {
                 validator,
                 config.limits(),
                 config.retryPolicy(),
-                config.temporaryFiles(),
+                source,
                 config.freeBytes());
         var jobs = new ImportJobs(context, PARALLEL_IMPORTS);
         var resumer = new ImportResumer(context, jobs, config.pollInterval());
-        var rereadable = new RereadableFinder(bus, config.readers(), SecretFilter.version(config.maskSecrets()));
+        var rereadable =
+                new RereadableFinder(bus, config.readers(), SecretFilter.version(config.maskSecrets()), source);
         return deploy(new GatherVerticle(bus, new BatchGatherer()))
                 .compose(_ -> deploy(new EnrichVerticle(bus, new Enricher(localityOfCell, CELL_CACHE_BITS))))
                 .compose(_ -> deploy(new TransformVerticle(bus, new Transformer(config.maskSecrets()))))
                 .compose(_ -> deploy(new ValidateVerticle(bus, validator)))
-                .compose(_ -> deploy(new ImportVerticle(bus, jobs, resumer, rereadable)))
-                .compose(_ ->
-                        deploy(new FolderVerticle(bus, config.readers(), config.temporaryFiles(), FOLDERS_INTERVAL)))
+                .compose(_ -> deploy(new ImportVerticle(
+                        bus, jobs, resumer, rereadable, config.stores().buckets())))
+                .compose(_ -> deploy(new FolderVerticle(bus, config.readers(), config.stores(), FOLDERS_INTERVAL)))
                 .compose(_ -> deploy(new LiveVerticle(
                         bus, () -> new MessageStages(config.clock(), localityOfCell, metrics, config.maskSecrets()))))
                 .onSuccess(_ -> reportTimer = vertx.setPeriodic(1, REPORT_MILLIS, _ -> report(jobs)));
@@ -141,6 +154,7 @@ public final class IngestModule implements LakeModule {
     @Override
     public Future<?> stop() {
         vertx.cancelTimer(reportTimer);
+        mover.close();
         Future<?> stopped = Future.succeededFuture();
         for (String deployment : deployments.reversed()) {
             stopped = stopped.eventually(() -> vertx.undeploy(deployment));
@@ -150,15 +164,18 @@ public final class IngestModule implements LakeModule {
     }
 
     private void report(ImportJobs jobs) {
-        Optional<String> waitingFor = jobs.waitingFor();
+        Optional<String> problem = jobs.waitingFor()
+                .map(what -> "An import is waiting: " + what + ". It will resume automatically.")
+                .or(() -> mover.problem().map(why -> "Uploaded files cannot be stored. " + why));
+        int remaining = mover.remaining();
+        String ready = "Ready to import."
+                + (remaining == 0 ? "" : " Uploaded files still to move to lake.originals.url: " + remaining + ".");
         bus.ask(
                 MonitorApi.REPORT,
                 new Report(
                         "ingest",
-                        waitingFor.isEmpty() ? Status.UP : Status.DEGRADED,
-                        waitingFor
-                                .map(what -> "An import is waiting: " + what + ". It will resume automatically.")
-                                .orElse("Ready to import."),
+                        problem.isEmpty() ? Status.UP : Status.DEGRADED,
+                        problem.orElse(ready),
                         metrics.measures()));
     }
 }

@@ -14,6 +14,7 @@ import datapunk.lake.ingest.job.ImportLimits;
 import datapunk.lake.ingest.job.RetryPolicy;
 import datapunk.lake.model.Locality;
 import datapunk.lake.model.Owner;
+import datapunk.lake.objects.originals.FileStores;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -71,7 +72,7 @@ abstract class ImportTestCase {
         var config = new IngestConfig(
                 limits,
                 SHORT_PAUSES,
-                RealLake.TEMPORARY_FILES,
+                FileStores.temporary(RealLake.TEMPORARY_FILES),
                 () -> Long.MAX_VALUE,
                 Duration.ofSeconds(2),
                 FormatReaders.standard(),

@@ -4,7 +4,6 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.Ledger;
-import datapunk.lake.bus.store.RereadApi;
 import datapunk.lake.bus.store.RereadApi.FileState;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreWriteApi;
@@ -14,6 +13,7 @@ import datapunk.lake.bus.store.StoreWriteApi.CloseImport;
 import datapunk.lake.bus.store.StoreWriteApi.OpenFile;
 import datapunk.lake.bus.store.StoreWriteApi.OpenImport;
 import datapunk.lake.bus.store.StoreWriteApi.UnfinishedImports;
+import datapunk.lake.bus.store.originals.OriginalsApi;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -87,11 +87,12 @@ final class MemoryStore {
                             c.message(),
                             Optional.empty(),
                             Set.of(),
-                            List.of(),
+                            Map.of(),
                             List.of(),
                             List.of());
                 }));
-        bus.answer(RereadApi.LIST_RELEASED, _ -> Future.succeededFuture(new RereadApi.ReleasedOriginals(List.of())));
+        bus.answer(
+                OriginalsApi.LIST_RELEASED, _ -> Future.succeededFuture(new OriginalsApi.ReleasedOriginals(List.of())));
         bus.answer(StoreWriteApi.UNDO, _ -> Future.succeededFuture(new StoreWriteApi.Undone(appends.size())));
         bus.answer(StoreApi.READ_IMPORT, _ -> {
             ledgerReads.incrementAndGet();

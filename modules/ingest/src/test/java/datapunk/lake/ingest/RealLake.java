@@ -15,6 +15,7 @@ import datapunk.lake.ingest.job.ImportLimits;
 import datapunk.lake.ingest.job.RetryPolicy;
 import datapunk.lake.ingest.source.WalkFunction;
 import datapunk.lake.model.Owner;
+import datapunk.lake.objects.originals.FileStores;
 import datapunk.lake.store.StoreConfig;
 import datapunk.lake.store.StoreModule;
 import datapunk.lake.testkit.TestDatabase;
@@ -86,7 +87,7 @@ final class RealLake implements AutoCloseable {
         var config = new IngestConfig(
                 SMALL,
                 RetryPolicy.DEFAULT,
-                TEMPORARY_FILES,
+                FileStores.temporary(TEMPORARY_FILES),
                 () -> Long.MAX_VALUE,
                 Duration.ofMillis(400),
                 readers,

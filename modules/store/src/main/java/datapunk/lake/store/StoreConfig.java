@@ -1,7 +1,5 @@
 package datapunk.lake.store;
 
-import java.nio.file.Path;
-
 /**
  * Configuration of the store.
  *
@@ -29,10 +27,10 @@ public record StoreConfig(String databaseUrl, int pool, boolean hints, LocalFile
      *
      * @param dataFolderId id of its data folder, which other processes may share and which moves with it; empty when it
      *     does not matter
-     * @param originals folder of uploaded originals, absolute
+     * @param sharedOriginals whether uploaded originals are in a store that all hosts share
      */
-    public record LocalFiles(String dataFolderId, Path originals) {
+    public record LocalFiles(String dataFolderId, boolean sharedOriginals) {
         /** No files. */
-        public static final LocalFiles NONE = new LocalFiles("", Path.of("/"));
+        public static final LocalFiles NONE = new LocalFiles("", false);
     }
 }

@@ -15,6 +15,7 @@ import datapunk.lake.store.live.JournalRows;
 import datapunk.lake.store.live.JournalWriter;
 import datapunk.lake.store.live.Tail;
 import datapunk.lake.store.live.TailVerticle;
+import datapunk.lake.store.originals.Places;
 import datapunk.lake.store.schema.Schema;
 import datapunk.lake.store.throttle.BackgroundThrottle;
 import datapunk.lake.store.write.StoreWriteVerticle;
@@ -54,7 +55,9 @@ public final class StoreModule implements LakeModule {
         this.config = config;
         this.database = Database.at(config.databaseUrl());
         this.writer = new StoreWriter(
-                database.writers(WRITERS), config.hints(), config.files().dataFolderId());
+                database.writers(WRITERS),
+                config.hints(),
+                new Places(config.files().dataFolderId(), config.files().sharedOriginals()));
     }
 
     @Override
@@ -78,7 +81,7 @@ public final class StoreModule implements LakeModule {
         return vertx.executeBlocking(
                         () -> {
                             Schema.prepare(database);
-                            return writer.locateOriginals(config.files().originals());
+                            return database;
                         },
                         false)
                 .recover(error -> Future.failedFuture(database.explain(error)))

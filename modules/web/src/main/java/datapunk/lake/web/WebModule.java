@@ -3,9 +3,10 @@ package datapunk.lake.web;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.LakeModule;
 import datapunk.lake.edge.EdgeModule;
+import datapunk.lake.objects.ObjectStore;
+import datapunk.lake.objects.originals.OriginalStore;
 import datapunk.lake.web.devices.PhoneAddress;
 import datapunk.lake.web.events.WebhookVerticle;
-import datapunk.lake.web.upload.NeededOriginals;
 import datapunk.lake.web.upload.Uploads;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -26,6 +27,7 @@ public final class WebModule implements LakeModule {
     private final Bus bus;
     private final WebConfig config;
     private final EdgeModule edge;
+    private final OriginalStore originals;
     private volatile Optional<WebRoutes> routes = Optional.empty();
     private long cleaning = -1;
     private volatile Optional<String> webhooks = Optional.empty();
@@ -34,11 +36,17 @@ public final class WebModule implements LakeModule {
 
     /** The web module on this bus, as the only listener of a lake. */
     public WebModule(Vertx vertx, Bus bus, WebConfig config) {
-        this(vertx, bus, config, new EdgeModule(vertx, bus, config.edge(), Optional.empty()));
+        this(vertx, bus, config, new EdgeModule(vertx, bus, config.edge(), Optional.empty()), Optional.empty());
     }
 
-    /** The web module on this bus. @param edge what it shares with other listeners */
-    public WebModule(Vertx vertx, Bus bus, WebConfig config, EdgeModule edge) {
+    /**
+     * The web module on this bus.
+     *
+     * @param edge what it shares with other listeners
+     * @param shared where all hosts keep uploaded files; empty for the folder of uploads
+     */
+    public WebModule(Vertx vertx, Bus bus, WebConfig config, EdgeModule edge, Optional<ObjectStore> shared) {
+        this.originals = new OriginalStore(config.uploads(), shared);
         this.edge = edge;
         this.vertx = vertx;
         this.bus = bus;
@@ -53,19 +61,17 @@ public final class WebModule implements LakeModule {
     /** Starts to listen; fault {@code port-taken}. */
     @Override
     public Future<?> start() {
-        var uploads = new Uploads(vertx, config.uploads(), config.uploadLimit(), WebConfig.OWNER);
+        var uploads = new Uploads(vertx, bus, originals, config.uploadLimit(), WebConfig.OWNER);
         var guard = new ConnectionGuard(InstantSource.system(), edge);
         var webRoutes = new WebRoutes(vertx, bus, config, uploads, guard);
         routes = Optional.of(webRoutes);
-        var needed = new NeededOriginals(bus);
         return vertx.deployVerticle(
                         () -> new WebVerticle(bus, config, webRoutes, guard, bound -> ports = bound),
                         new DeploymentOptions().setInstances(loops()))
                 .compose(id -> deliverWebhooks().map(id))
                 .onSuccess(id -> {
                     deployment = Optional.of(id);
-                    cleaning = vertx.setPeriodic(
-                            1, CLEANING_INTERVAL.toMillis(), _ -> uploads.deleteForgotten(needed::hashes));
+                    cleaning = vertx.setPeriodic(1, CLEANING_INTERVAL.toMillis(), _ -> uploads.deleteForgotten());
                     LOG.info(() ->
                             "event=web-listening host=" + config.host() + " port=" + port() + " open=" + config.open());
                 });

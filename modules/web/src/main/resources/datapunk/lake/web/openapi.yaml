@@ -1263,6 +1263,9 @@ paths:
       description: |
         Uploaded files are verified first: `upload-damaged` (422) if the SHA-256 differs, `upload-incomplete` (409) if
         `bytes` is set and fewer were received. `paths` requires the server's local key (`local-key-needed`, 403).
+        A path can also be the `s3://` or `gs://` URL of an object or a prefix, which the server reads with its own
+        credentials. With 202, uploaded files are durable in the store of originals. `storage-away` (503) means that
+        the store or bucket cannot be used; the uploads are kept, so repeat the request later.
       requestBody:
         required: true
         content:
@@ -1831,6 +1834,7 @@ paths:
       operationId: watchFolder
       summary: Start watching a folder on the server.
       description: |
+        The path can also be the `s3://` or `gs://` URL of a prefix.
         Existing files are not imported. Like all requests with paths, this requires the server's local key
         (`local-key-needed`, 403).
       requestBody:
@@ -2034,6 +2038,75 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Rejects'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/cluster:
+    get:
+      tags: [operation]
+      operationId: showCluster
+      summary: Get the roles, quorum, lag, slots and archive of the cluster. Owner only.
+      responses:
+        '200':
+          description: The cluster as this host sees it. A lake on a single machine has only the field clustered.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [clustered]
+                properties:
+                  clustered: {type: boolean}
+                  name: {type: string}
+                  state: {type: string, enum: [healthy, degraded, read_only, unavailable]}
+                  paused: {type: boolean, description: Whether automatic failover is paused.}
+                  primary: {type: [string, 'null']}
+                  durability: {type: string, enum: [quorum, available, asynchronous]}
+                  quorum:
+                    type: object
+                    properties:
+                      required: {type: integer, description: The copies that a write needs.}
+                      copies: {type: integer, description: The primary and the standbys that receive its changes.}
+                  etcd:
+                    type: object
+                    properties:
+                      members: {type: integer}
+                      up: {type: integer}
+                  nodes:
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        name: {type: string}
+                        address: {type: string}
+                        role: {type: string, enum: [primary, sync_standby, standby, not_replicating, unreachable, none]}
+                        state: {type: string, description: 'What Patroni reports, such as running.'}
+                        timeline: {type: [integer, 'null']}
+                        lag_bytes: {type: [integer, 'null']}
+                        etcd: {type: string, enum: [up, no_majority, down, none]}
+                        redis: {type: string, enum: [primary, replica, down, none]}
+                  slots:
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        name: {type: string}
+                        active: {type: boolean}
+                        retained_bytes: {type: integer}
+                  archive:
+                    type: [object, 'null']
+                    description: Null if archiving is off or there is no primary.
+                    properties:
+                      age_seconds: {type: [integer, 'null']}
+                      waiting: {type: integer, description: Log segments that are not archived yet.}
+                      failing: {type: boolean}
+                  problems:
+                    type: array
+                    description: The most serious first.
+                    items:
+                      type: object
+                      properties:
+                        code: {type: string}
+                        subject: {type: string, description: 'The host, slot or parameter, or empty.'}
+                        message: {type: string}
+              example: {"clustered": false}
+        default: {$ref: '#/components/responses/Problem'}
   /api/cache:
     get:
       tags: [operation]
@@ -2111,7 +2184,8 @@ paths:
       summary: Start a file upload.
       description: |
         The server computes the file's SHA-256 as the data arrives. An upload is deleted after 7 days without activity.
-        `upload-too-large` (413) and `disk-full` (507) are reported before any data is sent.
+        `upload-too-large` (413) and `disk-full` (507) are reported before any data is sent. Only the account that
+        started an upload can use its ID, and only on the same host.
       requestBody:
         required: true
         content:

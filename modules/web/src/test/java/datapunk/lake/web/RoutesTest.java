@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.edge.EdgeModule;
+import datapunk.lake.objects.originals.OriginalStore;
 import datapunk.lake.web.live.LiveRoute;
 import datapunk.lake.web.receive.ReceiverPath;
 import datapunk.lake.web.upload.Uploads;
@@ -65,7 +66,7 @@ class RoutesTest {
     void theDocumentNamesEveryRouteAndNoOther() {
         Vertx vertx = Vertx.vertx();
         try {
-            var bus = Bus.of(vertx);
+            Bus bus = Bus.of(vertx);
             var config = new WebConfig(
                     "127.0.0.1",
                     0,
@@ -80,7 +81,8 @@ class RoutesTest {
                     "0.1.0");
             var guard = new ConnectionGuard(
                     InstantSource.system(), new EdgeModule(vertx, bus, config.edge(), Optional.empty()));
-            var webRoutes = new WebRoutes(vertx, bus, config, new Uploads(vertx, folder, 1, WebConfig.OWNER), guard);
+            var webRoutes = new WebRoutes(
+                    vertx, bus, config, new Uploads(vertx, bus, OriginalStore.in(folder), 1, WebConfig.OWNER), guard);
             Set<String> served = webRoutes.router(new LiveRoute(bus, InstantSource.system())).getRoutes().stream()
                     .filter(route -> !route.isRegexPath() || isParameterised(route))
                     .filter(route -> route.methods() != null && !route.getPath().equals("/"))

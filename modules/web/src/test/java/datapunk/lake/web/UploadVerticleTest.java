@@ -108,6 +108,69 @@ class UploadVerticleTest {
     }
 
     @Test
+    void noRouteReachesTheUploadOfAnotherAccount() {
+        for (var accounts : List.of(List.of(OWNER, ANNA), List.of(ANNA, OWNER))) {
+            Map<String, String> sender = accounts.getFirst();
+            Map<String, String> other = accounts.getLast();
+            byte[] file = bytes(1_000);
+            String id = rig.send(
+                            HttpMethod.POST, "/api/uploads", sender, Buffer.buffer("{\"name\":\"a\",\"size\":1000}"))
+                    .json()
+                    .getString("id");
+            String path = "/api/uploads/" + id;
+            Buffer uploads = JsonObject.of("uploads", JsonArray.of(JsonObject.of("id", id)))
+                    .toBuffer();
+            assertUnreachable(other, id);
+            assertEquals(
+                    204,
+                    rig.send(HttpMethod.PATCH, path + "?offset=0", sender, Buffer.buffer(file))
+                            .status());
+            assertUnreachable(other, id);
+            assertEquals(
+                    202,
+                    rig.send(HttpMethod.POST, "/api/imports", sender, uploads).status());
+            StartImport start = rig.started.getLast();
+            String hash = new Sha256().add(file).hex();
+            assertTrue(start.files()
+                    .getFirst()
+                    .path()
+                    .endsWith("/uploads/" + start.owner().shard() + "/" + hash));
+            assertUnreachable(other, id);
+            Buffer byHash = JsonObject.of("uploads", JsonArray.of(JsonObject.of("sha256", hash)))
+                    .toBuffer();
+            assertEquals(
+                    404,
+                    rig.send(HttpMethod.POST, "/api/imports", other, byHash).status());
+            assertEquals(
+                    "1000",
+                    rig.send(HttpMethod.HEAD, path, sender, Buffer.buffer())
+                            .headers()
+                            .get("Upload-Offset"));
+        }
+        assertEquals(2, rig.started.size());
+    }
+
+    private static void assertUnreachable(Map<String, String> other, String id) {
+        String path = "/api/uploads/" + id;
+        assertEquals(
+                404, rig.send(HttpMethod.HEAD, path, other, Buffer.buffer()).status());
+        assertEquals(
+                404,
+                rig.send(HttpMethod.PATCH, path + "?offset=0", other, Buffer.buffer("x"))
+                        .status());
+        Buffer uploads =
+                JsonObject.of("uploads", JsonArray.of(JsonObject.of("id", id))).toBuffer();
+        assertEquals(
+                404, rig.send(HttpMethod.POST, "/api/imports", other, uploads).status());
+        Buffer map = JsonObject.of("upload", id).toBuffer();
+        assertEquals(
+                other.equals(OWNER) ? 404 : 403,
+                rig.send(HttpMethod.POST, "/api/maps", other, map).status());
+        assertEquals(
+                204, rig.send(HttpMethod.DELETE, path, other, Buffer.buffer()).status(), "as for any unknown id");
+    }
+
+    @Test
     void anUploadContinuesWhereItStoppedAndIsImportedOnceVerified() throws IOException {
         byte[] file = bytes(3_000_000);
         String hash = new Sha256().add(file).hex();
@@ -121,8 +184,8 @@ class UploadVerticleTest {
         assertEquals(202, take(hash, "Takeout/Records.json").status());
         InputPath inputPath = rig.started.getFirst().files().getFirst();
         assertEquals("Takeout/Records.json", inputPath.name());
-        assertEquals(folder.resolve("uploads").resolve(hash).resolve("Records.json"), inputPath.path());
-        assertArrayEquals(file, Files.readAllBytes(inputPath.path()));
+        assertEquals(folder.resolve("uploads/1/" + hash).toString(), inputPath.path());
+        assertArrayEquals(file, Files.readAllBytes(Path.of(inputPath.path())));
         assertEquals("3000000", offset(hash));
         assertEquals(202, take(hash, "Records again.json").status());
         assertEquals(
@@ -159,11 +222,11 @@ class UploadVerticleTest {
         assertFalse(start.keep());
         assertEquals(
                 List.of(new InputPath(
-                        folder.resolve("uploads")
-                                .resolve(new Sha256().add(file).hex())
-                                .resolve("Records.json"),
+                        folder.resolve("uploads/1/" + new Sha256().add(file).hex())
+                                .toString(),
                         "Takeout/Records.json",
-                        true)),
+                        true,
+                        file.length)),
                 start.files());
     }
 
@@ -288,9 +351,12 @@ class UploadVerticleTest {
         try (var fresh = new WebRig(Files.createDirectories(folder.resolve("fresh")), false, LIMIT)) {
             byte[] file = bytes(2_000_000);
             Buffer announced = Buffer.buffer("{\"name\":\"a.bin\",\"size\":2000000}");
-            String id = fresh.send(HttpMethod.POST, "/api/uploads", OWNER, announced)
-                    .json()
-                    .getString("id");
+            String id;
+            try (var earlier = new WebRig(folder.resolve("fresh"), false, LIMIT)) {
+                id = earlier.send(HttpMethod.POST, "/api/uploads", ANNA, announced)
+                        .json()
+                        .getString("id");
+            }
             String path = "/api/uploads/" + id + "?offset=0";
             assertEquals(
                     204,

@@ -28,6 +28,7 @@ import datapunk.lake.bus.store.StoreApi.Reject;
 import datapunk.lake.bus.store.StoreApi.Rejects;
 import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.bus.store.live.DeviceApi;
+import datapunk.lake.bus.store.originals.OriginalsApi;
 import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.hash.Sha256;
@@ -157,12 +158,12 @@ public final class WebRig implements AutoCloseable {
             started.add(start);
             return orFault(new ImportStarted(IMPORT));
         });
+        bus.answer(OriginalsApi.HOLD, _ -> Future.succeededFuture(Done.DONE));
+        bus.answer(OriginalsApi.END_HOLD, _ -> Future.succeededFuture(Done.DONE));
         bus.answer(IngestApi.CANCEL, q -> orFault(Done.DONE));
         bus.answer(FolderApi.WATCH, q -> {
             watched.add(new WatchedFolder(
-                    q.path().toString(),
-                    q.without(),
-                    List.of(new FolderApi.NewFile("a.zip", FolderApi.State.IN_CLOUD, 1_000))));
+                    q.path(), q.without(), List.of(new FolderApi.NewFile("a.zip", FolderApi.State.IN_CLOUD, 1_000))));
             return orFault(Done.DONE);
         });
         bus.answer(FolderApi.LEAVE, q -> {
@@ -254,7 +255,7 @@ public final class WebRig implements AutoCloseable {
                 Optional.empty(),
                 Optional.empty(),
                 Set.of(),
-                List.of(),
+                Map.of(),
                 List.of(),
                 List.of(line));
     }

@@ -1,14 +1,18 @@
 package datapunk.lake.app.cli;
 
+import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.cli.options.Locations;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.app.run.LakeBackups;
-import datapunk.lake.backup.Backup;
 import datapunk.lake.backup.BackupFolder;
+import datapunk.lake.backup.BackupTarget;
+import datapunk.lake.backup.BackupTarget.Entry;
 import datapunk.lake.backup.Manifest;
 import datapunk.lake.model.program.CommandName;
+import datapunk.lake.objects.StoreException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -47,9 +51,10 @@ final class BackupCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "TO",
-            description = "Destination folder, ideally on another disk. Uploaded files that it already contains are"
-                    + " not copied again. Default: the nightly backup folder.")
-    private @Nullable Path to;
+            description =
+                    "Destination folder, ideally on another disk, or an s3:// or gs:// URL. Uploaded files that it"
+                            + " already contains are not copied again. Default: the nightly backup folder.")
+    private @Nullable String to;
 
     @Option(names = "--list", description = "List the backups in the folder instead of making one.")
     private boolean list;
@@ -57,40 +62,50 @@ final class BackupCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         LakeConfig config = options.config();
-        Path folder =
-                to == null ? config.backup().folder() : to.toAbsolutePath().normalize();
-        return list ? list(folder) : write(config, folder);
+        BackupTarget target = to == null ? config.backupTarget() : target(config, to);
+        try {
+            return list ? list(target) : write(config, target);
+        } catch (StoreException e) {
+            throw new CommandException(e.getMessage());
+        }
     }
 
-    private int write(LakeConfig config, Path folder) throws IOException {
+    private static BackupTarget target(LakeConfig config, String location) {
+        return Locations.url(location)
+                .<BackupTarget>map(config.storage().objects()::backupsAt)
+                .orElseGet(() -> new BackupFolder(Path.of(Locations.absolute(location))));
+    }
+
+    private int write(LakeConfig config, BackupTarget target) throws IOException {
         Terminal out = options.terminal();
         long begun = System.nanoTime();
-        if (to != null) {
+        if (to != null && target instanceof BackupFolder(Path folder)) {
             Files.createDirectories(folder);
         }
-        Backup backup = new LakeBackups(
+        Entry backup = new LakeBackups(
                         config, (step, bytes) -> out.progress("  " + step + ": " + TextFormat.bytes(bytes)))
-                .write(folder);
+                .write(target);
         Manifest manifest = backup.manifest();
         out.say("Backed up the lake (" + TextFormat.number(manifest.contents().fixes()) + " points, "
                 + TextFormat.number(manifest.originals().size(), "uploaded file") + ") in "
                 + TextFormat.seconds((System.nanoTime() - begun) / 1e9) + ".");
-        if (Files.getFileStore(folder).equals(Files.getFileStore(config.data()))) {
+        if (target instanceof BackupFolder(Path folder)
+                && Files.getFileStore(folder).equals(Files.getFileStore(config.data()))) {
             out.say("The backup is on the same disk as the lake. Back up to another disk as well, in case this"
                     + " one fails.");
         }
         out.say("Backup size: " + TextFormat.bytes(manifest.bytes()) + ". Restore it with: "
-                + CommandName.with("restore " + backup.folder()));
+                + CommandName.with("restore " + backup.location()));
         if (options.json) {
             System.out.println(json(backup).encode());
         }
         return 0;
     }
 
-    private static JsonObject json(Backup backup) {
+    private static JsonObject json(Entry backup) {
         Manifest manifest = backup.manifest();
         return new JsonObject()
-                .put("folder", backup.folder().toString())
+                .put("folder", backup.location())
                 .put("made", manifest.made().toString())
                 .put("reason", manifest.reason().words())
                 .put("bytes", manifest.bytes())
@@ -100,14 +115,16 @@ final class BackupCommand implements Callable<Integer> {
                 .put("version", manifest.version());
     }
 
-    private int list(Path folder) throws IOException {
+    private int list(BackupTarget target) throws IOException {
         Terminal out = options.terminal();
-        List<Backup> backups = new BackupFolder(folder).list();
+        String folder = target.location();
+        List<Entry> backups = target.entries();
         out.say(
                 backups.isEmpty()
                         ? "No backups in " + folder + ". Create one with: " + CommandName.with("backup")
-                        : "Backups in " + folder + ". Restore one with: " + CommandName.with("restore NAME"));
-        for (Backup backup : backups) {
+                        : "Backups in " + folder + ". Restore one with: "
+                                + CommandName.with(to == null ? "restore NAME" : "restore " + folder + "/NAME"));
+        for (Entry backup : backups) {
             Manifest manifest = backup.manifest();
             out.say(String.format(
                     Locale.ROOT,
@@ -130,7 +147,7 @@ final class BackupCommand implements Callable<Integer> {
         }
         if (options.json) {
             System.out.println(new JsonObject()
-                    .put("folder", folder.toString())
+                    .put("folder", folder)
                     .put(
                             "backups",
                             new JsonArray(

@@ -52,9 +52,18 @@ public final class LakeClient implements AutoCloseable {
      * @return its id
      */
     public String startImport(List<Path> paths, List<String> without, Map<String, String> options) {
-        var files = new JsonArray();
-        paths.forEach(path -> files.add(path.toAbsolutePath().normalize().toString()));
-        JsonObject body = new JsonObject().put("paths", files).put("without", new JsonArray(without));
+        return startImportOf(
+                paths.stream()
+                        .map(path -> path.toAbsolutePath().normalize().toString())
+                        .toList(),
+                without,
+                options);
+    }
+
+    /** The same. @param locations absolute paths or bucket URLs */
+    public String startImportOf(List<String> locations, List<String> without, Map<String, String> options) {
+        JsonObject body =
+                new JsonObject().put("paths", new JsonArray(locations)).put("without", new JsonArray(without));
         options.forEach(body::put);
         return send("POST", "/api/imports", body).getString("id");
     }
@@ -148,8 +157,8 @@ public final class LakeClient implements AutoCloseable {
     }
 
     /** Lets the lake watch a folder. @param without kinds of data that its imports leave out @return all folders */
-    public JsonObject watch(Path folder, List<String> without) {
-        var paths = new JsonArray().add(folder.toAbsolutePath().normalize().toString());
+    public JsonObject watch(String location, List<String> without) {
+        var paths = new JsonArray().add(location);
         return send(
                 "POST", "/api/folders", new JsonObject().put("paths", paths).put("without", new JsonArray(without)));
     }

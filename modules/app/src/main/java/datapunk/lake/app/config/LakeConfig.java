@@ -1,7 +1,10 @@
 package datapunk.lake.app.config;
 
+import datapunk.lake.backup.BackupFolder;
+import datapunk.lake.backup.BackupTarget;
 import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.edge.Proxies;
+import datapunk.lake.objects.bucket.BucketUrl;
 import datapunk.lake.search.SearchConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,7 +113,10 @@ public record LakeConfig(
                         s.flag(Setting.SEARCH_MEANING),
                         s.text(Setting.SEARCH_MODEL).orElse("")),
                 new Backup(
-                        s.path(Setting.BACKUP_FOLDER, data).orElse(data.resolve("backups")),
+                        s.text(Setting.BACKUP_FOLDER)
+                                .filter(text -> !BucketUrl.isUrl(text))
+                                .flatMap(_ -> s.path(Setting.BACKUP_FOLDER, data))
+                                .orElse(data.resolve("backups")),
                         (int) s.number(Setting.BACKUP_KEEP, 0, 1000),
                         true),
                 StorageConfig.of(s, data),
@@ -141,11 +147,19 @@ public record LakeConfig(
     /**
      * Backups that the lake makes by itself.
      *
-     * @param folder where they lie, absolute
+     * @param folder where they are, absolute, unless {@link ObjectsConfig#backups} names a bucket
      * @param keep number of nightly ones that are kept; 0 when none are made
      * @param beforeUpdate whether one is made before a new version changes the schema
      */
     public record Backup(Path folder, int keep, boolean beforeUpdate) {}
+
+    /** Where automatic backups are kept. */
+    public BackupTarget backupTarget() {
+        ObjectsConfig objects = storage.objects();
+        return objects.backups()
+                .<BackupTarget>map(objects::backupsAt)
+                .orElseGet(() -> new BackupFolder(backup.folder()));
+    }
 
     /** The same configuration without a backup before an update. */
     public LakeConfig withoutBackup() {

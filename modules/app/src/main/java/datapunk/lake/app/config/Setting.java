@@ -46,13 +46,31 @@ public enum Setting {
     UPLOAD_BYTES("lake.upload.bytes", "64g"),
     /** Whether uploaded files stay after their import, so that they can be read again. */
     KEEP_ORIGINALS("lake.originals.keep", "true"),
+    /** Bucket or shared folder of uploaded files; empty for the data folder. */
+    ORIGINALS_URL("lake.originals.url", ""),
+    /** Server of {@code s3://} URLs; empty for Amazon's. */
+    S3_ENDPOINT("lake.s3.endpoint", ""),
+    /** Region of those buckets. */
+    S3_REGION("lake.s3.region", ""),
+    /** Access key for them. */
+    S3_ACCESS_KEY("lake.s3.access.key", ""),
+    /** Its secret. */
+    S3_SECRET_KEY("lake.s3.secret.key", ""),
+    /** PEM file of the certificate authority of that server; empty for those that Java trusts. */
+    S3_CA("lake.s3.ca", ""),
+    /** Server of {@code gs://} URLs; empty for Google's. */
+    GS_ENDPOINT("lake.gs.endpoint", ""),
+    /** HMAC access key for Google Cloud Storage. */
+    GS_ACCESS_KEY("lake.gs.access.key", ""),
+    /** Its secret. */
+    GS_SECRET_KEY("lake.gs.secret.key", ""),
     /** Whether passwords, tokens and card numbers in imported text are masked. */
     MASK_SECRETS("lake.secrets.mask", "true"),
     /** Whether embeddings are computed and used for search. */
     SEARCH_MEANING("lake.search.meaning", "true"),
     /** Folder of the embedding model in {@code models}; empty for the built-in one. */
     SEARCH_MODEL("lake.search.model", ""),
-    /** Folder of backups; empty for {@code backups} in the data folder. */
+    /** Folder or bucket URL of backups; empty for {@code backups} in the data folder. */
     BACKUP_FOLDER("lake.backup.folder", ""),
     /** Number of nightly backups that are kept; 0 for none. */
     BACKUP_KEEP("lake.backup.keep", "5"),

@@ -103,6 +103,11 @@ public final class Settings {
                 .filter(text -> !text.isEmpty());
     }
 
+    /** An environment variable that is not the lake's own; an empty one counts as absent. */
+    Optional<String> variable(String name) {
+        return Optional.ofNullable(environment.get(name)).map(String::strip).filter(text -> !text.isEmpty());
+    }
+
     /** The absolute path that a setting names; a relative one starts at {@code base}. */
     Optional<Path> path(Setting setting, Path base) {
         return text(setting).map(text -> path(setting.key(), text, base));

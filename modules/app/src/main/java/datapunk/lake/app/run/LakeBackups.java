@@ -1,20 +1,26 @@
 package datapunk.lake.app.run;
 
 import datapunk.lake.app.config.LakeConfig;
+import datapunk.lake.app.config.ObjectsConfig;
 import datapunk.lake.backup.BackedUpLake;
 import datapunk.lake.backup.Backup;
+import datapunk.lake.backup.BackupBucket;
 import datapunk.lake.backup.BackupException;
 import datapunk.lake.backup.BackupFolder;
-import datapunk.lake.backup.BackupWriter;
+import datapunk.lake.backup.BackupTarget;
 import datapunk.lake.backup.LakeRestore;
 import datapunk.lake.backup.Manifest;
 import datapunk.lake.backup.Progress;
+import datapunk.lake.objects.StoreException;
+import datapunk.lake.objects.bucket.BucketUrl;
 import datapunk.lake.pg.DatabaseAddress;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.ServerSettings;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 
@@ -22,6 +28,7 @@ import java.util.function.Supplier;
 public final class LakeBackups {
     private final LakeConfig config;
     private final Progress progress;
+    private Optional<BackupBucket.Download> download = Optional.empty();
 
     /** Those of the lake with this configuration. */
     public LakeBackups(LakeConfig config, Progress progress) {
@@ -29,8 +36,8 @@ public final class LakeBackups {
         this.progress = progress;
     }
 
-    /** Writes a backup, whether the lake is running or not. @param to folder in which it gets a subfolder */
-    public Backup write(Path to) {
+    /** Writes a backup, whether the lake is running or not. */
+    public BackupTarget.Entry write(BackupTarget to) {
         Path home = config.data().resolve("postgres");
         if (!Files.exists(config.data())
                 || config.databaseUrl().isEmpty() && !Files.exists(PrivatePostgres.folderOf(home))) {
@@ -54,7 +61,7 @@ public final class LakeBackups {
     }
 
     /** Does work that is broken off in order when the process is ended, for instance by Ctrl-C. */
-    private static <T> T orderly(Supplier<T> work) {
+    public static <T> T orderly(Supplier<T> work) {
         Thread worker = Thread.currentThread();
         var ended = new CountDownLatch(1);
         try (var hook = new ShutdownHook(() -> {
@@ -71,23 +78,69 @@ public final class LakeBackups {
         }
     }
 
-    private Backup write(Path to, String databaseUrl) {
-        var lake = new BackedUpLake(
-                DatabaseAddress.parse(databaseUrl), config.data(), DataFolderId.of(config.data()), Version.text());
-        return new BackupWriter(lake, new BackupFolder(to), progress).write(Manifest.Reason.REQUEST);
+    private BackupTarget.Entry write(BackupTarget to, String databaseUrl) {
+        return to.write(lake(config, databaseUrl, Version.text()), Manifest.Reason.REQUEST, progress);
     }
 
-    /** The backup with this name or location. */
+    /** What is backed up of the lake with this configuration. */
+    static BackedUpLake lake(LakeConfig config, String databaseUrl, String version) {
+        return new BackedUpLake(
+                DatabaseAddress.parse(databaseUrl),
+                config.data(),
+                DataFolderId.of(config.data()),
+                version,
+                config.storage().objects().originals());
+    }
+
+    /** The backup with this name, path or URL. One in a bucket is downloaded, and the copy is deleted by the restore. */
     public Backup find(String from) throws IOException {
+        ObjectsConfig objects = config.storage().objects();
+        try {
+            if (BucketUrl.isUrl(from)) {
+                BucketUrl url = url(from);
+                BackupBucket above = objects.backupsAt(url.parent());
+                BackupBucket below = objects.backupsAt(url);
+                return !url.trimmed().key().isEmpty() && above.has(url.name())
+                        ? download(above, url.name())
+                        : download(below, below.only());
+            }
+            if (config.backupTarget() instanceof BackupBucket bucket
+                    && !Files.exists(Path.of(from))
+                    && bucket.has(from)) {
+                return download(bucket, from);
+            }
+        } catch (StoreException e) {
+            throw new BackupException(e.getMessage(), e);
+        }
         return new BackupFolder(config.backup().folder()).find(from);
+    }
+
+    /** Reads a bucket URL. @throws BackupException when it is invalid */
+    private static BucketUrl url(String text) {
+        try {
+            return BucketUrl.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new BackupException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private Backup download(BackupBucket bucket, String name) throws IOException {
+        download = Optional.of(bucket.download(name, config.data().resolve("tmp"), progress));
+        return download.get().backup();
     }
 
     /** Restores a backup while no lake is running. */
     public LakeRestore.Restored restore(Backup backup) {
         LakeRestore restore = restore();
-        return orderly(() -> config.databaseUrl()
-                .map(url -> restore.intoDatabase(backup, DatabaseAddress.parse(url)))
-                .orElseGet(() -> restore.intoOwnServer(backup)));
+        return orderly(() -> {
+            try (var copy = download.orElse(null)) {
+                return config.databaseUrl()
+                        .map(url -> restore.intoDatabase(backup, DatabaseAddress.parse(url)))
+                        .orElseGet(() -> restore.intoOwnServer(backup));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 
     private void openLog() {

@@ -1,6 +1,7 @@
 package datapunk.lake.app.run;
 
 import datapunk.lake.app.config.LakeConfig;
+import datapunk.lake.app.config.ObjectsConfig;
 import datapunk.lake.app.config.ServerUrls;
 import datapunk.lake.app.config.SystemLocale;
 import datapunk.lake.backup.BackedUpLake;
@@ -17,7 +18,8 @@ import datapunk.lake.edge.EdgeModule;
 import datapunk.lake.ingest.IngestModule;
 import datapunk.lake.monitor.MonitorModule;
 import datapunk.lake.mqtt.MqttModule;
-import datapunk.lake.pg.DatabaseAddress;
+import datapunk.lake.objects.originals.FileStores;
+import datapunk.lake.objects.originals.OriginalStore;
 import datapunk.lake.pubsub.PubSubModule;
 import datapunk.lake.search.SearchModule;
 import datapunk.lake.servers.FolderLock;
@@ -92,12 +94,8 @@ public final class RunningLake implements AutoCloseable {
             SystemLocale.fileNameWarning().ifPresent(warning -> notice(warning, steps));
             Backends backends = Backends.start(config, steps);
             closeables.push(backends);
-            var backedUp = new BackedUpLake(
-                    DatabaseAddress.parse(backends.databaseUrl()),
-                    config.data(),
-                    DataFolderId.of(config.data()),
-                    version);
-            SchemaUpdate.run(config.backup(), backedUp, steps);
+            BackedUpLake backedUp = LakeBackups.lake(config, backends.databaseUrl(), version);
+            SchemaUpdate.run(config, backedUp, steps);
             config.databaseUrl()
                     .flatMap(_ -> DumpCheck.programs(backedUp.database(), false))
                     .ifPresent(problem -> notice("Backups are unavailable. " + problem, steps));
@@ -105,12 +103,14 @@ public final class RunningLake implements AutoCloseable {
             closeables.push(() -> Futures.await(vertx.close()));
             Bus bus = Bus.of(vertx);
             var edge = new EdgeModule(vertx, bus, config.edge(), backends.redisUrl());
-            var web = new WebModule(vertx, bus, webConfig, edge);
+            var web = new WebModule(
+                    vertx, bus, webConfig, edge, config.storage().objects().originals());
             CacheConfig cache = cache(config, backends, steps);
             var modules = new ArrayList<>(modules(config, backends, cache, vertx, bus, web));
             modules.add(modules.indexOf(web), edge);
             modules.addAll(live(config, vertx, bus, edge));
-            modules.add(backups(vertx, bus, backedUp, config.backup()));
+            modules.add(backups(vertx, bus, backedUp, config));
+            modules.addAll(backends.modules(vertx, bus));
             startModules(modules, closeables, steps);
             Optional<String> token = OwnerAccount.createIfAbsent(bus);
             RunningProcess.forgetDead(config.data());
@@ -158,17 +158,23 @@ public final class RunningLake implements AutoCloseable {
     /** The modules from the lowest to the highest layer. */
     private static List<LakeModule> modules(
             LakeConfig config, Backends backends, CacheConfig cache, Vertx vertx, Bus bus, WebModule web) {
+        ObjectsConfig objects = config.storage().objects();
+        var stores = new FileStores(
+                new OriginalStore(uploads(config), objects.originals()),
+                objects.buckets(),
+                config.data().resolve("tmp"));
         // Without Redis, PostgreSQL notifies the other processes of this lake of commits.
         var store = new StoreConfig(
                 backends.databaseUrl(),
                 config.databasePool(),
                 backends.redisUrl().isEmpty(),
-                new StoreConfig.LocalFiles(DataFolderId.of(config.data()), uploads(config)));
+                new StoreConfig.LocalFiles(
+                        DataFolderId.of(config.data()), objects.originals().isPresent()));
         return List.of(
                 new MonitorModule(vertx, bus),
                 new StoreModule(vertx, bus, store),
                 new CacheModule(vertx, bus, cache),
-                new IngestModule(vertx, bus, config.data().resolve("tmp"), backends::freeBytes, config.maskSecrets()),
+                new IngestModule(vertx, bus, stores, backends::freeBytes, config.maskSecrets()),
                 new SearchModule(vertx, bus, backends.databaseUrl(), config.search()),
                 web);
     }
@@ -186,9 +192,12 @@ public final class RunningLake implements AutoCloseable {
         return modules;
     }
 
-    private static BackupModule backups(Vertx vertx, Bus bus, BackedUpLake lake, LakeConfig.Backup backup) {
+    private static BackupModule backups(Vertx vertx, Bus bus, BackedUpLake lake, LakeConfig config) {
         return new BackupModule(
-                vertx, bus, lake, BackupConfig.of(backup.folder(), backup.keep(), DataFolderId.created(lake.data())));
+                vertx,
+                bus,
+                lake,
+                BackupConfig.of(config.backupTarget(), config.backup().keep(), DataFolderId.created(lake.data())));
     }
 
     private static void startModules(List<LakeModule> modules, Deque<AutoCloseable> closeables, StepPrinter steps) {

@@ -3,8 +3,7 @@ package datapunk.lake.app.run;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.backup.BackedUpLake;
 import datapunk.lake.backup.BackupException;
-import datapunk.lake.backup.BackupFolder;
-import datapunk.lake.backup.BackupWriter;
+import datapunk.lake.backup.BackupTarget;
 import datapunk.lake.backup.Manifest;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.model.program.CommandName;
@@ -13,7 +12,6 @@ import datapunk.lake.servers.ServerException;
 import datapunk.lake.store.schema.LakeContents;
 import datapunk.lake.store.schema.Schema;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 
@@ -22,30 +20,30 @@ final class SchemaUpdate {
     private SchemaUpdate() {}
 
     /** @throws BackupException when the backup cannot be made; then nothing has changed */
-    static void run(LakeConfig.Backup backup, BackedUpLake lake, StepPrinter steps) {
+    static void run(LakeConfig config, BackedUpLake lake, StepPrinter steps) {
         var database = new Database(lake.database());
         Schema.prepare(database, () -> {
-            if (backup.beforeUpdate() && needsBackup(database, backup.folder())) {
+            if (config.backup().beforeUpdate() && needsBackup(database, config.backupTarget())) {
                 steps.print("  backing up before this update …");
-                steps.run("backup before this update", () -> write(backup, lake));
+                steps.run("backup before this update", () -> write(config, lake));
             }
             steps.print("  updating the database …");
         });
     }
 
     /** Whether there is data that the last backup does not have. */
-    private static boolean needsBackup(Database database, Path folder) throws SQLException {
+    private static boolean needsBackup(Database database, BackupTarget folder) throws SQLException {
         try (Connection connection = database.open()) {
             LakeContents contents = LakeContents.read(connection);
-            return !contents.isEmpty() && !new BackupFolder(folder).lastHolds(contents);
+            return !contents.isEmpty() && !folder.lastHolds(contents);
         }
     }
 
-    private static Manifest.Reason write(LakeConfig.Backup backup, BackedUpLake lake) {
-        var folder = new BackupFolder(backup.folder());
+    private static Manifest.Reason write(LakeConfig config, BackedUpLake lake) {
+        BackupTarget folder = config.backupTarget();
         try {
-            new BackupWriter(lake, folder, (step, bytes) -> {}).write(Manifest.Reason.UPDATE);
-            folder.deleteOld(backup.keep());
+            folder.write(lake, Manifest.Reason.UPDATE, (step, bytes) -> {});
+            folder.deleteOld(config.backup().keep());
             return Manifest.Reason.UPDATE;
         } catch (BackupException | ServerException | FaultException | IOException e) {
             throw new BackupException(

@@ -44,7 +44,8 @@ class BackupIT {
 
     private static List<Path> originals(Path data) throws IOException {
         try (Stream<Path> files = Files.walk(data.resolve("uploads"))) {
-            return files.filter(file -> file.endsWith("records.json")).toList();
+            return files.filter(file -> file.getFileName().toString().matches("[0-9a-f]{64}"))
+                    .toList();
         }
     }
 

@@ -16,7 +16,9 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -106,11 +108,17 @@ class DeletionIT {
                 .toList();
     }
 
+    /** The stored originals, by the names of the test's files with the same bytes. */
     private List<String> stored() {
-        try (Stream<Path> files = Files.walk(folder.resolve("data/uploads"))) {
-            return files.filter(
-                            file -> file.getParent().getFileName().toString().matches("[0-9a-f]{64}"))
-                    .map(file -> file.getFileName().toString())
+        try (Stream<Path> files = Files.walk(folder.resolve("data/uploads"));
+                Stream<Path> sources = Files.list(folder)) {
+            Map<String, String> names = new HashMap<>();
+            for (Path source : sources.filter(Files::isRegularFile).toList()) {
+                names.put(new Sha256().add(source).hex(), source.getFileName().toString());
+            }
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.matches("[0-9a-f]{64}"))
+                    .map(hash -> names.getOrDefault(hash, hash))
                     .sorted()
                     .toList();
         } catch (IOException | UncheckedIOException e) {
@@ -136,14 +144,14 @@ class DeletionIT {
                 Files.size(ride.file()),
                 deleted.getJsonArray("files").getJsonObject(0).getLong("bytes"));
         assertEquals(JsonArray.of("ride.gpx"), deleted.getJsonArray("originals"));
-        awaitStored("ride.gpx", "wedding.zip");
+        awaitStored("other.gpx", "wedding.zip");
         JsonObject reread = lake.awaitEnd(lake.client.reread(id, false, List.of()));
         assertEquals("done", reread.getString("status"), reread::encodePrettily);
         assertEquals(35, lake.client.summary().getLong("fixes"));
 
         JsonObject again = http.upload(ride, wedding);
         assertEquals("Removed because they contained points that you deleted: ride.gpx.", again.getString("message"));
-        awaitStored("ride.gpx", "wedding.zip");
+        awaitStored("other.gpx", "wedding.zip");
     }
 
     @Test
@@ -260,7 +268,7 @@ class DeletionIT {
                 new Upload("Trip/b.jpg.json", file("b.json", sidecar("b.jpg", END.plusSeconds(60)))));
         assertEquals(
                 List.of("Trip/a.jpg.supplemental-metadata.json remove"), actions(lake.client.delete(deletion("drop"))));
-        awaitStored("b.jpg.json");
+        awaitStored("b.json");
     }
 
     @Test

@@ -55,6 +55,12 @@ record LakeHttp(LakeUnderTest lake) {
 
     /** Uploads files as one import, and returns its ledger when it has ended. */
     JsonObject upload(Upload... files) throws IOException {
+        return lake.awaitEnd(
+                new JsonObject(post("/api/imports", transfer(files)).body()).getString("id"));
+    }
+
+    /** Sends the bytes of files, and returns the body that starts their import. */
+    JsonObject transfer(Upload... files) throws IOException {
         var uploads = new JsonArray();
         for (Upload upload : List.of(files)) {
             var announced = JsonObject.of("name", upload.name(), "size", Files.size(upload.file()));
@@ -64,8 +70,6 @@ record LakeHttp(LakeUnderTest lake) {
             assertEquals(204, send(patch).statusCode());
             uploads.add(JsonObject.of("id", id, "name", upload.name()));
         }
-        return lake.awaitEnd(new JsonObject(
-                        post("/api/imports", JsonObject.of("uploads", uploads)).body())
-                .getString("id"));
+        return JsonObject.of("uploads", uploads);
     }
 }

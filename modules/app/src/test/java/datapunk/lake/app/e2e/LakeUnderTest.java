@@ -16,6 +16,7 @@ import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,12 +37,19 @@ final class LakeUnderTest implements AutoCloseable {
     final LakeClient client;
 
     private LakeUnderTest(Path data, Optional<TestDatabase> database, Optional<String> databaseUrl, String redis) {
-        this(data, database, databaseUrl, redis, false);
+        this(data, database, databaseUrl, redis, Map.of());
     }
 
     private LakeUnderTest(
-            Path data, Optional<TestDatabase> database, Optional<String> databaseUrl, String redis, boolean meaning) {
+            Path data,
+            Optional<TestDatabase> database,
+            Optional<String> databaseUrl,
+            String redis,
+            Map<String, String> variables) {
         this.database = database;
+        boolean meaning = variables.containsKey("LAKE_SEARCH_MEANING");
+        var environment = new HashMap<>(variables);
+        environment.put("LAKE_DATA", data.toString());
         var config = new LakeConfig(
                 data,
                 "127.0.0.1",
@@ -58,7 +66,9 @@ final class LakeUnderTest implements AutoCloseable {
                 true,
                 new SearchConfig(data, meaning, ""),
                 new LakeConfig.Backup(data.resolve("backups"), 0, true),
-                StorageConfig.LOCAL,
+                variables.isEmpty()
+                        ? StorageConfig.LOCAL
+                        : LakeConfig.read(environment).storage(),
                 "WARNING");
         this.lake = RunningLake.start(config, "test", new StepPrinter(line -> {}));
         RunningProcess runningProcess = RunningProcess.of(data).orElseThrow();
@@ -74,12 +84,22 @@ final class LakeUnderTest implements AutoCloseable {
     /** A new lake that also computes embeddings, which other tests have no time for. */
     static LakeUnderTest withMeaning(Path data) {
         TestDatabase database = TestServers.database();
-        return new LakeUnderTest(data, Optional.of(database), Optional.of(database.url()), NO_REDIS, true);
+        return new LakeUnderTest(
+                data,
+                Optional.of(database),
+                Optional.of(database.url()),
+                NO_REDIS,
+                Map.of("LAKE_SEARCH_MEANING", "true"));
     }
 
     /** A lake with this database. */
     static LakeUnderTest over(TestDatabase database, Path data) {
         return new LakeUnderTest(data, Optional.of(database), Optional.of(database.url()), NO_REDIS);
+    }
+
+    /** A lake with this database, and the settings for object storage in these environment variables. */
+    static LakeUnderTest withStorage(TestDatabase database, Path data, Map<String, String> variables) {
+        return new LakeUnderTest(data, Optional.of(database), Optional.of(database.url()), NO_REDIS, variables);
     }
 
     /** A lake with this database and this Redis. */

@@ -3,6 +3,7 @@ package datapunk.lake.app.e2e;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonArray;
@@ -100,7 +101,9 @@ class OriginalsIT {
 
     private List<Path> originals() {
         try (Stream<Path> files = Files.walk(folder)) {
-            return files.filter(file -> file.endsWith("Records.json")).toList();
+            return files.filter(
+                            file -> file.endsWith("1/" + new Sha256().add(FILE).hex()))
+                    .toList();
         } catch (IOException e) {
             throw new AssertionError(e);
         }

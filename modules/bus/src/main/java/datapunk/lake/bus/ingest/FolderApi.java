@@ -5,7 +5,6 @@ import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -26,7 +25,7 @@ public final class FolderApi {
     private FolderApi() {}
 
     /** Asks to watch a folder of this machine. @param without what imports from it leave out */
-    public record WatchFolder(Owner owner, Path path, Set<KindGroup> without) implements BusMessage {
+    public record WatchFolder(Owner owner, String path, Set<KindGroup> without) implements BusMessage {
         public WatchFolder {
             without = Set.copyOf(without);
         }

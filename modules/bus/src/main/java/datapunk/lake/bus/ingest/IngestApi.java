@@ -17,9 +17,12 @@ import java.util.UUID;
 
 /** The calls and topics of the module ingest. */
 public final class IngestApi {
-    /** Starts an import. The answer comes once the import is queued in the database. Fault {@code file-missing}. */
+    /**
+     * Starts an import. The answer comes once the import is queued in the database. Faults {@code file-missing},
+     * {@code storage-away}.
+     */
     public static final Call<StartImport, ImportStarted> START =
-            new Call<>("ingest.import.start", Duration.ofSeconds(30));
+            new Call<>("ingest.import.start", Duration.ofMinutes(2));
 
     /**
      * Stops a running import; what is committed stays. An import that runs in another process stops a few seconds
@@ -102,10 +105,17 @@ public final class IngestApi {
     /**
      * A file or folder.
      *
+     * @param path on this machine, or the URL of an object or a prefix in a bucket
      * @param name name to show to the person
-     * @param uploaded whether it is an uploaded original, {@code …/SHA-256/name}, which the lake keeps and deletes
+     * @param uploaded whether it is an uploaded original, {@code …/ACCOUNT/SHA-256}, which the lake keeps and deletes
+     * @param bytes size of an uploaded original; otherwise -1
      */
-    public record InputPath(Path path, String name, boolean uploaded) {}
+    public record InputPath(String path, String name, boolean uploaded, long bytes) {
+        /** A file or folder of this machine. */
+        public InputPath(Path path, String name, boolean uploaded) {
+            this(path.toString(), name, uploaded, -1);
+        }
+    }
 
     /** The import was started. */
     public record ImportStarted(UUID id) implements BusMessage {}

@@ -20,7 +20,7 @@ import java.util.UUID;
  * @param message a sentence for people, if there is something to say
  * @param replaces the earlier import whose files it read again
  * @param without what it leaves out, or what was removed from it since
- * @param originals paths of the uploaded originals that the lake keeps for it
+ * @param originals size of each uploaded original that the lake keeps for it, by key
  * @param announced names of the parts of Google Takeout that it was given, while it has not ended
  * @param files one line per content
  */
@@ -33,14 +33,14 @@ public record Ledger(
         Optional<String> message,
         Optional<UUID> replaces,
         Set<KindGroup> without,
-        List<String> originals,
+        Map<String, Long> originals,
         List<String> announced,
         List<FileLine> files)
         implements BusMessage {
 
     public Ledger {
         without = Set.copyOf(without);
-        originals = List.copyOf(originals);
+        originals = Map.copyOf(originals);
         announced = List.copyOf(announced);
         files = List.copyOf(files);
     }

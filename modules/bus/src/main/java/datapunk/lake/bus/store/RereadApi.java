@@ -14,10 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/**
- * Calls of {@code store} about reading files again, and about the uploaded originals that this needs. Only {@code ingest}
- * uses them.
- */
+/** Calls of {@code store} about reading files again. Only {@code ingest} uses them. */
 public final class RereadApi {
     private static final Duration SHORT = Duration.ofSeconds(30);
 
@@ -27,13 +24,6 @@ public final class RereadApi {
 
     /** Remembers that no current reader can read these contents either. */
     public static final Call<ConfirmUnread, Done> CONFIRM_UNREAD = new Call<>("store.readings.confirm", SHORT);
-
-    /** Uploaded originals at this data folder that no import needs any more. */
-    public static final Call<ListReleased, ReleasedOriginals> LIST_RELEASED =
-            new Call<>("store.originals.released", SHORT);
-
-    /** Forgets where the originals of an import were, once they are deleted. */
-    public static final Call<ForgetOriginals, Done> FORGET_ORIGINALS = new Call<>("store.originals.forget", SHORT);
 
     private RereadApi() {}
 
@@ -157,30 +147,6 @@ public final class RereadApi {
     public record ConfirmUnread(Owner owner, int all, List<UUID> readings) implements BusMessage {
         public ConfirmUnread {
             readings = List.copyOf(readings);
-        }
-    }
-
-    /** Asks for originals that no import needs any more. */
-    public record ListReleased() implements BusMessage {}
-
-    /** Originals that no import needs any more, in the order of their imports. */
-    public record ReleasedOriginals(List<ReleasedOriginal> originals) implements BusMessage {
-        public ReleasedOriginals {
-            originals = List.copyOf(originals);
-        }
-    }
-
-    /**
-     * An uploaded original that an import does not need any more.
-     *
-     * @param shared whether another import needs it, so that it may not be deleted
-     */
-    public record ReleasedOriginal(Owner owner, UUID importId, String path, boolean shared) {}
-
-    /** Asks to forget these originals of an import. */
-    public record ForgetOriginals(Owner owner, UUID id, List<String> paths) implements BusMessage {
-        public ForgetOriginals {
-            paths = List.copyOf(paths);
         }
     }
 }

@@ -3,6 +3,7 @@ package datapunk.lake.ingest.job;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.formats.FormatReaders;
 import datapunk.lake.ingest.pipeline.Pipeline;
+import datapunk.lake.ingest.source.InputSource;
 import datapunk.lake.ingest.source.WalkFunction;
 import datapunk.lake.ingest.validate.Validator;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ import java.util.function.LongSupplier;
  * @param readers the readers of all formats
  * @param maskSecrets whether the pipeline masks secrets
  * @param validator validates the skipped records that are counted again when an import is resumed
- * @param temporaryFiles folder for temporary files, which is private and may be missing
+ * @param source where the files of imports come from
  * @param freeBytes what is free on the disk of the database, {@link Long#MAX_VALUE} when unknown
  */
 public record ImportContext(
@@ -27,5 +28,11 @@ public record ImportContext(
         Validator validator,
         ImportLimits limits,
         RetryPolicy retryPolicy,
-        Path temporaryFiles,
-        LongSupplier freeBytes) {}
+        InputSource source,
+        LongSupplier freeBytes) {
+
+    /** Folder for temporary files, which is private and may be missing. */
+    Path temporaryFiles() {
+        return source.stores().temporary();
+    }
+}

@@ -57,13 +57,15 @@ final class ImportJob {
     private volatile boolean closing;
     private volatile boolean ended;
     private final LineOpener lines;
+    private final JobInputs inputs;
 
     /** @param before what became of the records that were committed before a restart */
     ImportJob(ImportContext context, OpenImport request, Ledger.Counts before) {
         this.context = context;
         this.request = request;
-        this.estimator = new ProgressEstimator(
-                request.inputs().stream().mapToLong(g -> inputFile(g).size()).sum());
+        this.estimator = new ProgressEstimator(request.inputs().stream()
+                .mapToLong(g -> new InputFile(g, context.walkFunction()).size())
+                .sum());
         this.retrier = new Retrier(context.retryPolicy(), cancellation, this::onWait);
         this.committer = new ChunkCommitter(
                         context.pipeline(),
@@ -72,6 +74,7 @@ final class ImportJob {
                         retrier,
                         context.limits().recordsPerIndexUpdate())
                 .startingFrom(before);
+        this.inputs = new JobInputs(context, request.inputs(), retrier, cancellation);
         this.lines = new LineOpener(context, request, retrier, committer, cancellation);
         this.folders = new FolderContents(lines, request.inputs());
     }
@@ -154,7 +157,7 @@ final class ImportJob {
             List<ContentInfo> documents = lines.earlierDocuments();
             for (InputPath input : request.inputs()) {
                 cancellation.throwIfRequested();
-                importFile(inputFile(input), documents);
+                importFile(input, documents);
             }
             folders.end(documents);
             committer.finish();
@@ -172,14 +175,11 @@ final class ImportJob {
         }
     }
 
-    private InputFile inputFile(InputPath input) {
-        return new InputFile(input, context.walkFunction());
-    }
-
-    private void importFile(InputFile file, List<ContentInfo> documents) {
+    private void importFile(InputPath input, List<ContentInfo> documents) {
+        InputFile file = inputs.file(input);
         var visitor = new ImportVisitor(file, lines, estimator, folders);
-        try {
-            file.accept(visitor);
+        try (var copy = inputs.fetch(input, estimator)) {
+            file.at(copy.path()).accept(visitor);
             documents.forEach(visitor::endIfEmptied);
         } catch (Cancellation.CancelledException e) {
             if (paused) {

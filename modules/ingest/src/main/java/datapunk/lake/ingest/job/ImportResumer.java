@@ -7,9 +7,8 @@ import datapunk.lake.bus.store.StoreWriteApi.ImportClaim;
 import datapunk.lake.bus.store.StoreWriteApi.OpenImport;
 import datapunk.lake.bus.store.StoreWriteApi.UnfinishedImport;
 import datapunk.lake.bus.store.StoreWriteApi.UnfinishedImports;
+import datapunk.lake.ingest.originals.OriginalsCleaner;
 import datapunk.lake.model.Owner;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +45,8 @@ public final class ImportResumer {
     private final ImportJobs jobs;
     private final Duration pollInterval;
     private final RemoteProgressPublisher remoteProgress;
+    private final OriginalsCleaner cleaner;
+    private final AtomicBoolean cleaning = new AtomicBoolean();
     private final Cancellation cancellation = new Cancellation();
     private final Set<Owner> catchingUp = ConcurrentHashMap.newKeySet();
     private final Map<Owner, Long> restUntil = new ConcurrentHashMap<>();
@@ -60,6 +62,8 @@ public final class ImportResumer {
         this.context = context;
         this.jobs = jobs;
         this.pollInterval = pollInterval;
+        this.cleaner =
+                new OriginalsCleaner(context.bus(), context.source().stores().originals());
         this.remoteProgress = new RemoteProgressPublisher(context.bus());
     }
 
@@ -108,9 +112,29 @@ public final class ImportResumer {
             for (Owner owner : unfinishedImports.unindexed()) {
                 catchUp(owner);
             }
-            new OriginalsCleaner(context.bus()).clean();
+            cleanInBackground();
         } catch (FaultException e) {
             LOG.fine(() -> "event=resumption-waits reason=" + e.fault().code());
+        }
+    }
+
+    /** Deletes the originals that no import needs. Blocks. @throws FaultException when the database is away */
+    public void cleanOriginals() {
+        cleaner.clean();
+    }
+
+    /** A bucket that does not answer must not delay resuming and cancelling. */
+    private void cleanInBackground() {
+        if (cleaning.compareAndSet(false, true)) {
+            Thread.startVirtualThread(() -> {
+                try {
+                    cleaner.clean();
+                } catch (FaultException e) {
+                    LOG.fine(() -> "event=cleaning-waits reason=" + e.fault().code());
+                } finally {
+                    cleaning.set(false);
+                }
+            });
         }
     }
 
@@ -153,7 +177,7 @@ public final class ImportResumer {
         }
         if ((unfinished.sameDataFolder()
                         || unfinished.cancelled()
-                        || request.inputs().stream().allMatch(ImportResumer::isReadable))
+                        || request.inputs().stream().allMatch(context.source()::isReadable))
                 && jobs.mayRetry(request.id(), System.nanoTime())
                 && mayRunNow(unfinished)) {
             resume(unfinished);
@@ -163,11 +187,6 @@ public final class ImportResumer {
     /** An import that was taken up in vain may have killed the process, so it runs alone: no other one is suspected then. */
     private boolean mayRunNow(UnfinishedImport unfinished) {
         return unfinished.starts() > 0 ? jobs.isIdle() : suspect == null || !jobs.contains(suspect);
-    }
-
-    /** Whether this process can read a file that another process was given. */
-    private static boolean isReadable(StoreWriteApi.InputPath input) {
-        return Files.isReadable(Path.of(input.path()));
     }
 
     private void resume(UnfinishedImport unfinished) {

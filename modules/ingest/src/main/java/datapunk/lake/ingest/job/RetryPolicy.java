@@ -1,6 +1,7 @@
 package datapunk.lake.ingest.job;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.ingest.source.InputSource;
 import java.time.Duration;
 import java.util.Set;
 
@@ -15,7 +16,8 @@ public record RetryPolicy(Duration firstPause, Duration maxPause) {
     public static final RetryPolicy DEFAULT = new RetryPolicy(Duration.ofMillis(250), Duration.ofSeconds(10));
 
     /** Codes of temporary faults. */
-    private static final Set<String> TEMPORARY = Set.of("database-away", "database-full", "database-busy", "timeout");
+    private static final Set<String> TEMPORARY =
+            Set.of("database-away", "database-full", "database-busy", "timeout", InputSource.STORAGE_AWAY);
 
     public RetryPolicy {
         if (firstPause.isNegative() || firstPause.isZero() || maxPause.compareTo(firstPause) < 0) {

@@ -1,6 +1,7 @@
 package datapunk.lake.ingest.job;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.ingest.source.InputSource;
 import java.util.Locale;
 
 /** Says what a waiting import waits for. */
@@ -23,6 +24,9 @@ final class WaitReason {
      * @param recordsLeft estimated number of records that are not stored yet
      */
     static String of(Fault fault, long freeBytes, long recordsLeft) {
+        if (fault.code().equals(InputSource.STORAGE_AWAY)) {
+            return "object storage (" + fault.detail() + ")";
+        }
         boolean known = freeBytes != Long.MAX_VALUE;
         if (!fault.code().equals("database-full") && (!known || freeBytes > RESERVE / 2)) {
             return "the database";

@@ -11,11 +11,10 @@ import datapunk.lake.bus.store.StoreWriteApi.InputPath;
 import datapunk.lake.bus.store.StoreWriteApi.ReaderVersion;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatReaders;
+import datapunk.lake.ingest.source.InputSource;
 import datapunk.lake.ingest.validate.Validator;
 import datapunk.lake.model.Owner;
 import io.vertx.core.Future;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,10 +27,12 @@ public final class RereadableFinder {
     private final FormatReaders readers;
     private final List<ReaderVersion> versions;
 
+    private final InputSource source;
     private final int masking;
 
     /** @param readers the readers of today @param masking see {@link RereadApi.ReadSettings#masking} */
-    public RereadableFinder(Bus bus, FormatReaders readers, int masking) {
+    public RereadableFinder(Bus bus, FormatReaders readers, int masking, InputSource source) {
+        this.source = source;
         this.masking = masking;
         this.bus = bus;
         this.readers = readers;
@@ -77,11 +78,11 @@ public final class RereadableFinder {
     }
 
     /** @param inputs the files of the import; empty when nobody knows where they are */
-    private static List<String> missing(List<String> paths, List<InputPath> inputs) {
+    private List<String> missing(List<String> paths, List<InputPath> inputs) {
         return inputs.isEmpty()
                 ? paths.stream().map(path -> path.split("!", 2)[0]).distinct().toList()
                 : inputs.stream()
-                        .filter(input -> !Files.isReadable(Path.of(input.path())))
+                        .filter(input -> !source.isAvailable(input))
                         .map(InputPath::name)
                         .toList();
     }

@@ -4,6 +4,7 @@ import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.formats.ContentVisitor;
 import datapunk.lake.formats.archive.SteadyFile;
 import datapunk.lake.model.hash.Sha256;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,22 +15,32 @@ import org.jspecify.annotations.Nullable;
 
 /** An input file of an import, identified by its bytes and not by its name. */
 public final class InputFile {
-    private final Path path;
+    private final StoreWriteApi.InputPath input;
     private final String name;
-    private final boolean kept;
     private final WalkFunction walkFunction;
+    private @Nullable Path local;
     private byte @Nullable [] sha256;
 
     /** A file as it was handed in. */
     public InputFile(StoreWriteApi.InputPath input, WalkFunction walkFunction) {
-        this.path = Path.of(input.path());
+        this.input = input;
         this.name = input.name();
-        this.kept = input.kept();
         this.walkFunction = walkFunction;
+    }
+
+    /** Reads from this copy from now on. */
+    public InputFile at(Path copy) {
+        local = copy;
+        return this;
+    }
+
+    private Path path() {
+        return local == null ? Path.of(input.path()) : local;
     }
 
     /** Reads the file and everything in it into the visitor. @throws IOException when it cannot be opened or read */
     public void accept(ContentVisitor visitor) throws IOException {
+        Path path = path();
         if (Files.isSymbolicLink(path)) {
             throw new IOException("This is a symbolic link and was not followed. Import the file it points to.");
         }
@@ -63,11 +74,10 @@ public final class InputFile {
 
     private byte[] hash() throws IOException {
         byte[] hash;
-        try (var file = SteadyFile.open(path)) {
+        try (var file = SteadyFile.open(path())) {
             hash = new Sha256().add(file.stream()).bytes();
         }
-        Path folder = path.getParent();
-        if (kept && folder != null && !folder.endsWith(HexFormat.of().formatHex(hash))) {
+        if (input.kept() && !input.path().endsWith(HexFormat.of().formatHex(hash))) {
             throw new IOException("The stored copy of this file is damaged. Import the file again.");
         }
         return hash;
@@ -80,7 +90,7 @@ public final class InputFile {
     public UUID unreadContentId(String contentPath) {
         byte[] known = sha256;
         return known == null
-                ? id(new Sha256().add(path.getFileName() + "\0" + size() + "\0" + lastModified()), contentPath)
+                ? id(new Sha256().add(fileName() + "\0" + size() + "\0" + lastModified()), contentPath)
                 : id(new Sha256().add(known), contentPath);
     }
 
@@ -97,10 +107,9 @@ public final class InputFile {
         for (StoreWriteApi.InputPath input : inputs) {
             if (input.name().startsWith(contentPath.substring(0, folder))) {
                 var file = new InputFile(input, (path, name, visitor) -> {});
-                Path home = file.path.getParent();
-                // The folder of a kept original is named by its hash.
+                // A kept original is named by its hash.
                 hash.add(input.name().substring(folder) + "\0" + file.size() + "\0"
-                        + (input.kept() && home != null ? home.getFileName() : file.lastModified()) + "\0");
+                        + (input.kept() ? file.fileName() : file.lastModified()) + "\0");
             }
         }
         return hash.add(contentPath.substring(folder)).id();
@@ -111,20 +120,17 @@ public final class InputFile {
                 .id();
     }
 
-    /** Size in bytes, 0 when it is unknown. */
-    public long size() {
-        try {
-            return Files.size(path);
-        } catch (IOException e) {
-            return 0;
-        }
+    private String fileName() {
+        return input.path().substring(input.path().lastIndexOf('/') + 1);
     }
 
+    /** Size in bytes, 0 when it is unknown. */
+    public long size() {
+        return input.bytes() >= 0 ? input.bytes() : new File(input.path()).length();
+    }
+
+    /** Of an original or an object, a time that is the same on every host. */
     private long lastModified() {
-        try {
-            return Files.getLastModifiedTime(path).toMillis();
-        } catch (IOException e) {
-            return 0;
-        }
+        return input.kept() || input.bytes() >= 0 ? input.modified() : new File(input.path()).lastModified();
     }
 }

@@ -1,8 +1,11 @@
 package datapunk.lake.ingest.source;
 
 import datapunk.lake.formats.ContentVisitor;
+import datapunk.lake.formats.FileWalker;
+import datapunk.lake.formats.FormatReaders;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Predicate;
 
 /** Reads a file and the archives in it. */
 @FunctionalInterface
@@ -16,4 +19,26 @@ public interface WalkFunction {
      * @throws IOException when the file cannot be opened or read at all
      */
     void walk(Path file, String name, ContentVisitor visitor) throws IOException;
+
+    /** Reads the copy of a file. @param siblings whether a file of this name is beside the original */
+    default void walk(Path file, String name, ContentVisitor visitor, Predicate<String> siblings) throws IOException {
+        walk(file, name, visitor);
+    }
+
+    /** Reads with these readers. */
+    static WalkFunction of(FormatReaders readers) {
+        var walker = new FileWalker(readers);
+        return new WalkFunction() {
+            @Override
+            public void walk(Path file, String name, ContentVisitor visitor) throws IOException {
+                walker.walk(file, name, visitor);
+            }
+
+            @Override
+            public void walk(Path file, String name, ContentVisitor visitor, Predicate<String> siblings)
+                    throws IOException {
+                walker.walk(file, name, visitor, siblings);
+            }
+        };
+    }
 }

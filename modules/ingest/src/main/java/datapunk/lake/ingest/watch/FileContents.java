@@ -5,6 +5,7 @@ import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatReaders;
 import datapunk.lake.formats.archive.Packing;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -31,10 +32,19 @@ final class FileContents {
                 byte[] end = bytes(file, Math.max(0, file.length() - LONGEST_END), LONGEST_END);
                 return text(end).contains(END) ? State.IMPORTED : State.INCOMPLETE;
             }
-            boolean isRead = packing != Packing.NONE
-                    || readers.find(ContentHead.ofLatin1(text(head))).isPresent();
-            return isRead ? State.IMPORTED : State.NOT_READ;
+            return judge(head);
         }
+    }
+
+    /** The same for a file that is known to be complete. */
+    State judge(InputStream file) throws IOException {
+        return judge(file.readNBytes(ContentHead.LENGTH));
+    }
+
+    private State judge(byte[] head) {
+        boolean isRead = Packing.of(head, head.length) != Packing.NONE
+                || readers.find(ContentHead.ofLatin1(text(head))).isPresent();
+        return isRead ? State.IMPORTED : State.NOT_READ;
     }
 
     private static byte[] bytes(RandomAccessFile file, long from, int most) throws IOException {

@@ -13,9 +13,13 @@ import datapunk.lake.bus.store.FolderStoreApi.AddFolder;
 import datapunk.lake.bus.store.FolderStoreApi.StoredFolder;
 import datapunk.lake.bus.store.FolderStoreApi.StoredFolders;
 import datapunk.lake.formats.FormatReaders;
+import datapunk.lake.ingest.source.InputSource;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.model.program.CommandName;
+import datapunk.lake.objects.bucket.BucketUrl;
+import datapunk.lake.objects.bucket.Buckets;
+import datapunk.lake.objects.originals.FileStores;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.io.IOException;
@@ -35,6 +39,7 @@ import java.util.Objects;
 public final class FolderVerticle extends VerticleBase {
     private final Bus bus;
     private final FormatReaders readers;
+    private final Buckets buckets;
     private final SingleWatcher single;
     private final Duration pollInterval;
     private final FolderWatcher.Timing timing;
@@ -43,18 +48,19 @@ public final class FolderVerticle extends VerticleBase {
     /**
      * Imports what these readers can read.
      *
-     * @param lockFolder private folder that all processes on the data folder share
+     * @param stores its temporary folder is shared by all processes on the data folder
      * @param pollInterval time between two looks at the list of folders
      */
-    public FolderVerticle(Bus bus, FormatReaders readers, Path lockFolder, Duration pollInterval) {
-        this(bus, readers, lockFolder, pollInterval, FolderWatcher.Timing.DEFAULT);
+    public FolderVerticle(Bus bus, FormatReaders readers, FileStores stores, Duration pollInterval) {
+        this(bus, readers, stores, pollInterval, FolderWatcher.Timing.DEFAULT);
     }
 
     FolderVerticle(
-            Bus bus, FormatReaders readers, Path lockFolder, Duration pollInterval, FolderWatcher.Timing timing) {
+            Bus bus, FormatReaders readers, FileStores stores, Duration pollInterval, FolderWatcher.Timing timing) {
         this.bus = bus;
         this.readers = readers;
-        this.single = new SingleWatcher(lockFolder.resolve("watch.lock"));
+        this.buckets = stores.buckets();
+        this.single = new SingleWatcher(stores.temporary().resolve("watch.lock"));
         this.pollInterval = pollInterval;
         this.timing = timing;
     }
@@ -77,7 +83,8 @@ public final class FolderVerticle extends VerticleBase {
     }
 
     private Future<Done> watch(WatchFolder watch) {
-        return vertx.executeBlocking(() -> present(watch), false)
+        return vertx.executeBlocking(
+                        () -> BucketUrl.isUrl(watch.path()) ? presentInBucket(watch) : present(watch), false)
                 .compose(add -> bus.ask(FolderStoreApi.ADD, Objects.requireNonNull(add)))
                 .compose(this::followed);
     }
@@ -85,7 +92,7 @@ public final class FolderVerticle extends VerticleBase {
     /** The folder as it is now. What is in it already was not asked for. */
     private static AddFolder present(WatchFolder watch) {
         try {
-            Path path = watch.path().toRealPath();
+            Path path = Path.of(watch.path()).toRealPath();
             if (!Files.isDirectory(path)) {
                 throw Fault.user(
                                 "file-missing",
@@ -97,6 +104,23 @@ public final class FolderVerticle extends VerticleBase {
         } catch (IOException e) {
             throw Fault.user("file-missing", "The folder " + watch.path() + " does not exist or is not readable.")
                     .exception();
+        }
+    }
+
+    private AddFolder presentInBucket(WatchFolder watch) {
+        BucketUrl url = BucketUrl.parse(watch.path()).trimmed();
+        try {
+            if (!url.key().isEmpty() && buckets.open(url.root()).find(url.key()).isPresent()) {
+                throw Fault.user(
+                                "file-missing",
+                                url + " is not a prefix. To import an object, use: " + CommandName.with("import URL"))
+                        .exception();
+            }
+            var folder = new StoredFolder(watch.owner(), url.toString(), KindGroup.kinds(watch.without()));
+            return new AddFolder(
+                    folder, WatchedLocation.of(folder.path(), buckets).list().files());
+        } catch (IOException e) {
+            throw InputSource.fault(e);
         }
     }
 
@@ -141,7 +165,7 @@ public final class FolderVerticle extends VerticleBase {
                 if (before != null) {
                     before.close();
                 }
-                watchers.put(key(folder), new FolderWatcher(bus, readers, folder, timing).start());
+                watchers.put(key(folder), new FolderWatcher(bus, readers, folder, timing, buckets).start());
             }
         }
         gone.forEach(key -> Objects.requireNonNull(watchers.remove(key)).close());

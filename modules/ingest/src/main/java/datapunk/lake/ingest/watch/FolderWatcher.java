@@ -11,6 +11,7 @@ import datapunk.lake.bus.store.FolderStoreApi;
 import datapunk.lake.bus.store.FolderStoreApi.KnownFile;
 import datapunk.lake.bus.store.FolderStoreApi.StoredFolder;
 import datapunk.lake.formats.FormatReaders;
+import datapunk.lake.objects.bucket.Buckets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,18 +37,18 @@ final class FolderWatcher implements AutoCloseable {
     private final Bus bus;
     private final FileContents contents;
     private final StoredFolder folder;
-    private final Path root;
+    private final WatchedLocation location;
     private final Timing timing;
     private final ArrivingFiles arriving;
     private final Thread thread;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Map<String, NewFile> news = new LinkedHashMap<>();
 
-    FolderWatcher(Bus bus, FormatReaders readers, StoredFolder folder, Timing timing) {
+    FolderWatcher(Bus bus, FormatReaders readers, StoredFolder folder, Timing timing, Buckets buckets) {
         this.bus = bus;
         this.contents = new FileContents(readers);
         this.folder = folder;
-        this.root = Path.of(folder.path());
+        this.location = WatchedLocation.of(folder.path(), buckets);
         this.timing = timing;
         this.arriving = new ArrivingFiles(timing.quiet());
         this.thread = Thread.ofPlatform().daemon().name("watch-folder").unstarted(this::run);
@@ -90,14 +91,18 @@ final class FolderWatcher implements AutoCloseable {
         try {
             boolean knows = false;
             while (true) {
-                try (var events = new FolderEvents(root)) {
+                try {
                     if (!knows) {
                         arriving.know(
                                 ask(FolderStoreApi.KNOWN, new FolderStoreApi.ListKnown(folder.owner(), folder.path()))
                                         .files());
                         knows = true;
                     }
-                    watch(events);
+                    if (location instanceof WatchedLocation.Folder(Path root)) {
+                        watch(root);
+                    } else {
+                        poll();
+                    }
                 } catch (IOException | FaultException e) {
                     // An unplugged drive comes back, and so does the database.
                     LOG.fine(() -> "event=folder-away reason=" + e.getMessage());
@@ -115,14 +120,35 @@ final class FolderWatcher implements AutoCloseable {
         }
     }
 
-    private void watch(FolderEvents events) throws IOException, InterruptedException {
-        while (true) {
-            FolderListing listing = FolderListing.of(root);
-            events.listen(listing.folders());
-            boolean isSoon = look(listing.files());
-            if (events.await(isSoon ? timing.quiet() : timing.rescan())) {
-                pause(BETWEEN_LOOKS.compareTo(timing.quiet()) < 0 ? BETWEEN_LOOKS : timing.quiet());
+    private void watch(Path root) throws IOException, InterruptedException {
+        try (var events = new FolderEvents(root)) {
+            while (true) {
+                FolderListing listing = location.list();
+                events.listen(listing.folders());
+                boolean isSoon = look(listing.files());
+                if (events.await(isSoon ? timing.quiet() : timing.rescan())) {
+                    pause(BETWEEN_LOOKS.compareTo(timing.quiet()) < 0 ? BETWEEN_LOOKS : timing.quiet());
+                }
             }
+        }
+    }
+
+    /** A bucket sends no events. Its failures are logged, because an expired key does not come back by itself. */
+    private void poll() throws InterruptedException {
+        String logged = "";
+        while (true) {
+            boolean isSoon = false;
+            try {
+                isSoon = look(location.list().files());
+                logged = "";
+            } catch (IOException e) {
+                String why = String.valueOf(e.getMessage());
+                if (!why.equals(logged) && closed.getCount() > 0) {
+                    LOG.warning(() -> "event=bucket-not-watched detail=\"" + why + "\"");
+                }
+                logged = why;
+            }
+            pause(isSoon ? timing.quiet() : timing.rescan());
         }
     }
 
@@ -147,7 +173,7 @@ final class FolderWatcher implements AutoCloseable {
         know(unread);
         if (!wanted.isEmpty()) {
             List<IngestApi.InputPath> inputs = wanted.stream()
-                    .map(file -> new IngestApi.InputPath(root.resolve(file.path()), file.path(), false))
+                    .map(file -> new IngestApi.InputPath(location.resolve(file), file.path(), false, -1))
                     .toList();
             ask(IngestApi.START, new IngestApi.StartImport(folder.owner(), inputs, false, true, folder.without()));
             LOG.info(() -> "event=folder-import files=" + wanted.size());
@@ -159,7 +185,7 @@ final class FolderWatcher implements AutoCloseable {
 
     private State judge(KnownFile file) {
         try {
-            return contents.judge(root.resolve(file.path()));
+            return location.judge(file, contents);
         } catch (IOException e) {
             return State.GROWING; // Windows lets nobody read a file that is being written
         }

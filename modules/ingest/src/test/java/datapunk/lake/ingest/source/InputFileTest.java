@@ -8,6 +8,7 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.ingest.IngestApi.InputPath;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.objects.bucket.Buckets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,9 +28,10 @@ class InputFileTest {
         Files.writeString(folder.resolve("a.json"), "0");
         Files.createSymbolicLink(folder.resolve("z"), folder.resolve("b"));
 
-        List<String> names = FolderExpander.expand(List.of(new InputPath(folder, "Takeout", false))).stream()
-                .map(input -> input.name())
-                .toList();
+        List<String> names =
+                FolderExpander.expand(List.of(new InputPath(folder, "Takeout", false)), Buckets.NONE).stream()
+                        .map(input -> input.name())
+                        .toList();
 
         assertEquals(List.of("Takeout/a.json", "Takeout/b/1.json", "Takeout/b/c/2.json", "Takeout/z"), names);
     }
@@ -40,10 +42,12 @@ class InputFileTest {
 
         assertEquals(
                 "file-missing",
-                assertThrows(FaultException.class, () -> FolderExpander.expand(missing))
+                assertThrows(FaultException.class, () -> FolderExpander.expand(missing, Buckets.NONE))
                         .fault()
                         .code());
-        assertThrows(FaultException.class, () -> FolderExpander.expand(List.of(new InputPath(folder, "empty", false))));
+        assertThrows(
+                FaultException.class,
+                () -> FolderExpander.expand(List.of(new InputPath(folder, "empty", false)), Buckets.NONE));
     }
 
     @Test
@@ -66,9 +70,7 @@ class InputFileTest {
 
     @Test
     void aKeptOriginalThatIsDamagedOnDiskIsNotRead() throws IOException {
-        Path home =
-                Files.createDirectory(folder.resolve(new Sha256().add("whole").hex()));
-        Path file = Files.writeString(home.resolve("a.json"), "whole");
+        Path file = Files.writeString(folder.resolve(new Sha256().add("whole").hex()), "whole");
         var kept = new StoreWriteApi.InputPath(file.toString(), "a.json", true);
         WalkFunction none = (path, name, visitor) -> {};
         new InputFile(kept, none).contentId("a.json");

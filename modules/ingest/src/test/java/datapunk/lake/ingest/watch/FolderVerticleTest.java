@@ -17,6 +17,7 @@ import datapunk.lake.formats.FormatReaders;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.objects.originals.FileStores;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -98,7 +99,11 @@ class FolderVerticleTest {
     private String deploy() throws Exception {
         var timing = new FolderWatcher.Timing(Duration.ofMillis(50), Duration.ofMillis(500));
         return await(vertx.deployVerticle(new FolderVerticle(
-                bus, FormatReaders.standard(), temporary.resolve("lake"), Duration.ofMillis(100), timing)));
+                bus,
+                FormatReaders.standard(),
+                FileStores.temporary(temporary.resolve("lake")),
+                Duration.ofMillis(100),
+                timing)));
     }
 
     private static <T> T await(Future<T> future) throws Exception {
@@ -106,7 +111,7 @@ class FolderVerticleTest {
     }
 
     private void watch(KindGroup... without) throws Exception {
-        await(bus.ask(FolderApi.WATCH, new FolderApi.WatchFolder(OWNER, folder, Set.of(without))));
+        await(bus.ask(FolderApi.WATCH, new FolderApi.WatchFolder(OWNER, folder.toString(), Set.of(without))));
     }
 
     private List<String> nextImport() throws InterruptedException {
@@ -211,6 +216,8 @@ class FolderVerticleTest {
         Assertions.assertThrows(
                 FaultException.class,
                 () -> await(bus.ask(
-                        FolderApi.WATCH, new FolderApi.WatchFolder(OWNER, folder.resolve("missing"), Set.of()))));
+                        FolderApi.WATCH,
+                        new FolderApi.WatchFolder(
+                                OWNER, folder.resolve("missing").toString(), Set.of()))));
     }
 }

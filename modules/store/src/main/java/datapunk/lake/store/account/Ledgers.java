@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -131,9 +132,13 @@ public final class Ledgers {
                 KindGroup.of(Stream.of(row.getArrayOfStrings(25))
                         .flatMap(code -> ObservationKind.of(code).stream())
                         .toList()),
-                texts(row.getJsonArray(21)),
+                sizes(row.getJsonObject(21)),
                 texts(row.getJsonArray(24)),
                 lines);
+    }
+
+    private static Map<String, Long> sizes(JsonObject json) {
+        return json.fieldNames().stream().collect(Collectors.toMap(key -> key, json::getLong));
     }
 
     private static List<String> texts(JsonArray array) {

@@ -124,9 +124,9 @@ public final class AffectedFiles {
     private void add(Input input, Contents contents, OriginalsPolicy policy) {
         boolean remove = policy == OriginalsPolicy.DROP || (policy == OriginalsPolicy.AUTO && contents.locationOnly());
         Action action = !input.uploaded() ? Action.EXTERNAL : remove ? Action.REMOVE : Action.KEEP;
-        var file = new AffectedFile(
-                input.name(), new File(input.path()).length(), contents.groups(), contents.locationOnly(), action);
-        if (found.putIfAbsent(input.path(), file) == null && action == Action.REMOVE) {
+        long bytes = input.bytes() >= 0 ? input.bytes() : new File(input.path()).length();
+        var file = new AffectedFile(input.name(), bytes, contents.groups(), contents.locationOnly(), action);
+        if (found.putIfAbsent(input.uploaded() ? input.key() : input.path(), file) == null && action == Action.REMOVE) {
             dropped.add(input.key());
         }
     }

@@ -17,8 +17,6 @@ import java.util.UUID;
 
 /** The files of one import, each with the lines of the ledger that were read from it. */
 final class ImportInputs {
-    private static final int HASH_DIGITS = 64;
-
     private final Map<String, List<Input>> byName = new HashMap<>();
     private final Map<Input, List<LedgerLine>> lines = new LinkedHashMap<>();
     private final List<LedgerLine> folders = new ArrayList<>();
@@ -26,9 +24,10 @@ final class ImportInputs {
     /**
      * A file that was imported.
      *
-     * @param key SHA-256 and name of an uploaded original; empty for a file on the user's own disk
+     * @param key {@code ACCOUNT/SHA-256} of an uploaded original; empty for a file that was read in place
+     * @param bytes its size; -1 for a file on the user's own disk
      */
-    record Input(String name, String path, String key) {
+    record Input(String name, String path, String key, long bytes) {
         boolean uploaded() {
             return !key.isEmpty();
         }
@@ -37,7 +36,7 @@ final class ImportInputs {
         boolean contains(LedgerLine line) {
             return !uploaded()
                     || new Sha256()
-                            .add(HexFormat.of().parseHex(key, 0, HASH_DIGITS))
+                            .add(HexFormat.of().parseHex(key, key.indexOf('/') + 1, key.length()))
                             .add(line.path().substring(name.length()))
                             .id()
                             .equals(line.content());
@@ -51,7 +50,7 @@ final class ImportInputs {
         try (var statement = prepare(connection, "inputs", shard, importId);
                 var rows = statement.executeQuery()) {
             while (rows.next()) {
-                var input = new Input(rows.getString(1), rows.getString(2), rows.getString(3));
+                var input = new Input(rows.getString(1), rows.getString(2), rows.getString(3), rows.getLong(4));
                 inputs.byName
                         .computeIfAbsent(input.name(), _ -> new ArrayList<>())
                         .add(input);

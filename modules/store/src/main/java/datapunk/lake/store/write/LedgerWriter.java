@@ -3,8 +3,6 @@ package datapunk.lake.store.write;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.RereadApi.FileOptions;
 import datapunk.lake.bus.store.RereadApi.FileState;
-import datapunk.lake.bus.store.RereadApi.ReleasedOriginal;
-import datapunk.lake.bus.store.RereadApi.ReleasedOriginals;
 import datapunk.lake.bus.store.RereadApi.Reread;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.StoreWriteApi.CloseImport;
@@ -19,6 +17,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.store.day.KindCodes;
 import datapunk.lake.store.deletion.AffectedFiles;
+import datapunk.lake.store.originals.Places;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -51,9 +50,9 @@ final class LedgerWriter {
     /**
      * Creates an import. The files of one that reads again are those of the earlier import.
      *
-     * @param dataFolderId data folder at which the import was started
+     * @param places those of the process that starts the import
      */
-    OpenImport open(OpenImport asked, String dataFolderId) throws SQLException {
+    OpenImport open(OpenImport asked, Places places) throws SQLException {
         OpenImport open =
                 asked.reread().isPresent() ? withInputs(asked, asked.reread().get()) : asked;
         statements.update(
@@ -66,7 +65,7 @@ final class LedgerWriter {
                 KindCodes.of(open.without()),
                 open.reread().map(Reread::replaced),
                 open.reread().map(Reread::acceptFewer).orElse(false),
-                dataFolderId,
+                open.inputs().stream().allMatch(InputPath::kept) ? places.store() : places.folder(),
                 ImportClaims.FIRST_TERM,
                 StoredJson.options(open.options().values()),
                 open.options().path());
@@ -112,8 +111,8 @@ final class LedgerWriter {
                 StoredJson.options(row.getString(column)), Optional.ofNullable(row.getString(column + 1)));
     }
 
-    /** @param dataFolderId data folder of this process @param claims claims of this process */
-    UnfinishedImports unfinished(String dataFolderId, ImportClaims claims, Map<String, Integer> consumers)
+    /** @param places those of this process @param claims claims of this process */
+    UnfinishedImports unfinished(Places places, ImportClaims claims, Map<String, Integer> consumers)
             throws SQLException {
         List<UnfinishedImport> imports = new ArrayList<>();
         try (var s = statements.prepare("import_unfinished");
@@ -131,8 +130,7 @@ final class LedgerWriter {
                         Optional.ofNullable(found.getObject(6, UUID.class))
                                 .map(replaced -> new Reread(replaced, acceptFewer, Set.of())),
                         options(found, 13));
-                String at = found.getString(8);
-                boolean here = at.isEmpty() || at.equals(dataFolderId);
+                boolean here = places.reaches(found.getString(8));
                 imports.add(new UnfinishedImport(
                         request, claims.term(id), here, found.getBoolean(9), found.getBoolean(10), found.getInt(11)));
             }
@@ -275,21 +273,5 @@ final class LedgerWriter {
         if (wasRunning) {
             new EventWriter(statements, close.owner()).importEnded(close.id()).write();
         }
-    }
-
-    /** @param dataFolderId data folder of this process */
-    ReleasedOriginals releasedOriginals(String dataFolderId) throws SQLException {
-        List<ReleasedOriginal> released = new ArrayList<>();
-        try (var s = statements.prepare("originals_released", dataFolderId);
-                var found = s.executeQuery()) {
-            while (found.next()) {
-                released.add(new ReleasedOriginal(
-                        new Owner(found.getInt(1)),
-                        found.getObject(2, UUID.class),
-                        found.getString(3),
-                        found.getBoolean(4)));
-            }
-        }
-        return new ReleasedOriginals(released);
     }
 }

@@ -11,11 +11,13 @@ import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.deletion.DeletionApi;
 import datapunk.lake.bus.store.live.TailApi;
+import datapunk.lake.bus.store.originals.OriginalsApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.work.BackgroundWork;
 import datapunk.lake.pg.SqlFaults;
+import datapunk.lake.store.originals.OriginalRows;
 import datapunk.lake.store.throttle.BackgroundThrottle;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -91,8 +93,7 @@ public final class StoreWriteVerticle extends VerticleBase {
         answer(FolderStoreApi.ADD_KNOWN, folders::know);
         answer(RereadApi.LIST_OUTDATED, writer::outdated);
         answer(RereadApi.CONFIRM_UNREAD, writer::confirm);
-        answer(RereadApi.LIST_RELEASED, question -> writer.releasedOriginals());
-        answer(RereadApi.FORGET_ORIGINALS, writer::forget);
+        answerOriginals(writer.originals());
         bus.answer(
                 StoreWriteApi.UNDO,
                 undo -> blocking(() -> writer.undo(undo))
@@ -110,6 +111,15 @@ public final class StoreWriteVerticle extends VerticleBase {
         threads.shutdown();
         background.shutdown();
         return Future.succeededFuture();
+    }
+
+    private void answerOriginals(OriginalRows originals) {
+        bus.answer(OriginalsApi.HOLD, held -> blocking(() -> originals.hold(held)));
+        answer(OriginalsApi.END_HOLD, originals::endHold);
+        answer(OriginalsApi.LIST_RELEASED, _ -> originals.released());
+        answer(OriginalsApi.FORGET, originals::forget);
+        answer(OriginalsApi.LIST_UNSETTLED, _ -> originals.unsettled());
+        answer(OriginalsApi.SETTLE, originals::settle);
     }
 
     private void answerDeletions(Deletion.Queries queries) {

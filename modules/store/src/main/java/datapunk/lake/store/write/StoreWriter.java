@@ -5,10 +5,8 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.RereadApi.ConfirmUnread;
 import datapunk.lake.bus.store.RereadApi.FileState;
-import datapunk.lake.bus.store.RereadApi.ForgetOriginals;
 import datapunk.lake.bus.store.RereadApi.ListOutdated;
 import datapunk.lake.bus.store.RereadApi.OutdatedReadings;
-import datapunk.lake.bus.store.RereadApi.ReleasedOriginals;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreWriteApi.Append;
 import datapunk.lake.bus.store.StoreWriteApi.Appended;
@@ -34,9 +32,10 @@ import datapunk.lake.store.consumer.MapConsumer;
 import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.day.DeletedTime;
 import datapunk.lake.store.day.Locks;
+import datapunk.lake.store.originals.OriginalRows;
+import datapunk.lake.store.originals.Places;
 import datapunk.lake.store.rollup.RollupConsumer;
 import datapunk.lake.store.timeline.TimelineConsumer;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -52,7 +51,7 @@ public final class StoreWriter implements AutoCloseable {
     private final TimelineConsumer timeline = new TimelineConsumer();
     private final Consumers consumers;
     private final boolean hint;
-    private final String dataFolderId;
+    private final Places places;
 
     /**
      * Writes through these connections, without a data folder.
@@ -60,27 +59,32 @@ public final class StoreWriter implements AutoCloseable {
      * @param hint whether every commit notifies other processes
      */
     public StoreWriter(WriteConnections writeConnections, boolean hint) {
-        this(writeConnections, hint, "");
+        this(writeConnections, hint, new Places("", false));
     }
 
     /**
      * Writes through these connections.
      *
      * @param hint whether every commit notifies other processes
-     * @param dataFolderId id of the data folder of this process, or empty
+     * @param places where this process has its files
      */
-    public StoreWriter(WriteConnections writeConnections, boolean hint, String dataFolderId) {
+    public StoreWriter(WriteConnections writeConnections, boolean hint, Places places) {
         this.writeConnections = writeConnections;
         this.claims = new ImportClaims(writeConnections);
         this.consumers =
                 new Consumers(writeConnections, this::log, List.of(new MapConsumer(), new RollupConsumer(), timeline));
         this.hint = hint;
-        this.dataFolderId = dataFolderId;
+        this.places = places;
     }
 
     /** The folders that this data folder watches. */
     WatchedFolders folders() {
-        return new WatchedFolders(writeConnections, dataFolderId);
+        return new WatchedFolders(writeConnections, places.folder());
+    }
+
+    /** The uploaded files within reach of this process. */
+    OriginalRows originals() {
+        return new OriginalRows(writeConnections, places);
     }
 
     /** Creates an import, claimed by this process. @return the import with its files */
@@ -88,7 +92,10 @@ public final class StoreWriter implements AutoCloseable {
         claims.claimNew(open.id());
         boolean written = false;
         try {
-            OpenImport opened = writeConnections.transaction(c -> new LedgerWriter(c).open(open, dataFolderId));
+            OpenImport opened = writeConnections.transaction(c -> {
+                originals().imported(c, open);
+                return new LedgerWriter(c).open(open, places);
+            });
             written = true;
             return opened;
         } finally {
@@ -101,8 +108,7 @@ public final class StoreWriter implements AutoCloseable {
     /** The imports that have not ended. */
     public UnfinishedImports unfinished() throws SQLException {
         claims.renew();
-        return writeConnections.transaction(
-                c -> new LedgerWriter(c).unfinished(dataFolderId, claims, consumers.versions()));
+        return writeConnections.transaction(c -> new LedgerWriter(c).unfinished(places, claims, consumers.versions()));
     }
 
     /** Claims an import that no living process holds. */
@@ -290,30 +296,6 @@ public final class StoreWriter implements AutoCloseable {
             var statements = new Statements(c);
             statements.update(
                     "reading_confirm", unread.all(), unread.owner().shard(), statements.uuids(unread.readings()));
-            return Done.DONE;
-        });
-    }
-
-    /** Notes where this data folder keeps uploaded originals now. @param originals absolute path of their folder */
-    public int locateOriginals(Path originals) throws SQLException {
-        return writeConnections.transaction(
-                c -> new Statements(c).update("originals_locate", originals.toString(), dataFolderId, originals + "/"));
-    }
-
-    /** Uploaded originals at this data folder that no import needs any more. */
-    public ReleasedOriginals releasedOriginals() throws SQLException {
-        return writeConnections.transaction(c -> new LedgerWriter(c).releasedOriginals(dataFolderId));
-    }
-
-    /** Forgets the originals of an import, after they were deleted. */
-    public Done forget(ForgetOriginals forget) throws SQLException {
-        return writeConnections.transaction(c -> {
-            new Statements(c)
-                    .update(
-                            "originals_forget",
-                            forget.paths().toArray(String[]::new),
-                            forget.owner().shard(),
-                            forget.id());
             return Done.DONE;
         });
     }

@@ -80,6 +80,12 @@ final class StoredJson {
                 json.writeStringField("path", g.path());
                 json.writeStringField("name", g.name());
                 json.writeBooleanField("kept", g.kept());
+                if (g.bytes() >= 0) {
+                    json.writeNumberField("bytes", g.bytes());
+                }
+                if (g.modified() != 0) {
+                    json.writeNumberField("modified", g.modified());
+                }
                 json.writeEndObject();
             }
             json.writeEndArray();
@@ -93,6 +99,8 @@ final class StoredJson {
             String path = "";
             String name = "";
             boolean kept = false;
+            long bytes = -1;
+            long modified = 0;
             for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
                 if (token == JsonToken.VALUE_STRING && "path".equals(json.currentName())) {
                     path = json.getText();
@@ -100,8 +108,14 @@ final class StoredJson {
                     name = json.getText();
                 } else if (token == JsonToken.VALUE_TRUE || token == JsonToken.VALUE_FALSE) {
                     kept = json.getBooleanValue();
+                } else if (token == JsonToken.VALUE_NUMBER_INT && "bytes".equals(json.currentName())) {
+                    bytes = json.getLongValue();
+                } else if (token == JsonToken.VALUE_NUMBER_INT) {
+                    modified = json.getLongValue();
                 } else if (token == JsonToken.END_OBJECT) {
-                    inputs.add(new InputPath(path, name, kept));
+                    inputs.add(new InputPath(path, name, kept, bytes, modified));
+                    bytes = -1;
+                    modified = 0;
                 }
             }
             return inputs;

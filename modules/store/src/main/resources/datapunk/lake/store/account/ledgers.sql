@@ -9,7 +9,9 @@ select i.id, case when i.paused and i.status in ('queued', 'running', 'waiting')
                      'deleted-by-you', nullif(f.deleted, 0), 'left-out-by-you', nullif(f.left_out, 0)))
             else q.reasons end,
        i.replaces,
-       case when f.is_first is not false then jsonb_path_query_array(i.given, '$[*] ? (@.kept == true).path') end,
+       case when f.is_first is not false then (
+           select coalesce(jsonb_object_agg(original_key(g), g -> 'bytes'), '{}')
+           from jsonb_path_query(i.given, '$[*] ? (@.kept == true && exists(@.bytes))') g) end,
        f.read_again, case when f.read_again is null then r.declined end,
        case when f.is_first is false then null
             when i.status in ('queued', 'running', 'waiting')

@@ -15,6 +15,7 @@ import datapunk.lake.bus.store.StoreWriteApi.OpenImport;
 import datapunk.lake.bus.store.StoreWriteApi.ReaderVersion;
 import datapunk.lake.bus.store.StoreWriteApi.RequestCancel;
 import datapunk.lake.bus.store.StoreWriteApi.UnfinishedImport;
+import datapunk.lake.store.originals.Places;
 import datapunk.lake.store.query.KnownLake;
 import datapunk.lake.store.write.TestLake.TestFile;
 import java.sql.SQLException;
@@ -33,7 +34,7 @@ class ImportClaimsIT {
 
     private final TestLake lake = new TestLake();
     private final TestFile file = new TestFile("life", List.copyOf(SeededObservations.of(new Random(11), RECORDS)));
-    private final StoreWriter other = new StoreWriter(lake.writeConnections, false, "elsewhere");
+    private final StoreWriter other = new StoreWriter(lake.writeConnections, false, new Places("elsewhere", false));
 
     @AfterEach
     void close() {

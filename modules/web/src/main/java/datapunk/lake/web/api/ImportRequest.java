@@ -4,6 +4,7 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.ingest.IngestApi.InputPath;
 import datapunk.lake.bus.store.RereadApi.FileOptions;
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.objects.bucket.BucketUrl;
 import datapunk.lake.web.upload.UploadName;
 import datapunk.lake.web.upload.Uploads;
 import io.vertx.core.buffer.Buffer;
@@ -29,7 +30,7 @@ sealed interface ImportRequest {
     /** How the files are to be read. */
     FileOptions options();
 
-    /** Files or folders of this machine. */
+    /** Files or folders of this machine, or objects or prefixes in buckets. */
     record Paths(List<InputPath> inputs, Set<ObservationKind> without, FileOptions options) implements ImportRequest {}
 
     /** Files that were uploaded earlier. @param keep whether to keep them after the import, if it says so */
@@ -86,6 +87,9 @@ sealed interface ImportRequest {
     }
 
     private static InputPath path(@Nullable String text) {
+        if (text != null && BucketUrl.isUrl(text)) {
+            return url(text);
+        }
         try {
             Path path = Path.of(text == null ? "" : text);
             if (path.isAbsolute()) {
@@ -96,6 +100,15 @@ sealed interface ImportRequest {
             throw malformed("A path contains an invalid character.");
         }
         throw malformed("Invalid path \"" + Params.brief(String.valueOf(text)) + "\". Use an absolute path.");
+    }
+
+    private static InputPath url(String text) {
+        try {
+            BucketUrl url = BucketUrl.parse(text);
+            return new InputPath(url.toString(), url.name(), false, -1);
+        } catch (IllegalArgumentException e) {
+            throw malformed(String.valueOf(e.getMessage()));
+        }
     }
 
     private static List<Uploads.UploadedFile> uploads(JsonArray items) {

@@ -104,16 +104,16 @@ public final class ImportRoutes {
 
     private Future<ImportStarted> start(Caller caller, ImportRequest.Uploaded sent) {
         sent.files().forEach(f -> uploads.requireKnown(f.key(), caller.owner()));
-        return uploads.complete(sent.files())
-                .compose(files -> start(new StartImport(
+        return uploads.complete(
+                caller.owner(),
+                sent.files(),
+                files -> start(new StartImport(
                         caller.owner(),
                         files,
                         false,
                         sent.keep().orElse(keepOriginals),
                         sent.without(),
-                        sent.options())))
-                .compose(started ->
-                        uploads.markImported(sent.files()).transform(marked -> Future.succeededFuture(started)));
+                        sent.options())));
     }
 
     private Future<ImportStarted> start(StartImport request) {
@@ -125,8 +125,8 @@ public final class ImportRoutes {
         if (!caller.local()) {
             throw Fault.user(
                             "local-key-needed",
-                            "Only the import command on the server's own machine can import by path. Upload the files"
-                                    + " instead.")
+                            "Only the import command on the server's own machine can import by path or URL. Upload"
+                                    + " the files instead.")
                     .exception();
         }
         return given;
@@ -163,8 +163,8 @@ public final class ImportRoutes {
                 ctx,
                 200,
                 bus.ask(IngestApi.UNDO, new UndoImport(Caller.of(ctx).owner(), id(ctx)))
-                        .compose(undone ->
-                                uploads.forgetDeleted().transform(forgotten -> Future.succeededFuture(undone)))
+                        .compose(undone -> uploads.forgetDeleted(Caller.of(ctx).owner())
+                                .transform(forgotten -> Future.succeededFuture(undone)))
                         .map(undone -> new JsonObject()
                                 .put("id", undone.id().toString())
                                 .put("removed", undone.removed())));

@@ -11,12 +11,9 @@ import datapunk.lake.bus.store.StoreApi.Rejects;
 import datapunk.lake.model.kind.KindGroup;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,16 +32,14 @@ public final class LedgerJson {
     static JsonObject of(Imports found, boolean keep, long now) {
         var imports = new JsonArray();
         found.imports().forEach(ledger -> imports.add(of(ledger, now)));
-        List<String> paths = found.imports().stream()
-                .flatMap(ledger -> ledger.originals().stream())
-                .distinct()
-                .toList();
+        Map<String, Long> sizes = new HashMap<>();
+        found.imports().forEach(ledger -> sizes.putAll(ledger.originals()));
         var archives = new JsonArray();
         SplitArchive.of(found.imports()).forEach(archive -> archives.add(archive.json()));
         return new JsonObject()
                 .put("imports", imports)
                 .put("archives", archives)
-                .put("originals", originals(paths).put("keep", keep));
+                .put("originals", originals(sizes).put("keep", keep));
     }
 
     /** One ledger. @param now UTC milliseconds, to calculate how long a running import has taken */
@@ -121,19 +116,11 @@ public final class LedgerJson {
         return array;
     }
 
-    /** The uploaded originals that are kept, as they are on disk now. */
-    private static JsonObject originals(List<String> paths) {
-        int files = 0;
-        long bytes = 0;
-        for (String path : paths) {
-            try {
-                bytes += Files.size(Path.of(path));
-                files++;
-            } catch (IOException e) {
-                continue; // deleted by somebody, or on another machine
-            }
-        }
-        return new JsonObject().put("files", files).put("bytes", bytes);
+    /** The uploaded originals that are kept. */
+    private static JsonObject originals(Map<String, Long> sizes) {
+        return new JsonObject()
+                .put("files", sizes.size())
+                .put("bytes", sizes.values().stream().mapToLong(Long::longValue).sum());
     }
 
     /** Numbers of rejected records by reason, the most frequent first. */

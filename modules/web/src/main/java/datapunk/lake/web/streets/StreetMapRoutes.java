@@ -73,7 +73,7 @@ public final class StreetMapRoutes {
     }
 
     private void take(RoutingContext ctx) {
-        uploads.handOver(uploadId(ctx), folder::add)
+        uploads.handOver(owner, uploadId(ctx), folder::add)
                 .compose(map -> {
                     ctx.response().setStatusCode(201);
                     return ctx.json(map.json());

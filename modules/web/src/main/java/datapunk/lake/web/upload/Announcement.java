@@ -10,17 +10,13 @@ import java.util.Optional;
  * @param name file name as the person knows it
  * @param bytes size of the whole file
  * @param hash its SHA-256, once all bytes have arrived
- * @param imported whether an import of it was started
  */
-record Announcement(String name, long bytes, Optional<String> hash, boolean imported) {
+record Announcement(String name, long bytes, Optional<String> hash) {
 
     static Announcement read(byte[] json) {
         var read = new JsonObject(Buffer.buffer(json));
         return new Announcement(
-                read.getString("name", ""),
-                read.getLong("bytes", 0L),
-                Optional.ofNullable(read.getString("sha256")),
-                read.getBoolean("imported", false));
+                read.getString("name", ""), read.getLong("bytes", 0L), Optional.ofNullable(read.getString("sha256")));
     }
 
     byte[] json() {
@@ -28,22 +24,11 @@ record Announcement(String name, long bytes, Optional<String> hash, boolean impo
                 .put("name", name)
                 .put("bytes", bytes)
                 .put("sha256", hash.orElse(null))
-                .put("imported", imported)
                 .toBuffer()
                 .getBytes();
     }
 
     Announcement withHash(String known) {
-        return new Announcement(name, bytes, Optional.of(known), imported);
-    }
-
-    /** The hash of a file that has arrived and of which no import was started. */
-    Optional<String> unclaimedHash() {
-        return imported ? Optional.empty() : hash;
-    }
-
-    /** The import has the name now. */
-    Announcement asImported() {
-        return new Announcement("", bytes, hash, true);
+        return new Announcement(name, bytes, Optional.of(known));
     }
 }

@@ -1,17 +1,21 @@
 package datapunk.lake.web.upload;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.ingest.IngestApi.InputPath;
+import datapunk.lake.model.Owner;
 import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.objects.originals.OriginalKey;
+import datapunk.lake.objects.originals.OriginalStore;
 import io.vertx.core.json.DecodeException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,9 +26,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * The folder of uploads. Each has a key: the id that the lake gave it, or the SHA-256 of the whole file. While bytes
- * arrive they are in {@code KEY.part}; {@code ID.json} is the announcement of an upload with an id. Once all of them are
- * there, the file is {@code SHA-256/NAME}, whatever its key was. Blocks; for worker threads.
+ * The uploads of one account. Each has a key: the id that the lake gave it, or the SHA-256 of the whole file. While bytes
+ * arrive they are in {@code KEY.part}; {@code ID.json} is the announcement of an upload with an id. A complete file moves
+ * to the store of originals. Blocks; for worker threads.
  */
 final class UploadFolder {
     /** Bytes that must stay free on the disk after an upload. */
@@ -35,6 +39,8 @@ final class UploadFolder {
 
     private final Path folder;
     private final FreeSpace free;
+    private final Owner owner;
+    private final OriginalStore originals;
     private final Map<String, GrowingHash> hashes = new ConcurrentHashMap<>();
 
     /** Measures the free space of a disk. */
@@ -43,7 +49,9 @@ final class UploadFolder {
         long in(Path folder) throws IOException;
     }
 
-    UploadFolder(Path folder, FreeSpace free) {
+    UploadFolder(Path folder, FreeSpace free, Owner owner, OriginalStore originals) {
+        this.owner = owner;
+        this.originals = originals;
         this.folder = folder;
         this.free = free;
     }
@@ -54,7 +62,7 @@ final class UploadFolder {
         requireSpace(bytes);
         String id = UUID.randomUUID().toString();
         Files.createFile(part(id));
-        announce(id, new Announcement(name, bytes, Optional.empty(), false));
+        announce(id, new Announcement(name, bytes, Optional.empty()));
         return id;
     }
 
@@ -75,8 +83,11 @@ final class UploadFolder {
         if (Files.exists(part(key))) {
             return Files.size(part(key));
         }
-        Optional<Path> whole = isHash(key) ? whole(key) : Optional.of(arrived(announcement(key)));
-        return whole.isPresent() ? Files.size(whole.get()) : 0;
+        if (isHash(key)) {
+            return originals.size(original(key)).orElse(0L);
+        }
+        Announcement announced = announcement(key);
+        return storedSize(announced.hash().orElseThrow(() -> unknown(announced.name())), announced.name());
     }
 
     private Announcement announcement(String id) throws IOException {
@@ -87,10 +98,12 @@ final class UploadFolder {
         }
     }
 
-    private Path arrived(Announcement announced) throws IOException {
-        Optional<Path> whole =
-                announced.hash().isPresent() ? whole(announced.hash().get()) : Optional.empty();
-        return whole.orElseThrow(() -> unknown(announced.name()));
+    private String original(String hash) {
+        return OriginalKey.of(owner, hash);
+    }
+
+    private long storedSize(String hash, String name) throws IOException {
+        return originals.size(original(hash)).orElseThrow(() -> unknown(name));
     }
 
     private static RuntimeException unknown(String name) {
@@ -100,23 +113,16 @@ final class UploadFolder {
                 .exception();
     }
 
-    private Optional<Path> whole(String hash) throws IOException {
-        Path home = folder.resolve(hash);
-        if (!Files.isDirectory(home)) {
-            return Optional.empty();
-        }
-        try (Stream<Path> files = Files.list(home)) {
-            return files.filter(Files::isRegularFile).sorted().findFirst();
-        }
-    }
-
     /**
      * Checks that bytes can be written at this offset; faults {@code upload-unknown}, {@code upload-size} and
      * {@code disk-full}.
      */
     void requireOffset(String key, long offset, long bytes) throws IOException {
         Files.createDirectories(folder);
-        if (isHash(key) && bytes > 0 && !Files.exists(part(key)) && whole(key).isPresent()) {
+        if (isHash(key)
+                && bytes > 0
+                && !Files.exists(part(key))
+                && originals.size(original(key)).isPresent()) {
             Files.createFile(part(key)); // the copy that is kept has lost bytes
         }
         long here = offset(key);
@@ -173,53 +179,79 @@ final class UploadFolder {
         return (begun == null ? new GrowingHash(part(key)) : begun).finish();
     }
 
-    /**
-     * Moves a file that has arrived to its final path. If the lake has the same bytes already, they stay where they are and
-     * the new copy takes the place of the old one, which may be damaged.
-     *
-     * @param name to store it by; empty for the announced one
-     * @param bytes its size if known, else -1
-     * @throws datapunk.lake.bus.FaultException {@code upload-unknown}, {@code upload-incomplete}, {@code upload-damaged}
-     */
-    ArrivedFile complete(String key, String name, long bytes) throws IOException {
-        return isHash(key) ? completeByHash(key, name, bytes) : completeById(key, name);
-    }
-
     /** A file that has arrived. @param name as the person knows it */
     record ArrivedFile(Path path, String name) {}
 
-    private ArrivedFile completeById(String id, String given) throws IOException {
+    /** An upload with all its bytes. @param original its key in the store of originals */
+    record VerifiedFile(String key, String name, String original) {}
+
+    /**
+     * Checks that an upload is complete, and finishes its hash.
+     *
+     * @param name empty for the announced one
+     * @param bytes its size if known, else -1
+     * @throws datapunk.lake.bus.FaultException {@code upload-unknown}, {@code upload-incomplete}, {@code upload-damaged}
+     */
+    VerifiedFile verify(String key, String name, long bytes) throws IOException {
+        if (!isHash(key)) {
+            return verifyById(key, name);
+        }
+        if (Files.exists(part(key))) {
+            requireAll(part(key), name, bytes);
+            requireHash(key, finishHash(key), name);
+        }
+        return new VerifiedFile(key, name, original(key));
+    }
+
+    private VerifiedFile verifyById(String id, String given) throws IOException {
         Announcement announced = announcement(id);
-        String name = given.isEmpty() ? announced.name() : given;
+        String name = given.isEmpty() ? UploadName.shown(announced.name()) : given;
         if (!Files.exists(part(id))) {
-            Path file = arrived(announced);
-            return new ArrivedFile(file, name.isEmpty() ? String.valueOf(file.getFileName()) : name);
+            return new VerifiedFile(id, name, original(announced.hash().orElseThrow(() -> unknown(name))));
         }
         requireAll(part(id), name, announced.bytes());
         String hash = finishHash(id);
         announce(id, announced.withHash(hash));
-        return new ArrivedFile(keep(part(id), hash, name), name);
+        return new VerifiedFile(id, name, original(hash));
     }
 
-    private ArrivedFile completeByHash(String hash, String name, long bytes) throws IOException {
-        Path part = part(hash);
-        Optional<Path> before = whole(hash);
-        if (Files.exists(part)) {
-            requireAll(part, name, bytes);
-            if (finishHash(hash).equals(hash)) {
-                return new ArrivedFile(keep(part, hash, name), name);
-            }
-        } else if (before.isEmpty()) {
-            throw unknown(name);
-        } else if (new Sha256().add(before.get()).hex().equals(hash)) {
-            return new ArrivedFile(before.get(), name);
+    private void requireHash(String expected, String actual, String name) throws IOException {
+        if (!actual.equals(expected)) {
+            Files.createDirectories(folder);
+            Files.write(part(expected), new byte[0]);
+            throw Fault.user(
+                            "upload-damaged",
+                            name + " was damaged in transfer or on the server (SHA-256 mismatch). Upload it again from"
+                                    + " the start.")
+                    .exception();
         }
-        Files.write(part, new byte[0]);
-        throw Fault.user(
-                        "upload-damaged",
-                        name + " was damaged in transfer or on the server (SHA-256 mismatch). Upload it again from the"
-                                + " start.")
-                .exception();
+    }
+
+    /**
+     * Moves a file to the store of originals, unless an earlier request did. It replaces a stored copy of the same bytes,
+     * which may be damaged.
+     *
+     * @throws datapunk.lake.bus.FaultException {@code upload-unknown}, {@code upload-damaged}
+     */
+    InputPath store(VerifiedFile file) throws IOException {
+        String hash = OriginalKey.sha256(file.original());
+        Path part = part(file.key());
+        long bytes;
+        if (Files.exists(part)) {
+            bytes = Files.size(part);
+            originals.move(part, file.original());
+            if (!isHash(file.key()) && part(hash).toFile().length() == 0) {
+                Files.deleteIfExists(part(hash)); // it stood for a damaged copy
+            }
+        } else {
+            bytes = storedSize(hash, file.name());
+            if (isHash(file.key())) {
+                try (InputStream stored = originals.open(file.original())) {
+                    requireHash(hash, new Sha256().add(stored).hex(), file.name());
+                }
+            }
+        }
+        return new InputPath(originals.location(file.original()), file.name(), true, bytes);
     }
 
     /** A file that has arrived and was not completed; faults {@code upload-unknown}, {@code upload-incomplete}. */
@@ -242,39 +274,20 @@ final class UploadFolder {
         }
     }
 
-    private Path keep(Path part, String hash, String name) throws IOException {
-        Path home = Files.createDirectories(folder.resolve(hash));
-        Path file = whole(hash).orElse(home.resolve(UploadName.stored(name)));
-        Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-        forceNames(home);
-        forceNames(folder);
-        Files.deleteIfExists(part(hash));
-        return file;
-    }
-
-    /** Deletes an upload that is not wanted. A file that has arrived already goes with the next cleaning. */
+    /** Deletes an upload that is not wanted. A file that is stored already stays for its import. */
     void delete(String id) throws IOException {
-        boolean arrived = !Files.exists(part(id)) && Files.exists(folder.resolve(id + ANNOUNCEMENT));
-        if (!arrived || announcement(id).unclaimedHash().isEmpty()) {
-            remove(id);
-        }
-    }
-
-    private void remove(String id) throws IOException {
         hashes.remove(id);
         Files.deleteIfExists(part(id));
         Files.deleteIfExists(folder.resolve(id + ANNOUNCEMENT));
     }
 
-    /** The uploads with an id or a part that nobody has touched since a time. */
-    List<String> untouchedSince(Instant time) throws IOException {
-        var untouched = new ArrayList<String>();
+    /** Deletes the uploads that nobody has touched since a time. */
+    void deleteUntouchedSince(Instant time) throws IOException {
         for (String key : begun()) {
             if (!touchedSince(key, time)) {
-                untouched.add(key);
+                delete(key);
             }
         }
-        return untouched;
     }
 
     private Set<String> begun() throws IOException {
@@ -291,38 +304,18 @@ final class UploadFolder {
 
     /** Forgets the uploads whose files were deleted with their imports. */
     void forgetDeleted() throws IOException {
+        Map<String, String> stored = new HashMap<>();
         for (String key : begun()) {
             if (!Files.exists(part(key))) {
-                Optional<String> hash = announcement(key).hash();
-                if (hash.isPresent() && whole(hash.get()).isEmpty()) {
-                    remove(key);
-                }
+                announcement(key).hash().ifPresent(hash -> stored.put(key, original(hash)));
             }
         }
-    }
-
-    /** Notes that an import of this upload was started. Its file belongs to that import now. */
-    void markImported(String key) throws IOException {
-        if (!isHash(key)) {
-            announce(key, announcement(key).asImported());
-        }
-    }
-
-    /**
-     * Deletes an upload that nobody has touched since a time, and its file if that has arrived and was never imported.
-     *
-     * @param needed SHA-256 of the files that imports need
-     */
-    void forget(String key, Instant time, Set<String> needed) throws IOException {
-        if (!isHash(key) && !Files.exists(part(key))) {
-            Optional<String> hash = announcement(key).unclaimedHash().filter(arrived -> !needed.contains(arrived));
-            Optional<Path> file = hash.isPresent() ? whole(hash.get()) : Optional.empty();
-            if (file.isPresent() && !isNewer(file.get(), time)) {
-                Files.delete(file.get());
-                Files.deleteIfExists(folder.resolve(hash.get()));
+        if (!stored.isEmpty()) {
+            stored.values().removeAll(originals.list().keySet());
+            for (String key : stored.keySet()) {
+                delete(key);
             }
         }
-        remove(key);
     }
 
     private boolean touchedSince(String key, Instant time) throws IOException {

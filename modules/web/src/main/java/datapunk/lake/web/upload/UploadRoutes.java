@@ -1,6 +1,7 @@
 package datapunk.lake.web.upload;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.model.Owner;
 import datapunk.lake.web.auth.Caller;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
@@ -38,7 +39,7 @@ public final class UploadRoutes {
 
     private void begin(RoutingContext ctx) {
         Announcement announced = announcement(ctx.body().buffer());
-        uploads.begin(announced.name(), announced.bytes())
+        uploads.begin(owner(ctx), announced.name(), announced.bytes())
                 .compose(id -> {
                     ctx.response()
                             .setStatusCode(201)
@@ -55,7 +56,7 @@ public final class UploadRoutes {
             String name = json.getString("name");
             Long bytes = json.getLong("size");
             if (name != null && bytes != null && bytes >= 0) {
-                return new Announcement(UploadName.shown(name), bytes, Optional.empty(), false);
+                return new Announcement(UploadName.shown(name), bytes, Optional.empty());
             }
         } catch (DecodeException | ClassCastException e) {
             throw malformed();
@@ -69,13 +70,13 @@ public final class UploadRoutes {
     }
 
     private void delete(RoutingContext ctx) {
-        uploads.delete(key(ctx))
+        uploads.delete(owner(ctx), key(ctx))
                 .compose(deleted -> ctx.response().setStatusCode(204).end())
                 .onFailure(ctx::fail);
     }
 
     private void showOffset(RoutingContext ctx) {
-        uploads.offset(key(ctx))
+        uploads.offset(owner(ctx), key(ctx))
                 .compose(offset -> ctx.response()
                         .putHeader(OFFSET, Long.toString(offset))
                         .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
@@ -97,7 +98,7 @@ public final class UploadRoutes {
                                 "length-missing",
                                 "Content-Length is required. Chunked transfer encoding is not supported.")
                         .exception());
-        uploads.append(key, offset, bytes, request)
+        uploads.append(owner(ctx), key, offset, bytes, request)
                 .compose(at -> ctx.response()
                         .setStatusCode(204)
                         .putHeader(OFFSET, Long.toString(at))
@@ -105,9 +106,13 @@ public final class UploadRoutes {
                 .onFailure(error -> refuse(ctx, error));
     }
 
+    private static Owner owner(RoutingContext ctx) {
+        return Caller.of(ctx).owner();
+    }
+
     private String key(RoutingContext ctx) {
         String key = Uploads.key(Objects.requireNonNullElse(ctx.pathParam("id"), ""));
-        uploads.requireKnown(key, Caller.of(ctx).owner());
+        uploads.requireKnown(key, owner(ctx));
         return key;
     }
 

@@ -1,9 +1,12 @@
 package datapunk.lake.web.upload;
 
+import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.ingest.IngestApi.InputPath;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.program.CommandName;
+import datapunk.lake.objects.StoreException;
+import datapunk.lake.objects.originals.OriginalStore;
 import datapunk.lake.web.upload.UploadFolder.ArrivedFile;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -16,23 +19,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Unfinished and finished uploads. Thread-safe; each upload is written or verified by one request at a time. */
+/** The uploads of all accounts, each in its own folder. Thread-safe; one request at a time works on an upload. */
 public final class Uploads {
     /** How long an upload waits for the rest of its bytes. */
     static final Duration PATIENCE = Duration.ofDays(7);
@@ -42,20 +44,38 @@ public final class Uploads {
     /** A request that has sent nothing for this long gives way to another one that continues its upload. */
     private static final long SILENCE_MILLIS = 3_000;
 
+    /** The uploads of the owner are in the folder itself, and those of other accounts in subfolders with this prefix. */
+    private static final String ACCOUNT = "account-";
+
     private final Vertx vertx;
-    private final UploadFolder folder;
+    private final OriginalStore originals;
     private final long limit;
     private final Owner owner;
     private final WorkerExecutor hashing;
-    private final Map<String, Work> busy = new ConcurrentHashMap<>();
+    private final UploadCompletion completion;
+    private final Map<Owner, UploadFolder> folders = new ConcurrentHashMap<>();
+    private final Map<Path, Work> busy = new ConcurrentHashMap<>();
 
-    /** Uploads in a folder. @param limit largest upload, bytes @param owner of the lake */
-    public Uploads(Vertx vertx, Path folder, long limit, Owner owner) {
+    /** Uploads into this store. @param limit largest upload, bytes @param owner of the lake */
+    public Uploads(Vertx vertx, Bus bus, OriginalStore originals, long limit, Owner owner) {
         this.vertx = vertx;
-        this.folder = new UploadFolder(folder, f -> Files.getFileStore(f).getUsableSpace());
+        this.originals = originals;
         this.limit = limit;
         this.owner = owner;
         this.hashing = vertx.createSharedWorkerExecutor("lake-hashing", 2, 1, TimeUnit.HOURS);
+        this.completion = new UploadCompletion(vertx, bus, hashing);
+    }
+
+    private UploadFolder folder(Owner account) {
+        return folders.computeIfAbsent(
+                account,
+                _ -> new UploadFolder(
+                        account.equals(owner)
+                                ? originals.folder()
+                                : originals.folder().resolve(ACCOUNT + account.shard()),
+                        f -> Files.getFileStore(f).getUsableSpace(),
+                        account,
+                        originals));
     }
 
     /** What is being done with an upload. @param sender the request that sends bytes, if it is that */
@@ -82,10 +102,7 @@ public final class Uploads {
         return key;
     }
 
-    /**
-     * Refuses a SHA-256 from anybody but the owner of the lake: who knows the one of a file would get what another account
-     * has sent. Nobody can guess an id. Fault {@code upload-unknown}.
-     */
+    /** Refuses a SHA-256 from anybody but the owner of the lake; fault {@code upload-unknown}. */
     public void requireKnown(String key, Owner asking) {
         if (UploadFolder.isHash(key) && !asking.equals(owner)) {
             throw Fault.missing(
@@ -97,19 +114,22 @@ public final class Uploads {
     }
 
     /** Begins an upload. @return its id; faults {@code upload-too-large}, {@code disk-full} */
-    Future<String> begin(String name, long bytes) {
-        return bytes > limit ? Future.failedFuture(tooLarge()) : blocking(() -> folder.begin(name, bytes));
+    Future<String> begin(Owner account, String name, long bytes) {
+        return bytes > limit
+                ? Future.failedFuture(tooLarge())
+                : blocking(() -> folder(account).begin(name, bytes));
     }
 
     /** Number of bytes of this upload that have arrived. */
-    Future<Long> offset(String key) {
-        return blocking(() -> folder.offset(key));
+    Future<Long> offset(Owner account, String key) {
+        return blocking(() -> folder(account).offset(key));
     }
 
     /** Deletes an upload that is not wanted any more. */
-    Future<Void> delete(String id) {
+    Future<Void> delete(Owner account, String id) {
+        UploadFolder folder = folder(account);
         return exclusively(
-                        id,
+                        List.of(folder.part(id)),
                         Optional.empty(),
                         () -> blocking(() -> {
                             folder.delete(id);
@@ -118,47 +138,46 @@ public final class Uploads {
                 .mapEmpty();
     }
 
-    /**
-     * Deletes the uploads that nobody has continued for {@link #PATIENCE}, and files that have arrived and that no import
-     * needs, because it was never started.
-     *
-     * @param needed finds the SHA-256 of all originals that imports need
-     */
-    public Future<Void> deleteForgotten(Supplier<Future<Set<String>>> needed) {
+    /** Deletes the uploads that nobody has continued for {@link #PATIENCE}. */
+    public Future<Void> deleteForgotten() {
         Instant time = Instant.now().minus(PATIENCE);
-        return blocking(() -> folder.untouchedSince(time))
-                .compose(keys -> keys.isEmpty()
-                        ? Future.succeededFuture(keys)
-                        : needed.get()
-                                .compose(hashes -> blocking(() -> {
-                                    for (String key : keys) {
-                                        folder.forget(key, time, hashes);
-                                    }
-                                    return keys;
-                                })))
+        return blocking(() -> {
+                    folder(owner).deleteUntouchedSince(time);
+                    for (String name : Objects.requireNonNullElse(
+                            originals.folder().toFile().list(), new String[0])) {
+                        if (name.matches(ACCOUNT + "[0-9]{1,9}")) {
+                            folder(new Owner(Integer.parseInt(name.substring(ACCOUNT.length()))))
+                                    .deleteUntouchedSince(time);
+                        }
+                    }
+                    return time;
+                })
                 .onFailure(error -> LOG.log(Level.WARNING, "event=uploads-not-deleted", error))
                 .mapEmpty();
     }
 
     private <T> Future<T> blocking(Callable<T> work) {
-        return vertx.executeBlocking(work, false).map(Objects::requireNonNull);
+        return vertx.executeBlocking(work, false)
+                .<T>map(Objects::requireNonNull)
+                .recover(error -> Future.failedFuture(error instanceof StoreException ? toFault(error) : error));
     }
 
     /** Appends the body of a paused request. @return the new size of the upload, once it would survive a power failure */
-    Future<Long> append(String key, long offset, long bytes, HttpServerRequest request) {
+    Future<Long> append(Owner account, String key, long offset, long bytes, HttpServerRequest request) {
         if (bytes > limit - offset) {
             return Future.failedFuture(tooLarge());
         }
+        UploadFolder folder = folder(account);
         return exclusively(
-                key,
+                List.of(folder.part(key)),
                 Optional.of(request),
                 () -> blocking(() -> {
                             folder.requireOffset(key, offset, bytes);
                             return offset;
                         })
-                        .compose(at -> open(key))
-                        .compose(file -> write(key, request, file.setWritePos(offset)))
-                        .compose(written -> settle(key))
+                        .compose(at -> open(folder.part(key)))
+                        .compose(file -> write(folder, key, request, file.setWritePos(offset)))
+                        .compose(written -> settle(folder, key))
                         .map(settled -> offset + bytes));
     }
 
@@ -171,19 +190,19 @@ public final class Uploads {
                 .exception();
     }
 
-    private Future<AsyncFile> open(String key) {
+    private Future<AsyncFile> open(Path part) {
         return vertx.fileSystem()
                 .open(
-                        folder.part(key).toString(),
+                        part.toString(),
                         new OpenOptions().setRead(false).setWrite(true).setCreate(true));
     }
 
     /** Writes one part after the other, so that a crash leaves a file without holes, which can be continued. */
-    private Future<Void> write(String key, HttpServerRequest request, AsyncFile file) {
+    private Future<Void> write(UploadFolder folder, String key, HttpServerRequest request, AsyncFile file) {
         file.setWriteQueueMaxSize(2);
         var settled = new AtomicReference<Future<Void>>(Future.succeededFuture());
         long timer = vertx.setPeriodic(
-                SETTLE_MILLIS, _ -> settled.updateAndGet(last -> last.isComplete() ? settle(key) : last));
+                SETTLE_MILLIS, _ -> settled.updateAndGet(last -> last.isComplete() ? settle(folder, key) : last));
         return request.pipe()
                 .endOnComplete(false)
                 .to(file)
@@ -196,7 +215,7 @@ public final class Uploads {
     }
 
     /** Hashes what has arrived so far and makes it survive a power failure. While more arrives, it saves time at the end. */
-    private Future<Void> settle(String key) {
+    private Future<Void> settle(UploadFolder folder, String key) {
         return hashing.executeBlocking(
                         () -> {
                             folder.hash(key);
@@ -208,6 +227,13 @@ public final class Uploads {
     }
 
     private static Throwable toFault(Throwable error) {
+        if (error instanceof StoreException failure) {
+            return Fault.outside(
+                            "storage-away",
+                            "The upload cannot be stored. " + failure.getMessage()
+                                    + " The data received so far is kept.")
+                    .exception();
+        }
         for (Throwable e = error; e != null; e = e.getCause()) {
             String message = String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT);
             if (e instanceof IOException && (message.contains("no space left") || message.contains("quota"))) {
@@ -217,34 +243,20 @@ public final class Uploads {
         return error;
     }
 
-    /** Verifies uploaded files. @return their final paths, in the order given */
-    public Future<List<InputPath>> complete(List<UploadedFile> sent) {
-        Future<List<InputPath>> all = Future.succeededFuture(new ArrayList<>());
-        for (UploadedFile one : sent) {
-            all = all.compose(given -> complete(one).map(file -> {
-                given.add(new InputPath(file.path(), file.name(), true));
-                return given;
-            }));
-        }
-        return all;
-    }
-
-    /** Notes that an import of these files was started, so that they belong to it. */
-    public Future<Void> markImported(List<UploadedFile> sent) {
-        return blocking(() -> {
-                    for (UploadedFile one : sent) {
-                        folder.markImported(one.key());
-                    }
-                    return sent;
-                })
-                .mapEmpty();
+    /** Verifies uploaded files, makes them durable in the store of originals, and then starts their import. */
+    public <T> Future<T> complete(Owner account, List<UploadedFile> sent, Function<List<InputPath>, Future<T>> start) {
+        UploadFolder folder = folder(account);
+        return exclusively(
+                sent.stream().map(one -> folder.part(one.key())).distinct().toList(),
+                Optional.empty(),
+                () -> completion.complete(folder, sent, start).recover(error -> Future.failedFuture(toFault(error))));
     }
 
     /** Forgets the uploads whose files were deleted with their imports. */
-    public Future<Void> forgetDeleted() {
+    public Future<Void> forgetDeleted(Owner account) {
         return blocking(() -> {
-                    folder.forgetDeleted();
-                    return folder;
+                    folder(account).forgetDeleted();
+                    return account;
                 })
                 .mapEmpty();
     }
@@ -261,9 +273,10 @@ public final class Uploads {
      *
      * @param id from {@code POST /api/uploads}
      */
-    public <T> Future<T> handOver(String id, Mover<T> mover) {
+    public <T> Future<T> handOver(Owner account, String id, Mover<T> mover) {
+        UploadFolder folder = folder(account);
         return exclusively(
-                id,
+                List.of(folder.part(id)),
                 Optional.empty(),
                 () -> blocking(() -> {
                     ArrivedFile arrived = folder.unclaimed(id);
@@ -273,25 +286,19 @@ public final class Uploads {
                 }));
     }
 
-    private Future<ArrivedFile> complete(UploadedFile one) {
-        return exclusively(
-                one.key(),
-                Optional.empty(),
-                () -> hashing.executeBlocking(() -> folder.complete(one.key(), one.name(), one.bytes()), false)
-                        .map(Objects::requireNonNull)
-                        .recover(error -> Future.failedFuture(toFault(error))));
-    }
-
-    private <T> Future<T> exclusively(String key, Optional<HttpServerRequest> sender, Supplier<Future<T>> work) {
-        @Nullable Work other = busy.putIfAbsent(key, new Work(sender));
-        if (other != null) {
-            other.sender().ifPresent(this::endIfSilent);
-            return Future.failedFuture(Fault.user(
-                            "upload-busy",
-                            "Another request is uploading this file. Wait a few seconds, then check its offset.")
-                    .exception());
+    private <T> Future<T> exclusively(List<Path> parts, Optional<HttpServerRequest> sender, Supplier<Future<T>> work) {
+        for (int i = 0; i < parts.size(); i++) {
+            @Nullable Work other = busy.putIfAbsent(parts.get(i), new Work(sender));
+            if (other != null) {
+                parts.subList(0, i).forEach(busy::remove);
+                other.sender().ifPresent(this::endIfSilent);
+                return Future.failedFuture(Fault.user(
+                                "upload-busy",
+                                "Another request is uploading this file. Wait a few seconds, then check its offset.")
+                        .exception());
+            }
         }
-        return work.get().onComplete(done -> busy.remove(key));
+        return work.get().andThen(done -> parts.forEach(busy::remove));
     }
 
     /** Ends a request whose sender is gone without a word, such as a closed laptop. */

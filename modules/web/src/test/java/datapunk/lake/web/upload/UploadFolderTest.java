@@ -7,7 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.ingest.IngestApi.InputPath;
+import datapunk.lake.model.Owner;
 import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.objects.FolderStore;
+import datapunk.lake.objects.StoreException;
+import datapunk.lake.objects.originals.OriginalStore;
 import datapunk.lake.web.problem.Problem;
 import datapunk.lake.web.upload.UploadFolder.ArrivedFile;
 import java.io.IOException;
@@ -17,7 +22,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,7 +42,20 @@ class UploadFolderTest {
 
     @BeforeEach
     void begin() {
-        uploads = new UploadFolder(folder, f -> freeBytes);
+        uploads = another();
+    }
+
+    private UploadFolder another() {
+        return new UploadFolder(folder, f -> freeBytes, new Owner(1), OriginalStore.in(folder));
+    }
+
+    private ArrivedFile complete(String key, String name, long bytes) throws IOException {
+        InputPath stored = uploads.store(uploads.verify(key, name, bytes));
+        return new ArrivedFile(Path.of(stored.path()), stored.name());
+    }
+
+    private Path original() throws IOException {
+        return Files.createDirectories(folder.resolve("1")).resolve(HASH);
     }
 
     @Test
@@ -68,17 +86,17 @@ class UploadFolderTest {
     @Test
     void aWholeFileMovesUnderItsHash() throws IOException {
         Files.write(uploads.part(HASH), BYTES);
-        Path file = uploads.complete(HASH, "Takeout/Records.json", -1).path();
-        assertEquals(folder.resolve(HASH).resolve("Records.json"), file);
+        Path file = complete(HASH, "Takeout/Records.json", -1).path();
+        assertEquals(original(), file);
         assertFalse(Files.exists(uploads.part(HASH)));
         assertEquals(BYTES.length, uploads.offset(HASH));
-        assertEquals(file, uploads.complete(HASH, "other name", -1).path());
+        assertEquals(file, complete(HASH, "other name", -1).path());
     }
 
     @Test
     void aDamagedFileMustBeSentAgain() throws IOException {
         Files.writeString(uploads.part(HASH), "other bytes");
-        var damaged = assertThrows(FaultException.class, () -> uploads.complete(HASH, "a.zip", -1));
+        var damaged = assertThrows(FaultException.class, () -> complete(HASH, "a.zip", -1));
         assertEquals("upload-damaged", damaged.fault().code());
         assertEquals(0, uploads.offset(HASH));
     }
@@ -86,19 +104,19 @@ class UploadFolderTest {
     @Test
     void aKeptFileThatIsDamagedIsNoticedAndReplacedWhenItIsSentAgain() throws IOException {
         Files.write(uploads.part(HASH), BYTES);
-        Path file = uploads.complete(HASH, "a.zip", -1).path();
+        Path file = complete(HASH, "a.zip", -1).path();
         Files.writeString(file, "same bytes");
-        var damaged = assertThrows(FaultException.class, () -> uploads.complete(HASH, "a.zip", -1));
+        var damaged = assertThrows(FaultException.class, () -> complete(HASH, "a.zip", -1));
         assertEquals("upload-damaged", damaged.fault().code());
         assertEquals(0, uploads.offset(HASH));
         Files.write(uploads.part(HASH), BYTES);
-        assertEquals(file, uploads.complete(HASH, "a.zip", -1).path());
+        assertEquals(file, complete(HASH, "a.zip", -1).path());
         assertArrayEquals(BYTES, Files.readAllBytes(file));
     }
 
     @Test
     void aKeptFileThatHasLostBytesIsSentFromTheBeginning() throws IOException {
-        Files.write(Files.createDirectories(folder.resolve(HASH)).resolve("a.zip"), new byte[] {BYTES[0]});
+        Files.write(original(), new byte[] {BYTES[0]});
         assertEquals(1, uploads.offset(HASH));
         var restart = assertThrows(UploadOffsetException.class, () -> uploads.requireOffset(HASH, 1, 5));
         assertEquals(0, restart.offset());
@@ -111,12 +129,12 @@ class UploadFolderTest {
         Files.write(uploads.part(id), Arrays.copyOf(BYTES, 3));
         uploads.hash(id);
         assertEquals(3, uploads.offset(id));
-        var early = assertThrows(FaultException.class, () -> uploads.complete(id, "", -1));
+        var early = assertThrows(FaultException.class, () -> complete(id, "", -1));
         assertEquals("upload-incomplete", early.fault().code());
         Files.write(uploads.part(id), BYTES);
-        var arrived = new ArrivedFile(folder.resolve(HASH).resolve("Records.json"), "Takeout/Records.json");
-        assertEquals(arrived, uploads.complete(id, "", -1));
-        assertEquals(arrived, uploads.complete(id, "", -1), "an answer that was lost can be asked for again");
+        var arrived = new ArrivedFile(original(), "Takeout/Records.json");
+        assertEquals(arrived, complete(id, "", -1));
+        assertEquals(arrived, complete(id, "", -1), "an answer that was lost can be asked for again");
         assertEquals(BYTES.length, uploads.offset(id));
     }
 
@@ -125,22 +143,20 @@ class UploadFolderTest {
         String id = uploads.begin("a.zip", BYTES.length);
         Files.write(uploads.part(id), Arrays.copyOf(BYTES, 3));
         uploads.hash(id);
-        var other = new UploadFolder(folder, f -> freeBytes);
-        Files.write(other.part(id), BYTES);
-        assertEquals(
-                folder.resolve(HASH).resolve("a.zip"),
-                other.complete(id, "", -1).path());
+        uploads = another();
+        Files.write(uploads.part(id), BYTES);
+        assertEquals(original(), complete(id, "", -1).path());
     }
 
     @Test
     void theSameBytesAreStoredOnceAndHealADamagedCopy() throws IOException {
-        Path kept = Files.createDirectories(folder.resolve(HASH)).resolve("a.zip");
+        Path kept = original();
         Files.writeString(kept, "bad");
         String id = uploads.begin("b.zip", BYTES.length);
         Files.write(uploads.part(id), BYTES);
-        assertEquals(new ArrivedFile(kept, "b.zip"), uploads.complete(id, "", -1));
+        assertEquals(new ArrivedFile(kept, "b.zip"), complete(id, "", -1));
         assertArrayEquals(BYTES, Files.readAllBytes(kept));
-        try (Stream<Path> files = Files.list(folder.resolve(HASH))) {
+        try (Stream<Path> files = Files.list(folder.resolve("1"))) {
             assertEquals(List.of(kept), files.toList());
         }
     }
@@ -148,7 +164,7 @@ class UploadFolderTest {
     @Test
     void anEmptyFileArrivesAtOnceSoThatTheImportCanNameIt() throws IOException {
         String id = uploads.begin("empty.gpx", 0);
-        assertEquals(0, Files.size(uploads.complete(id, "", -1).path()));
+        assertEquals(0, Files.size(complete(id, "", -1).path()));
     }
 
     @Test
@@ -180,8 +196,7 @@ class UploadFolderTest {
         String forgotten = uploadOf(LONG_AGO, "a.zip", BYTES);
         String continued = uploadOf(LONG_AGO, "b.zip", BYTES);
         Files.write(uploads.part(continued), BYTES);
-        assertEquals(List.of(forgotten), uploads.untouchedSince(LONG_AGO.plusSeconds(1)));
-        uploads.forget(forgotten, LONG_AGO, Set.of());
+        uploads.deleteUntouchedSince(LONG_AGO.plusSeconds(1));
         assertThrows(FaultException.class, () -> uploads.offset(forgotten));
         assertEquals(BYTES.length, uploads.offset(continued));
     }
@@ -189,13 +204,11 @@ class UploadFolderTest {
     @Test
     void nothingIsLeftOfAnUploadWhenItsImportIsUndone() throws IOException {
         String id = uploadOf(LONG_AGO, "secret.zip", BYTES);
-        Path file = uploads.complete(id, "", -1).path();
-        uploads.markImported(id);
-        assertFalse(Files.readString(folder.resolve(id + ".json")).contains("secret"));
+        Path file = complete(id, "", -1).path();
         uploads.forgetDeleted();
-        assertEquals("secret.zip", uploads.complete(id, "", -1).name());
+        assertEquals("secret.zip", complete(id, "", -1).name());
         Files.delete(file);
-        Files.delete(folder.resolve(HASH));
+        Files.delete(folder.resolve("1"));
         uploads.forgetDeleted();
         try (Stream<Path> left = Files.list(folder)) {
             assertEquals(List.of(), left.toList());
@@ -203,33 +216,30 @@ class UploadFolderTest {
     }
 
     @Test
-    void aFileThatHasArrivedIsDeletedOnlyWhenItWasNeverImported() throws IOException {
-        for (boolean imported : new boolean[] {true, false}) {
-            String id = uploadOf(LONG_AGO, "a.zip", BYTES);
-            Path file = uploads.complete(id, "", -1).path();
-            if (imported) {
-                uploads.markImported(id);
-            }
-            uploads.forget(id, LONG_AGO, Set.of());
-            assertEquals(imported, Files.exists(file));
-        }
-        String shared = uploadOf(LONG_AGO, "a.zip", BYTES);
-        Path file = uploads.complete(shared, "", -1).path();
-        uploads.forget(shared, LONG_AGO, Set.of(HASH));
-        assertTrue(Files.exists(file), "another import needs it");
+    void anUploadStaysUntilTheSharedStoreHasIt(@TempDir Path disk) throws IOException {
+        Path shared = disk.resolve("shared");
+        uploads = new UploadFolder(
+                folder, f -> freeBytes, new Owner(1), new OriginalStore(folder, Optional.of(new FolderStore(shared))));
+        String id = uploadOf(LONG_AGO, "a.zip", BYTES);
+        assertThrows(StoreException.class, () -> complete(id, "", -1));
+        assertEquals(BYTES.length, uploads.offset(id));
+        Files.createDirectory(shared);
+        assertEquals(shared.resolve("1/" + HASH), complete(id, "", -1).path());
+        assertArrayEquals(BYTES, Files.readAllBytes(shared.resolve("1/" + HASH)));
+        assertFalse(Files.exists(uploads.part(id)));
     }
 
     @Test
     void anUnfinishedFileIsKept() throws IOException {
         Files.write(uploads.part(HASH), new byte[] {BYTES[0]});
-        var early = assertThrows(FaultException.class, () -> uploads.complete(HASH, "a.zip", BYTES.length));
+        var early = assertThrows(FaultException.class, () -> complete(HASH, "a.zip", BYTES.length));
         assertEquals("upload-incomplete", early.fault().code());
         assertEquals(1, uploads.offset(HASH));
     }
 
     @Test
     void whatWasNeverSentIsMissing() {
-        var unknown = assertThrows(FaultException.class, () -> uploads.complete(HASH, "a.zip", -1));
+        var unknown = assertThrows(FaultException.class, () -> complete(HASH, "a.zip", -1));
         assertEquals(404, Problem.of(unknown.fault()).status());
         assertTrue(unknown.fault().detail().contains("a.zip"));
     }

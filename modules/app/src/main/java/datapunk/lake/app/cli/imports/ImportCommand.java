@@ -2,6 +2,7 @@ package datapunk.lake.app.cli.imports;
 
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.cli.options.Locations;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.client.LakeClientException;
 import datapunk.lake.app.client.MapLink;
@@ -45,8 +46,11 @@ public final class ImportCommand implements Callable<Integer> {
     @Mixin
     private GlobalOptions options = new GlobalOptions();
 
-    @Parameters(arity = "1..*", paramLabel = "FILE|FOLDER", description = "Files or folders to import.")
-    private List<Path> paths = List.of();
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "FILE|FOLDER",
+            description = "Files or folders to import, or s3:// or gs:// URLs of objects or prefixes.")
+    private List<String> paths = List.of();
 
     @Option(
             names = "--without",
@@ -67,8 +71,9 @@ public final class ImportCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         readOptions = readFlags.values();
-        for (Path path : paths) {
-            if (!Files.isReadable(path)) {
+        for (String location : paths) {
+            Path path = Path.of(location);
+            if (Locations.url(location).isEmpty() && !Files.isReadable(path)) {
                 throw new CommandException((Files.exists(path) ? "Cannot read " : "No such file or folder: ") + path);
             }
         }
@@ -131,7 +136,8 @@ public final class ImportCommand implements Callable<Integer> {
     private int load(LakeClient lake, String interruptedMessage) {
         Terminal out = options.terminal();
         JsonObject ledger = new ImportRun(lake, out, interruptedMessage)
-                .follow(client -> client.startImport(paths, without, readOptions));
+                .follow(client -> client.startImportOf(
+                        paths.stream().map(Locations::absolute).toList(), without, readOptions));
         LedgerPrinter.print(out, ledger);
         if (options.json) {
             System.out.println(LedgerPrinter.json(ledger).encode());

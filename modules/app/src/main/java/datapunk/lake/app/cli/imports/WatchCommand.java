@@ -1,13 +1,16 @@
 package datapunk.lake.app.cli.imports;
 
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.cli.options.Locations;
 import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.model.program.CommandName;
+import datapunk.lake.objects.bucket.BucketUrl;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +30,11 @@ public final class WatchCommand implements Callable<Integer> {
     @Mixin
     private GlobalOptions options = new GlobalOptions();
 
-    @Parameters(arity = "0..1", paramLabel = "FOLDER", description = "The folder to watch.")
-    private @Nullable Path folder;
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "FOLDER",
+            description = "The folder to watch, or the s3:// or gs:// URL of a prefix.")
+    private @Nullable String folder;
 
     @Option(names = "--stop", description = "Stop watching this folder. Imported data is kept.")
     private boolean stop;
@@ -47,8 +53,9 @@ public final class WatchCommand implements Callable<Integer> {
             throw new UsageException("Specify the folder. List watched folders with: " + CommandName.with("watch"));
         }
         try (var lake = options.requireRunning()) {
-            JsonObject watched =
-                    folder == null ? lake.folders() : stop ? lake.leave(real(folder)) : lake.watch(folder, without);
+            JsonObject watched = folder == null
+                    ? lake.folders()
+                    : stop ? lake.leave(real(folder)) : lake.watch(Locations.absolute(folder), without);
             if (options.json) {
                 System.out.println(watched.encode());
             } else if (folder != null && !stop) {
@@ -62,11 +69,14 @@ public final class WatchCommand implements Callable<Integer> {
     }
 
     /** The path as the lake knows it; of a folder that is gone, as it was written. */
-    private static String real(Path folder) {
+    private static String real(String folder) {
         try {
-            return folder.toRealPath().toString();
+            Optional<BucketUrl> url = Locations.url(folder);
+            return url.isPresent()
+                    ? url.get().trimmed().toString()
+                    : Path.of(folder).toRealPath().toString();
         } catch (IOException e) {
-            return folder.toAbsolutePath().normalize().toString();
+            return Locations.absolute(folder);
         }
     }
 

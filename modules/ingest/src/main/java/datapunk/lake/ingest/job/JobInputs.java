@@ -1,0 +1,42 @@
+package datapunk.lake.ingest.job;
+
+import datapunk.lake.bus.store.StoreWriteApi.InputPath;
+import datapunk.lake.ingest.source.InputFile;
+import datapunk.lake.ingest.source.InputSource;
+import datapunk.lake.objects.LocalCopy;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Set;
+
+/** Provides the files of one import, one at a time, and waits while their store is unavailable. */
+final class JobInputs {
+    private final ImportContext context;
+    private final Set<String> urls;
+    private final Retrier retrier;
+    private final Cancellation cancellation;
+
+    JobInputs(ImportContext context, List<InputPath> inputs, Retrier retrier, Cancellation cancellation) {
+        this.context = context;
+        this.urls = InputSource.urls(inputs);
+        this.retrier = retrier;
+        this.cancellation = cancellation;
+    }
+
+    InputFile file(InputPath input) {
+        return new InputFile(input, InputSource.among(urls, input, context.walkFunction()));
+    }
+
+    /** The input as a local file. @throws UncheckedIOException when it cannot be had */
+    LocalCopy fetch(InputPath input, ProgressEstimator estimator) {
+        estimator.startContent(input.name());
+        return retrier.ask(() -> {
+            try {
+                return Future.succeededFuture(context.source().fetch(input, _ -> cancellation.throwIfRequested()));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+}

@@ -1,0 +1,169 @@
+package datapunk.lake.store.originals;
+
+import datapunk.lake.bus.Done;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.store.StoreWriteApi.InputPath;
+import datapunk.lake.bus.store.StoreWriteApi.OpenImport;
+import datapunk.lake.bus.store.originals.OriginalsApi;
+import datapunk.lake.bus.store.originals.OriginalsApi.ForgetOriginals;
+import datapunk.lake.bus.store.originals.OriginalsApi.Originals;
+import datapunk.lake.bus.store.originals.OriginalsApi.ReleasedOriginal;
+import datapunk.lake.bus.store.originals.OriginalsApi.ReleasedOriginals;
+import datapunk.lake.bus.store.originals.OriginalsApi.SettleOriginals;
+import datapunk.lake.model.Owner;
+import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.WriteConnections;
+import io.vertx.core.json.JsonObject;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** Answers {@link OriginalsApi}, one transaction for each call. Blocks. */
+public final class OriginalRows {
+    private static final Duration HOLD_TIME = Duration.ofHours(1);
+
+    private final WriteConnections connections;
+    private final Places places;
+
+    /** Works on the originals within reach of this process. */
+    public OriginalRows(WriteConnections connections, Places places) {
+        this.connections = connections;
+        this.places = places;
+    }
+
+    /** See {@link OriginalsApi#HOLD}. */
+    public Done hold(Originals originals) throws SQLException {
+        return connections.transaction(c -> {
+            if (!lock(c, originals.keys(), false, HOLD_TIME).equals(originals.keys())) {
+                throw Fault.user("upload-busy", "An earlier copy of this file is being deleted. Try again in a minute.")
+                        .exception();
+            }
+            return Done.DONE;
+        });
+    }
+
+    /** See {@link OriginalsApi#END_HOLD}. */
+    public Done endHold(Originals originals) throws SQLException {
+        return connections.transaction(c -> update(c, "end_hold", places.store(), array(originals.keys())));
+    }
+
+    /** Removes the holds on the originals of an import, within the transaction that creates it. */
+    public void imported(Connection connection, OpenImport open) throws SQLException {
+        List<String> keys = open.inputs().stream()
+                .filter(InputPath::kept)
+                .map(InputPath::key)
+                .toList();
+        if (!keys.isEmpty()) {
+            update(connection, "unlock", open.owner().shard(), places.store(), array(keys), false);
+        }
+    }
+
+    /** See {@link OriginalsApi#LIST_RELEASED}. */
+    public ReleasedOriginals released() throws SQLException {
+        return connections.transaction(c -> {
+            List<Candidate> candidates = candidates(c);
+            if (candidates.isEmpty()) {
+                return new ReleasedOriginals(List.of());
+            }
+            Set<String> keys = candidates.stream().map(Candidate::key).collect(Collectors.toSet());
+            // Only under the lock is it certain that no new import is about to need them.
+            Set<String> locked = lock(c, keys, true, OriginalsApi.DELETION_TIME.multipliedBy(2));
+            Set<String> needed = keys(c, "needed", array(locked), places.shared(), places.folder());
+            return new ReleasedOriginals(candidates.stream()
+                    .filter(one -> locked.contains(one.key()))
+                    .map(one ->
+                            new ReleasedOriginal(one.owner(), one.importId(), one.key(), needed.contains(one.key())))
+                    .toList());
+        });
+    }
+
+    private record Candidate(Owner owner, Optional<UUID> importId, String key) {}
+
+    private List<Candidate> candidates(Connection connection) throws SQLException {
+        List<Candidate> found = new ArrayList<>();
+        try (var statement = prepare(connection, "released", places.folder(), places.store(), places.store());
+                var rows = statement.executeQuery()) {
+            while (rows.next()) {
+                found.add(new Candidate(
+                        new Owner(rows.getInt(1)),
+                        Optional.ofNullable(rows.getObject(2, UUID.class)),
+                        rows.getString(3)));
+            }
+        }
+        return found;
+    }
+
+    /** See {@link OriginalsApi#FORGET}. */
+    public Done forget(ForgetOriginals forget) throws SQLException {
+        return connections.transaction(c -> {
+            int shard = forget.owner().shard();
+            if (forget.importId().isPresent()) {
+                update(
+                        c,
+                        "forget",
+                        array(forget.keys()),
+                        shard,
+                        forget.importId().get());
+            }
+            return update(c, "unlock", shard, places.store(), array(forget.keys()), true);
+        });
+    }
+
+    /** See {@link OriginalsApi#LIST_UNSETTLED}. */
+    public Originals unsettled() throws SQLException {
+        return connections.transaction(c -> new Originals(keys(c, "unsettled", array(places.earlier()))));
+    }
+
+    /** See {@link OriginalsApi#SETTLE}. */
+    public Done settle(SettleOriginals found) throws SQLException {
+        var sizes = new JsonObject();
+        found.sizes().forEach(sizes::put);
+        return connections.transaction(
+                c -> update(c, "settle", sizes.encode(), array(places.earlier()), places.store()));
+    }
+
+    /** @return the keys that were not locked for the opposite purpose */
+    private Set<String> lock(Connection connection, Set<String> keys, boolean deleting, Duration time)
+            throws SQLException {
+        return keys(connection, "lock", places.store(), deleting, time.toSeconds(), array(keys));
+    }
+
+    private static Object array(Collection<String> texts) {
+        return texts.toArray(String[]::new);
+    }
+
+    private static Set<String> keys(Connection connection, String name, Object... values) throws SQLException {
+        Set<String> keys = new HashSet<>();
+        try (var statement = prepare(connection, name, values);
+                var rows = statement.executeQuery()) {
+            while (rows.next()) {
+                keys.add(rows.getString(1));
+            }
+        }
+        return keys;
+    }
+
+    private static Done update(Connection connection, String name, Object... values) throws SQLException {
+        try (var statement = prepare(connection, name, values)) {
+            statement.executeUpdate();
+        }
+        return Done.DONE;
+    }
+
+    private static PreparedStatement prepare(Connection connection, String name, Object... values) throws SQLException {
+        PreparedStatement statement = connection.prepareStatement(Sql.of(OriginalRows.class, name));
+        for (int i = 0; i < values.length; i++) {
+            statement.setObject(i + 1, values[i]);
+        }
+        return statement;
+    }
+}
