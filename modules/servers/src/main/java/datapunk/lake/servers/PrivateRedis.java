@@ -135,11 +135,15 @@ public final class PrivateRedis implements AutoCloseable, SharedServer.Supervise
                         "appendonly no",
                         "maxmemory " + settings.redisMegabytes() + "mb",
                         "maxmemory-policy allkeys-lru",
-                        "dir \"" + folder + "\"",
-                        "pidfile \"" + folder.resolve("pid") + "\"",
+                        "dir " + quoted(folder),
+                        "pidfile " + quoted(folder.resolve("pid")),
                         "daemonize no",
                         "logfile \"\"")
                 + "\n";
+    }
+
+    private static String quoted(Path path) {
+        return "\"" + path.toString().replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
     }
 
     /** Always the loopback address. */
