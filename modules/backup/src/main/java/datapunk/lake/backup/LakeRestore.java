@@ -6,6 +6,7 @@ import datapunk.lake.backup.dump.PostgresClient;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.DatabaseAddress;
+import datapunk.lake.servers.PostgresFolder;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.ServerSettings;
 import datapunk.lake.store.schema.LakeContents;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 
 /** Restores a backup into the data folder of a lake that is not running. */
 public final class LakeRestore {
@@ -36,7 +38,8 @@ public final class LakeRestore {
     /** What the official PostGIS image adds to its database. */
     private static final String IMAGE_EXTENSIONS = "postgis_topology|postgis_tiger_geocoder|fuzzystrmatch";
 
-    private static final String ASIDE = "before-restore-";
+    /** How the name of a database that was set aside starts. */
+    public static final String ASIDE = "before-restore-";
 
     private final Path data;
     private final String folderId;
@@ -47,6 +50,26 @@ public final class LakeRestore {
         this.data = data;
         this.folderId = folderId;
         this.progress = progress;
+    }
+
+    /** The data folder. */
+    public Path data() {
+        return data;
+    }
+
+    /** The id of the data folder. */
+    public String folderId() {
+        return folderId;
+    }
+
+    /** Where progress is reported. */
+    public Progress progress() {
+        return progress;
+    }
+
+    /** The name for a database that is set aside now. */
+    public static String asideName() {
+        return ASIDE + TIME.format(LocalDateTime.now());
     }
 
     /**
@@ -72,7 +95,7 @@ public final class LakeRestore {
 
     private static BackupException failed(Path data, IOException e) {
         return new BackupException(
-                "Cannot restore the backup into " + data + ": " + e.getMessage()
+                "Cannot restore into " + data + ": " + e.getMessage()
                         + ". Check whether the disk is full or read-only, then try again.",
                 e);
     }
@@ -82,24 +105,47 @@ public final class LakeRestore {
      * old one's place. A kill at any moment leaves either of them.
      */
     public Restored intoOwnServer(Backup backup) {
-        requireUnused();
-        try (var swap = DatabaseSwap.begin(data)) {
+        Replaced<List<String>> replaced = replaceOwnServer(fresh -> {
             check(backup);
-            Path fresh = DatabaseSwap.fresh(data);
-            Files.createDirectories(fresh);
             long copied = backup.originals().isBesideOf(originals())
                     ? 0
                     : originals().missingBytes(backup.manifest().originals());
-            FreeSpace.of(fresh, data).require(backup.manifest().databaseBytes() + copied, "the restored lake");
+            requireSpace(fresh, backup.manifest().databaseBytes() + copied);
             progress.at("starting a database", 0);
             try (var server = PrivatePostgres.startIn(fresh, ServerSettings.forLake())) {
                 fill(backup, DatabaseAddress.parse(server.url()), JOBS);
             }
-            List<String> missing = takeOriginals(backup);
-            return new Restored(backup, exchange(swap, fresh), missing);
+            return takeOriginals(backup);
+        });
+        return new Restored(backup, replaced.aside(), replaced.result());
+    }
+
+    /** Creates a verified and stopped private PostgreSQL in an empty folder. */
+    @FunctionalInterface
+    public interface ServerBuilder<T> {
+        /** Returns what the caller wants to know about it. */
+        T build(Path folder) throws IOException;
+    }
+
+    /** What the builder returned, and where the previous database is now. */
+    public record Replaced<T>(T result, Optional<Path> aside) {}
+
+    /** Builds a private PostgreSQL next to the one in use and swaps it in. A kill at any moment leaves one of them. */
+    public <T> Replaced<T> replaceOwnServer(ServerBuilder<T> builder) {
+        requireUnused();
+        try (var swap = DatabaseSwap.begin(data)) {
+            PrivatePostgres.stopOrphanIn(DatabaseSwap.current(data));
+            Path fresh = Files.createDirectories(DatabaseSwap.fresh(data));
+            T result = builder.build(fresh);
+            return new Replaced<>(result, exchange(swap, fresh));
         } catch (IOException e) {
             throw failed(data, e);
         }
+    }
+
+    /** Fails unless a restored database of this size fits into an existing folder. */
+    public void requireSpace(Path folder, long bytes) throws IOException {
+        FreeSpace.of(folder, data).require(bytes, "the restored lake");
     }
 
     private void requireUnused() {
@@ -112,7 +158,7 @@ public final class LakeRestore {
     private Optional<Path> exchange(DatabaseSwap swap, Path fresh) throws IOException {
         requireUnused();
         Path current = DatabaseSwap.current(data);
-        Path aside = current.resolveSibling(ASIDE + TIME.format(LocalDateTime.now()));
+        Path aside = current.resolveSibling(asideName());
         while (Files.exists(aside)) { // another restoration of this second
             aside = aside.resolveSibling(aside.getFileName() + "-2");
         }
@@ -135,10 +181,27 @@ public final class LakeRestore {
                 && folder.getFileName().toString().startsWith(ASIDE);
     }
 
+    /** The folders that earlier restores have set aside. */
+    public List<Path> asides() throws IOException {
+        Path home = DurableFiles.folder(DatabaseSwap.current(data));
+        if (!Files.isDirectory(home)) {
+            return List.of();
+        }
+        try (Stream<Path> folders = Files.list(home)) {
+            return folders.filter(this::isAside).sorted().toList();
+        }
+    }
+
     /** Takes an earlier restoration back. @param aside where it put the old database @return where the present one goes */
     public Optional<Path> takeBack(Path aside) {
+        var server = new PostgresFolder(aside);
+        if (!Files.isDirectory(server.data())) {
+            throw new BackupException("There is no database in " + aside + ". Check the path.");
+        }
         requireUnused();
         try (var swap = DatabaseSwap.begin(data)) {
+            // Its period in the archive has ended. The next start begins a new one.
+            server.setParameters(List.of());
             return exchange(swap, aside);
         } catch (IOException e) {
             throw failed(data, e);

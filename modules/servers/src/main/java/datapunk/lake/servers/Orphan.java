@@ -30,6 +30,16 @@ final class Orphan {
                 + " and did not stop. Kill it, then start the lake again.");
     }
 
+    /** Kills the processes with this argument. The workers of pgBackRest outlive it until their job is done. */
+    static void killWorkers(String argument) {
+        List<ProcessHandle> workers = ProcessHandle.allProcesses()
+                .filter(handle -> handle.info().arguments().stream()
+                        .anyMatch(arguments -> List.of(arguments).contains(argument)))
+                .toList();
+        workers.forEach(ProcessHandle::destroyForcibly);
+        workers.forEach(Orphan::ended);
+    }
+
     static Optional<ProcessHandle> find(Path pidFile, Path folder) throws IOException {
         if (!Files.exists(pidFile)) {
             return Optional.empty();

@@ -50,6 +50,10 @@ enum PackageInstaller {
         };
     }
 
+    String pgBackRest() {
+        return command + " pgbackrest";
+    }
+
     String redis() {
         return command + " " + redis;
     }

@@ -8,27 +8,74 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The files of one private PostgreSQL: `data`, `secret`, `port`, `server.log`, `lock`. */
-final class PostgresFolder {
+/** The files of one private PostgreSQL: `data`, `secret`, `port`, `parameters`, `server.log`, `lock`. */
+public final class PostgresFolder {
     private final Path folder;
 
-    PostgresFolder(Path folder) {
+    /** The server with its files in exactly this folder. */
+    public PostgresFolder(Path folder) {
         this.folder = folder;
     }
 
-    Path data() {
+    /** The folder itself. */
+    public Path path() {
+        return folder;
+    }
+
+    /** PostgreSQL's data folder. */
+    public Path data() {
         return folder.resolve("data");
     }
 
-    Path log() {
+    /** The server's output. */
+    public Path log() {
         return folder.resolve("server.log");
+    }
+
+    /** The process id of the last program that worked in the folder. It is stopped like a leftover server. */
+    public Path programPidFile() {
+        return folder.resolve("program.pid");
+    }
+
+    /** Additional parameters, as {@code name=value}. They apply to every start, whichever command makes it. */
+    public List<String> parameters() throws IOException {
+        return Files.exists(parametersFile()) ? Files.readAllLines(parametersFile()) : List.of();
+    }
+
+    /** Replaces the additional parameters, from the next start on. */
+    public void setParameters(List<String> parameters) throws IOException {
+        if (parameters.isEmpty()) {
+            Files.deleteIfExists(parametersFile());
+        } else {
+            SecretFile.writePrivately(parametersFile(), String.join("\n", parameters) + "\n");
+        }
+    }
+
+    private Path parametersFile() {
+        return folder.resolve("parameters");
+    }
+
+    /** A free port for the server. */
+    public int freePort() throws IOException {
+        return PortFile.readOrChoose(portFile());
+    }
+
+    /** The words before a command that make it run under the server's account. */
+    public List<String> accountPrefix() throws IOException {
+        return account().prefix();
+    }
+
+    /** The folder of the programs of the PostgreSQL version that the data needs. */
+    public Path programs() throws IOException {
+        return installation(ServerSearch.ofThisMachine()).bin();
     }
 
     Path portFile() {
         return folder.resolve("port");
     }
 
-    String secret() throws IOException {
+    /** The password of the role {@code lake}; it is created if there is none. */
+    public String secret() throws IOException {
         return SecretFile.readOrCreate(folder.resolve("secret"));
     }
 
@@ -86,6 +133,11 @@ final class PostgresFolder {
 
     /** Stops a server that a killed lake left running in this folder. */
     void stopOrphan() throws IOException {
+        if (Files.exists(programPidFile())) {
+            Orphan.stop(programPidFile(), folder, List.of("INT", "QUIT"));
+            Orphan.killWorkers("--pg1-path=" + data());
+            Files.delete(programPidFile());
+        }
         Path pidFile = data().resolve("postmaster.pid");
         Orphan.stop(pidFile, data(), List.of("INT", "QUIT"));
         Orphan.clearStale(pidFile, data());

@@ -249,10 +249,12 @@ public final class PrivatePostgres implements AutoCloseable, SharedServer.Superv
         }
     }
 
-    private List<String> command(ServerSearch.Postgres postgres, OsAccount account, ServerSettings settings) {
+    private List<String> command(ServerSearch.Postgres postgres, OsAccount account, ServerSettings settings)
+            throws IOException {
         var words = account.command(
                 postgres.bin().resolve("postgres"), "-D", folder.data().toString());
         words.addAll(PostgresOptions.of(settings, port, Files.isDirectory(Path.of("/proc"))));
+        folder.parameters().forEach(parameter -> words.addAll(List.of("-c", parameter)));
         return words;
     }
 

@@ -177,6 +177,18 @@ public final class ServerSearch {
                         installer().redis()));
     }
 
+    /** Whether pgBackRest is on the PATH, where PostgreSQL looks for it too. */
+    public Finding pgBackRest() {
+        Shell.Result found = Shell.run("pgbackrest", "version");
+        return found.ok()
+                ? new Finding("pgbackrest", true, found.output() + ".", "")
+                : new Finding(
+                        "pgbackrest",
+                        false,
+                        "pgBackRest was not found. Point-in-time recovery requires it.",
+                        installer().pgBackRest());
+    }
+
     PackageInstaller installer() {
         return PackageInstaller.under(root);
     }

@@ -48,7 +48,7 @@ public final class Shell {
     }
 
     /** Removes variables that would change what the server's tools do (PGDATA, PGPORT, ...). */
-    static ProcessBuilder withoutServerVariables(ProcessBuilder builder) {
+    public static ProcessBuilder withoutServerVariables(ProcessBuilder builder) {
         builder.environment().keySet().removeIf(key -> key.startsWith("PG") || key.startsWith("LAKE_"));
         if (System.getProperty("os.name").startsWith("Mac")) {
             // Without a locale, PostgreSQL on macOS exits with "postmaster became multithreaded during startup".

@@ -1,9 +1,11 @@
 package datapunk.lake.app.cli;
 
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.cli.recovery.ArchiveFindings;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.config.ServerUrls;
-import datapunk.lake.backup.BackupFolder;
+import datapunk.lake.backup.BackupException;
+import datapunk.lake.backup.BackupTarget;
 import datapunk.lake.backup.dump.DumpCheck;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.model.program.CommandName;
@@ -13,12 +15,13 @@ import datapunk.lake.servers.ServerSearch;
 import datapunk.lake.servers.ServerSearch.Finding;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Path;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -61,6 +64,7 @@ final class DoctorCommand implements Callable<Integer> {
         if (findings.stream().allMatch(f -> f.fit() || f.what().equals(REDIS))) {
             findings.add(backups(config));
         }
+        findings.addAll(ArchiveFindings.of(config));
         boolean fit = true;
         var json = new JsonArray();
         for (Finding f : findings) {
@@ -100,13 +104,24 @@ final class DoctorCommand implements Callable<Integer> {
     }
 
     private static Finding backups(LakeConfig config) {
-        Path folder = config.backup().folder();
+        BackupTarget target = config.backupTarget();
         return config.databaseUrl()
                 .map(url -> DumpCheck.programs(DatabaseAddress.parse(url), true))
                 .orElseGet(() -> DumpCheck.privatePrograms(config.data()))
-                .or(() -> new BackupFolder(folder).problem(config.data()))
+                .or(() -> target.problem(config.data()))
+                .or(() -> unreadable(target))
                 .map(problem -> new Finding("backups", false, "Backups are unavailable. " + problem, ""))
-                .orElseGet(() -> new Finding("backups", true, "Backups can be written to " + folder + ".", ""));
+                .orElseGet(
+                        () -> new Finding("backups", true, "Backups can be written to " + target.location() + ".", ""));
+    }
+
+    private static Optional<String> unreadable(BackupTarget target) {
+        try {
+            target.entries();
+            return Optional.empty();
+        } catch (IOException | BackupException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
     }
 
     private void say(Finding f) {

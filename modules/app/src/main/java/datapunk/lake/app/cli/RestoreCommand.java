@@ -2,6 +2,8 @@ package datapunk.lake.app.cli;
 
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.cli.options.UsageException;
+import datapunk.lake.app.cli.recovery.PointInTime;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
@@ -9,23 +11,28 @@ import datapunk.lake.app.run.LakeBackups;
 import datapunk.lake.backup.Backup;
 import datapunk.lake.backup.LakeRestore.Restored;
 import datapunk.lake.model.program.CommandName;
+import datapunk.lake.recovery.restore.RecoveryTarget;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Restores a backup. */
 @Command(
         name = "restore",
-        description = "Restore a backup. The current data is set aside, not deleted.",
+        description = "Restore a backup, or recover to a point in time. The current data is set aside, not deleted.",
         footer = {
             "",
             "The backup is restored next to the current data and verified before it replaces it. An"
                     + " interrupted restore leaves the lake unchanged.",
+            "Recovery to a point in time needs an archive: set lake.recovery.archive, or archive in the cluster file.",
             "Afterwards, every browser must sign in again with a link from: ${sys:lake.command:-./lake}" + " link"
         })
 final class RestoreCommand implements Callable<Integer> {
@@ -33,23 +40,79 @@ final class RestoreCommand implements Callable<Integer> {
     private GlobalOptions options = new GlobalOptions();
 
     @Parameters(
-            arity = "1",
+            arity = "0..1",
             paramLabel = "FROM",
-            description = "A backup folder, a name shown by backup --list, or the folder that an earlier restore set"
-                    + " aside.")
-    private String from = "";
+            description = "A backup's folder or its s3:// or gs:// URL, a name shown by backup --list, or what an"
+                    + " earlier restore set aside.")
+    private @Nullable String from;
+
+    @Option(
+            names = "--to",
+            paramLabel = "TIME",
+            description = "Recover the lake as it was at this time: \"2026-03-04 18:30\" (local time),"
+                    + " 2026-03-04T18:30:15+01:00, or latest for the end of the archive.")
+    private @Nullable String to;
+
+    @Option(
+            names = "--dry-run",
+            description = "With --to: recover and verify, but keep the current data. The lake may be running.")
+    private boolean dryRun;
+
+    @Option(names = "--list", description = "Show the times that --to can recover.")
+    private boolean list;
+
+    @Option(names = "--drop", paramLabel = "NAME", description = "In a cluster, delete a database that was set aside.")
+    private @Nullable String drop;
 
     @Override
     public Integer call() throws IOException {
+        checkArguments();
+        Optional<RecoveryTarget> target = Optional.ofNullable(to).map(PointInTime::target);
         LakeConfig config = options.config();
-        if (options.process().isPresent()) {
+        boolean replaces = from != null || (to != null && !dryRun);
+        if (replaces && options.process().isPresent()) {
             throw new CommandException(
-                    "The lake is running. Stop it before restoring a backup: " + CommandName.with("stop"));
+                    config.storage().cluster().isPresent()
+                            ? "The lake is running. Stop it on every host first: sudo systemctl stop lake-cluster-lake"
+                            : "The lake is running. Stop it before restoring a backup: " + CommandName.with("stop"));
         }
         Terminal out = options.terminal();
         var backups = new LakeBackups(
                 config,
                 (step, bytes) -> out.progress("  " + step + (bytes == 0 ? " …" : ": " + TextFormat.bytes(bytes))));
+        var archive = new PointInTime(config, backups.restore(), out, options.json);
+        if (target.isPresent()) {
+            archive.recover(target.get(), dryRun);
+        } else if (drop != null) {
+            archive.drop(drop);
+        } else if (from == null) {
+            archive.list();
+        } else if (PointInTime.isClusterAside(config, from)) {
+            archive.switchBack(from);
+        } else {
+            restore(from, backups, out);
+        }
+        return 0;
+    }
+
+    private void checkArguments() {
+        if (from != null && to != null) {
+            throw new UsageException("Unexpected argument \"" + from
+                    + "\". Give either a backup or --to, and put a time with spaces in quotes.");
+        }
+        if (dryRun && to == null) {
+            throw new UsageException("--dry-run needs --to TIME.");
+        }
+        if (Stream.of(from != null, to != null, list, drop != null)
+                        .filter(given -> given)
+                        .count()
+                != 1) {
+            throw new UsageException("Give exactly one of FROM, --to, --list and --drop.\nFor usage, run: "
+                    + CommandName.with("restore --help"));
+        }
+    }
+
+    private void restore(String from, LakeBackups backups, Terminal out) throws IOException {
         long begun = System.nanoTime();
         Path folder = Path.of(from).toAbsolutePath().normalize();
         Optional<Path> aside;
@@ -68,9 +131,7 @@ final class RestoreCommand implements Callable<Integer> {
                         + " but cannot be re-read.");
             }
         }
-        aside.ifPresent(path -> out.say(
-                "The previous data is in " + path + ". Delete that folder when you no longer need it. To switch back: "
-                        + CommandName.with("restore " + path)));
+        aside.ifPresent(path -> out.say(PointInTime.asideFolder(path.toString())));
         out.say("Device keys were restored too. If you revoked a key after this backup, revoke it again.");
         out.say("Start the lake with: " + CommandName.with("up"));
         if (options.json) {
@@ -78,6 +139,5 @@ final class RestoreCommand implements Callable<Integer> {
                     .put("aside", aside.map(Path::toString).orElse(null))
                     .encode());
         }
-        return 0;
     }
 }

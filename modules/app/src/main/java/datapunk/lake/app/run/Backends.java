@@ -3,12 +3,24 @@ package datapunk.lake.app.run;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.LakeModule;
+import datapunk.lake.cluster.ClusterModule;
+import datapunk.lake.cluster.setup.ClusterArchive;
+import datapunk.lake.pg.DatabaseAddress;
+import datapunk.lake.recovery.ArchivedServer;
+import datapunk.lake.recovery.ManagedArchive;
+import datapunk.lake.recovery.RecoveryConfig;
+import datapunk.lake.recovery.RecoveryModule;
+import datapunk.lake.recovery.restore.ScratchServer;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.PrivateRedis;
 import datapunk.lake.servers.ServerSettings;
 import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -18,13 +30,19 @@ import java.util.Optional;
  * configured addresses.
  */
 final class Backends implements AutoCloseable {
+    private final LakeConfig config;
     private final String databaseUrl;
     private final Optional<Path> databaseFolder;
     private final Optional<String> redisUrl;
     private final Deque<AutoCloseable> privateServers;
 
     private Backends(
-            String databaseUrl, Optional<Path> databaseFolder, Optional<String> redisUrl, Deque<AutoCloseable> own) {
+            LakeConfig config,
+            String databaseUrl,
+            Optional<Path> databaseFolder,
+            Optional<String> redisUrl,
+            Deque<AutoCloseable> own) {
+        this.config = config;
         this.databaseUrl = databaseUrl;
         this.databaseFolder = databaseFolder;
         this.redisUrl = redisUrl;
@@ -38,6 +56,10 @@ final class Backends implements AutoCloseable {
      */
     static Backends start(LakeConfig config, StepPrinter steps) {
         Deque<AutoCloseable> own = new ArrayDeque<>();
+        prepareRecovery(config).ifPresent(notice -> {
+            steps.print("  Notice: " + notice);
+            Logs.notice(notice);
+        });
         config.databaseUrl().ifPresent(url -> steps.print("  PostgreSQL: external (lake.database.url)"));
         String database = config.databaseUrl().orElseGet(() -> {
             var postgres = steps.run(
@@ -62,12 +84,47 @@ final class Backends implements AutoCloseable {
         Optional<Path> folder = config.databaseUrl().isPresent()
                 ? Optional.empty()
                 : Optional.of(config.data().resolve("postgres"));
-        return new Backends(database, folder, redis, own);
+        return new Backends(config, database, folder, redis, own);
+    }
+
+    /** Turns archiving on or off, and returns a notice. */
+    private static Optional<String> prepareRecovery(LakeConfig config) {
+        try {
+            ScratchServer.removeLeftover(config.data());
+            return config.databaseUrl().isEmpty()
+                    ? archive(config).configure(DataFolderId.of(config.data()))
+                    : config.storage().recovery().archive().map(_ -> RecoveryConfig.MANAGED_ONLY);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static ManagedArchive archive(LakeConfig config) {
+        return new ManagedArchive(config.data(), config.storage().recovery());
     }
 
     /** The modules that look after the servers, to be started with the lake's own. */
     List<LakeModule> modules(Vertx vertx, Bus bus) {
-        return List.of();
+        var modules = new ArrayList<LakeModule>();
+        config.storage().cluster().ifPresent(folder -> modules.add(new ClusterModule(vertx, bus, folder)));
+        try {
+            archivedServer().ifPresent(server -> modules.add(new RecoveryModule(vertx, bus, server)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return modules;
+    }
+
+    private Optional<ArchivedServer> archivedServer() throws IOException {
+        DatabaseAddress database = DatabaseAddress.parse(databaseUrl);
+        if (databaseFolder.isPresent()) {
+            return archive(config).running(database);
+        }
+        Optional<Path> file = config.storage()
+                .cluster()
+                .map(folder -> folder.resolve(ClusterArchive.FILE))
+                .filter(Files::exists);
+        return file.isPresent() ? Optional.of(ArchivedServer.inCluster(file.get(), database)) : Optional.empty();
     }
 
     String databaseUrl() {

@@ -27,15 +27,20 @@ public record ArchiveConfig(Path file, Path data, Repository repository, Optiona
      * @throws IllegalArgumentException for a value that the file cannot hold
      */
     public String text(Path sockets, int port, String superuser) {
-        return text(CLUSTER_STANZA)
+        return text(CLUSTER_STANZA, Map.of())
                 + line("pg1-socket-path", sockets.toString())
                 + line("pg1-port", Integer.toString(port))
                 + line("pg1-user", superuser);
     }
 
-    /** The text of pgbackrest.conf for a server whose address is given at run time. */
+    /** The text for the managed server: its address is given at run time, and only its owner may read the archive. */
     public String text(String stanza) {
+        return text(stanza, Map.of("neutral-umask", "n"));
+    }
+
+    private String text(String stanza, Map<String, String> more) {
         var options = new LinkedHashMap<>(repository.options());
+        options.putAll(more);
         passphrase.ifPresent(secret -> {
             options.put("repo1-cipher-type", "aes-256-cbc");
             options.put("repo1-cipher-pass", secret);
@@ -47,6 +52,7 @@ public record ArchiveConfig(Path file, Path data, Repository repository, Optiona
         options.put("start-fast", "y");
         options.put("log-level-file", "off");
         options.put("lock-path", file.resolveSibling("pgbackrest-locks").toString());
+        options.put("spool-path", file.resolveSibling("pgbackrest-spool").toString());
         var text = new StringBuilder("[global]\n");
         options.forEach((name, value) -> text.append(line(name, value)));
         return text + "\n[" + stanza + "]\n" + line("pg1-path", data.toString());

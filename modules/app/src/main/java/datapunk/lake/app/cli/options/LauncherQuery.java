@@ -23,6 +23,11 @@ public final class LauncherQuery {
             if (config.redisUrl().isEmpty() && search.redis().isEmpty()) {
                 System.out.println("redis");
             }
+            if (config.databaseUrl().isEmpty()
+                    && config.storage().recovery().archive().isPresent()
+                    && !search.pgBackRest().fit()) {
+                System.out.println("pgbackrest");
+            }
         } catch (ConfigException _) {
             // The command itself reports this next, in the format that the user asked for.
             System.exit(1);

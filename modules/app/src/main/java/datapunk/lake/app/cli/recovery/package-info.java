@@ -1,0 +1,5 @@
+/** Point-in-time recovery on the command line. */
+@NullMarked
+package datapunk.lake.app.cli.recovery;
+
+import org.jspecify.annotations.NullMarked;
