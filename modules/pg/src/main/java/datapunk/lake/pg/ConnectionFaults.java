@@ -21,6 +21,12 @@ record ConnectionFaults(DatabaseAddress address) {
         if (state.equals(Migrations.INCOMPATIBLE)) {
             return fault("database-incompatible", said);
         }
+        if (state.equals(SqlFaults.READ_ONLY)) {
+            return fault(
+                    SqlFaults.AWAY,
+                    server()
+                            + " is read-only. Wait for the failover to finish, or point lake.database.url to the primary.");
+        }
         if (said.contains(JdbcTlsFactory.class.getName())) {
             return fault(
                     SqlFaults.TLS,

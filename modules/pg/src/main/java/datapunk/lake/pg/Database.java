@@ -27,6 +27,8 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.postgresql.PGConnection;
 
 /**
@@ -37,21 +39,40 @@ public final class Database {
     /** A plan made while the tables of a new lake are empty would read them whole for each file later. */
     private static final String PLAN_EACH_TIME = "set plan_cache_mode = force_custom_plan";
 
+    /** The pool has no other way to discard a connection that it is still opening. */
+    private static final String DISCONNECT = "select pg_terminate_backend(pg_backend_pid())";
+
     private static final int POOLER_PROBES = 3;
+    private static final int CLOSE_SECONDS = 2;
+    private static final int CLOSE_ATTEMPTS = 3;
 
     private final DatabaseAddress address;
+    private final String admission;
+    private final WriteGate gate = new WriteGate();
     private final List<Pool> pools = new CopyOnWriteArrayList<>();
+    private final List<Writes> statements = new CopyOnWriteArrayList<>();
     private final List<WriteConnections> writers = new CopyOnWriteArrayList<>();
 
     /**
      * Whether the server declined TLS the last time, with sslmode=prefer. Then the reactive client does not ask,
      * because it leaves the declined connection open.
      */
-    private volatile boolean withoutTls;
+    private final AtomicBoolean withoutTls;
 
     /** The database at this address. */
     public Database(DatabaseAddress address) {
+        this(address, "", new AtomicBoolean());
+    }
+
+    private Database(DatabaseAddress address, String admission, AtomicBoolean withoutTls) {
+        this.withoutTls = withoutTls;
         this.address = address;
+        this.admission = admission;
+    }
+
+    /** The same database with its own pools, whose new connections are used only after this statement succeeds. */
+    public Database admitting(String statement) {
+        return new Database(address, statement + ";\n", withoutTls);
     }
 
     /** The database at this URL; see {@link DatabaseAddress#parse}. */
@@ -62,6 +83,18 @@ public final class Database {
     /** Its address and options. */
     public DatabaseAddress address() {
         return address;
+    }
+
+    /** The gate that all writes pass. */
+    public WriteGate gate() {
+        return gate;
+    }
+
+    /** A new pool for single statements that write. */
+    public Writes writes(Vertx vertx, Purpose purpose, int size) {
+        var writes = new Writes(pool(vertx, purpose, size), gate);
+        statements.add(writes);
+        return writes;
     }
 
     /** A new pool of reactive connections. */
@@ -75,8 +108,10 @@ public final class Database {
                         .setTcpKeepAlive(true)
                         .setConnectTimeout(address.options().connectSeconds() * 1000))
                 .connectingTo(() -> Future.<SqlConnectOptions>future(options -> options.complete(options(purpose))))
-                .withConnectHandler(fresh ->
-                        fresh.query(purpose.sessionSettings()).execute().onComplete(_ -> fresh.close()))
+                .withConnectHandler(fresh -> fresh.query(admission + purpose.sessionSettings())
+                        .execute()
+                        .onComplete(
+                                _ -> fresh.close(), _ -> fresh.query(DISCONNECT).execute()))
                 .using(vertx)
                 .build();
         pools.add(pool);
@@ -87,7 +122,7 @@ public final class Database {
     public Future<PgConnection> session(Vertx vertx, Purpose purpose) {
         return Future.<PgConnectOptions>future(options -> options.complete(options(purpose)))
                 .compose(options -> PgConnection.connect(vertx, options))
-                .compose(fresh -> fresh.query(purpose.sessionSettings())
+                .compose(fresh -> fresh.query(admission + purpose.sessionSettings())
                         .execute()
                         .onFailure(_ -> fresh.close())
                         .map(fresh));
@@ -106,7 +141,7 @@ public final class Database {
                 .setDatabase(address.database())
                 .setUser(address.user())
                 .setPassword(address.password())
-                .setSslMode(withoutTls ? SslMode.DISABLE : given.tls().mode())
+                .setSslMode(withoutTls.get() ? SslMode.DISABLE : given.tls().mode())
                 .setSslOptions(given.tls().reactive())
                 .setChannelBinding(ChannelBinding.valueOf(given.channelBinding().toUpperCase(Locale.ROOT)))
                 .setCachePreparedStatements(true)
@@ -130,7 +165,7 @@ public final class Database {
                 ? preferTls()
                 : connect(address.options().tls().mode());
         try (var statement = connection.createStatement()) {
-            statement.execute(PLAN_EACH_TIME);
+            statement.execute(admission + Quorum.SEND_WARNINGS + "; " + PLAN_EACH_TIME);
             connection.setAutoCommit(false);
             return connection;
         } catch (SQLException e) {
@@ -142,7 +177,7 @@ public final class Database {
     private Connection preferTls() throws SQLException {
         try {
             Connection connection = connect(SslMode.REQUIRE);
-            withoutTls = false;
+            withoutTls.set(false);
             return connection;
         } catch (SQLException e) {
             boolean declined = "08004".equals(e.getSQLState());
@@ -150,7 +185,7 @@ public final class Database {
                 throw e;
             }
             Connection connection = connect(SslMode.PREFER);
-            withoutTls = declined;
+            withoutTls.set(declined);
             return connection;
         }
     }
@@ -230,9 +265,19 @@ public final class Database {
         }
     }
 
-    /** Closes all pools. */
+    /** Closes all pools. Writes that do not end soon are cancelled, because one without a quorum never would. */
     public Future<?> close() {
         writers.forEach(WriteConnections::close);
-        return Future.join(pools.stream().map(Pool::close).toList());
+        return cancelUntil(Future.join(pools.stream().map(Pool::close).toList()), CLOSE_ATTEMPTS);
+    }
+
+    private Future<?> cancelUntil(Future<?> closed, int attempts) {
+        return closed.timeout(CLOSE_SECONDS, TimeUnit.SECONDS).transform(_ -> {
+            if (closed.isComplete() || attempts == 0) {
+                return Future.succeededFuture();
+            }
+            statements.forEach(Writes::cancel);
+            return cancelUntil(closed, attempts - 1);
+        });
     }
 }

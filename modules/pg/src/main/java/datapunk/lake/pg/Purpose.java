@@ -14,6 +14,10 @@ public enum Purpose {
     LIVE("lake-tail", 1000, 10),
     /** The change feed and the embeddings. */
     SEARCH("lake-search", 1000, 25),
+    /** Single statements that change accounts, keys, devices, webhooks or embeddings. */
+    WRITES("lake-small-writes", 1000, 25),
+    /** Checking the replication quorum and the schema. */
+    WATCH("lake-watch", 1, 2),
     /** Leader locks. */
     LOCKS("lake-duty", 0, 2);
 
@@ -37,6 +41,7 @@ public enum Purpose {
 
     /** Run after connecting, because a pooler refuses these as startup parameters. */
     String sessionSettings() {
-        return "set extra_float_digits = 2; set statement_timeout = '" + statementSeconds + "s'";
+        return Quorum.SEND_WARNINGS + "; set extra_float_digits = 2; set statement_timeout = '" + statementSeconds
+                + "s'";
     }
 }

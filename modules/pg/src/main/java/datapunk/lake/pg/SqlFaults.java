@@ -28,6 +28,15 @@ public final class SqlFaults {
     /** An encrypted connection cannot be made as the URL asks. */
     public static final String TLS = "database-tls";
 
+    /** No synchronous standby confirms commits. It has the code {@link #AWAY}, so that callers wait and try again. */
+    public static final Fault NO_QUORUM = Fault.outside(
+            AWAY,
+            "The database cannot confirm changes because no synchronous standby is responding. This change may or may"
+                    + " not have been saved. Try again later.");
+
+    /** The SQLSTATE of a standby or demoted primary that is asked to write. */
+    static final String READ_ONLY = "25006";
+
     private static final Logger LOG = Logger.getLogger(SqlFaults.class.getName());
 
     private SqlFaults() {}
@@ -57,8 +66,12 @@ public final class SqlFaults {
     }
 
     private static FaultException ofState(String state, Throwable error) {
-        if (state.startsWith("08") || state.startsWith("57P") || state.equals("25P03")) {
+        if (state.startsWith("08") || state.startsWith("57P") || state.equals("25P03") || state.equals(READ_ONLY)) {
             return away();
+        }
+        if (state.equals(Quorum.UNCONFIRMED)) {
+            LOG.warning("event=commit-unconfirmed");
+            return NO_QUORUM.exception();
         }
         if (state.equals("40001") || state.equals("40P01") || state.equals("55P03")) {
             return busy();

@@ -1,6 +1,8 @@
 package datapunk.lake.pg;
 
 import com.zaxxer.hikari.HikariDataSource;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.FaultException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -20,6 +22,8 @@ public final class WriteConnections implements AutoCloseable {
     /** How long a caller waits while long transactions hold all connections. */
     private static final Duration BUSY_LIMIT = Duration.ofMinutes(10);
 
+    private static final int READERS = 2;
+
     /** Held here because a logger loses its level once it is collected. */
     private static final Logger POOL_LOG = Logger.getLogger("com.zaxxer.hikari");
 
@@ -28,10 +32,18 @@ public final class WriteConnections implements AutoCloseable {
     }
 
     private final Database database;
-    private final HikariDataSource pool = new HikariDataSource();
+    private final HikariDataSource writers;
+    /** Separate, because writers keep their connections while there is no quorum. */
+    private final HikariDataSource readers;
 
     WriteConnections(Database database, int size) {
         this.database = database;
+        this.writers = pool(database, size);
+        this.readers = pool(database, READERS);
+    }
+
+    private static HikariDataSource pool(Database database, int size) {
+        var pool = new HikariDataSource();
         pool.setDataSource(new PGSimpleDataSource() {
             @Override
             public Connection getConnection() throws SQLException {
@@ -44,6 +56,7 @@ public final class WriteConnections implements AutoCloseable {
         pool.setAutoCommit(false);
         pool.setInitializationFailTimeout(-1);
         pool.setConnectionTimeout(ATTEMPT.toMillis());
+        return pool;
     }
 
     /** The database that the connections lead to. */
@@ -62,18 +75,45 @@ public final class WriteConnections implements AutoCloseable {
         T run(Connection connection) throws SQLException;
     }
 
-    /** Runs the work in a transaction of its own. */
+    /**
+     * Runs the work in a transaction of its own. Returns when the synchronous standbys have it and all that it has read,
+     * so work that finds nothing left to do is a valid acknowledgement too.
+     */
     public <T> T transaction(Work<T> work) throws SQLException {
-        try (Connection lease = borrow()) {
+        try {
+            return run(writers, connection -> {
+                T result = work.run(connection);
+                Quorum.commit(connection);
+                return result;
+            });
+        } catch (FaultException e) {
+            // "Not found" tells a client that repeats a deletion that the first attempt succeeded.
+            if (e.fault().category() == Fault.Category.USER || e.fault().category() == Fault.Category.MISSING) {
+                transaction(_ -> true);
+            }
+            throw e;
+        }
+    }
+
+    /** Runs work that only reads, and rolls it back. It never waits for a standby. */
+    public <T> T read(Work<T> work) throws SQLException {
+        return run(readers, connection -> {
+            T result = work.run(connection);
+            connection.rollback();
+            return result;
+        });
+    }
+
+    private static <T> T run(HikariDataSource pool, Work<T> work) throws SQLException {
+        try (Connection lease = borrow(pool)) {
             Connection connection = lease.unwrap(Connection.class);
-            boolean committed = false;
+            boolean ended = false;
             try {
                 T result = work.run(connection);
-                connection.commit();
-                committed = true;
+                ended = true;
                 return result;
             } finally {
-                if (!committed) { // a rollback would wait forever behind an unfinished COPY
+                if (!ended) { // a rollback would wait forever behind an unfinished COPY
                     connection.abort(Runnable::run);
                     pool.evictConnection(lease);
                 }
@@ -81,7 +121,7 @@ public final class WriteConnections implements AutoCloseable {
         }
     }
 
-    private Connection borrow() throws SQLException {
+    private static Connection borrow(HikariDataSource pool) throws SQLException {
         long start = System.nanoTime();
         while (true) {
             try {
@@ -99,6 +139,7 @@ public final class WriteConnections implements AutoCloseable {
 
     @Override
     public void close() {
-        pool.close();
+        writers.close();
+        readers.close();
     }
 }

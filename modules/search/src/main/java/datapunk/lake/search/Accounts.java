@@ -9,7 +9,6 @@ import datapunk.lake.search.vector.AccountVectors;
 import datapunk.lake.search.vector.Embedder;
 import datapunk.lake.search.vector.EmbeddingUpdate;
 import datapunk.lake.search.vector.VectorRows;
-import io.vertx.sqlclient.Pool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,13 +18,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.lucene.util.IOUtils;
 
 /** The index and the embeddings of each account. Accounts share nothing but the model. Thread-safe. */
 final class Accounts {
     private final Bus bus;
-    private final Pool pool;
+    private final Function<Owner, VectorRows> rows;
     private final Path folder;
     private final Embedder embedder;
     private final Consumer<Owner> requestUpdate;
@@ -34,9 +34,9 @@ final class Accounts {
     /** What search has of one account. */
     record Account(AccountIndex index, AccountVectors vectors) {}
 
-    Accounts(Bus bus, Pool pool, Path folder, Embedder embedder, Consumer<Owner> requestUpdate) {
+    Accounts(Bus bus, Function<Owner, VectorRows> rows, Path folder, Embedder embedder, Consumer<Owner> requestUpdate) {
         this.bus = bus;
-        this.pool = pool;
+        this.rows = rows;
         this.folder = folder;
         this.embedder = embedder;
         this.requestUpdate = requestUpdate;
@@ -47,7 +47,7 @@ final class Accounts {
                 owner,
                 _ -> new Account(
                         new AccountIndex(new Feed(bus, owner), folder(owner), () -> requestUpdate.accept(owner)),
-                        new AccountVectors(new VectorRows(pool, owner, embedder.id()), embedder.dimensions())));
+                        new AccountVectors(rows.apply(owner), embedder.dimensions())));
     }
 
     EmbeddingUpdate embeddingUpdate(Owner owner) {

@@ -6,11 +6,14 @@ import datapunk.lake.embedding.EmbeddingModels;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.Purpose;
+import datapunk.lake.pg.Writes;
 import datapunk.lake.search.index.DiskReserve;
 import datapunk.lake.search.vector.Embedder;
+import datapunk.lake.search.vector.VectorRows;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.sqlclient.Pool;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -43,9 +46,11 @@ public final class SearchModule implements LakeModule {
         Embedder embedder = config.meaning()
                 ? Embedder.of(() -> EmbeddingModels.open(config.data(), config.model()))
                 : Embedder.disabled();
+        Pool pool = database.pool(vertx, Purpose.SEARCH, CONNECTIONS);
+        Writes writes = database.writes(vertx, Purpose.WRITES, 1);
         accounts = new Accounts(
                 bus,
-                database.pool(vertx, Purpose.SEARCH, CONNECTIONS),
+                owner -> new VectorRows(pool, writes, owner, embedder.id()),
                 config.data().resolve("search"),
                 embedder,
                 this::updateIndex);

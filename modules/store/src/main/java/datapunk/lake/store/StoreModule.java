@@ -4,6 +4,7 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.LakeModule;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.Purpose;
+import datapunk.lake.pg.Writes;
 import datapunk.lake.store.change.ChangeLog;
 import datapunk.lake.store.change.ChangeLogVerticle;
 import datapunk.lake.store.change.PgHintSubscriber;
@@ -34,8 +35,10 @@ public final class StoreModule implements LakeModule {
     /** Connections for prefetching. */
     private static final int PREFETCH_CONNECTIONS = 2;
 
-    /** Connections for what a device waits for: its key and the tail. */
-    private static final int TAIL_CONNECTIONS = 3;
+    /** Connections for what a device waits for: this many to read its key, and as many to append to the tail. */
+    private static final int TAIL_CONNECTIONS = 2;
+    /** Connections for changes to accounts, keys, devices and webhooks. */
+    private static final int SMALL_WRITERS = 2;
 
     /** Connections for the change feed: one for indexing, the others for loading search results. */
     private static final int FEED_CONNECTIONS = 3;
@@ -43,6 +46,9 @@ public final class StoreModule implements LakeModule {
     private final Vertx vertx;
     private final Bus bus;
     private final StoreConfig config;
+    /** For what must work with any schema. */
+    private final Database unchecked;
+
     private final Database database;
     private final StoreWriter writer;
     private final BackgroundThrottle throttle = new BackgroundThrottle(System::nanoTime);
@@ -53,7 +59,8 @@ public final class StoreModule implements LakeModule {
         this.vertx = vertx;
         this.bus = bus;
         this.config = config;
-        this.database = Database.at(config.databaseUrl());
+        this.unchecked = Database.at(config.databaseUrl());
+        this.database = Schema.detectingRewinds(unchecked);
         this.writer = new StoreWriter(
                 database.writers(WRITERS),
                 config.hints(),
@@ -73,6 +80,9 @@ public final class StoreModule implements LakeModule {
         Pool changeLogPool = database.pool(vertx, Purpose.CHANGE_LOG, 1);
         Pool eventPool = database.pool(vertx, Purpose.EVENTS, 1);
         Pool tailPool = database.pool(vertx, Purpose.LIVE, TAIL_CONNECTIONS);
+        Writes writes = database.writes(vertx, Purpose.WRITES, SMALL_WRITERS);
+        var tail = new Tail(tailPool, database.writes(vertx, Purpose.LIVE, TAIL_CONNECTIONS));
+        var watch = new DatabaseWatch(bus, unchecked.pool(vertx, Purpose.WATCH, 1), database.gate());
         Optional<PgHintSubscriber> subscriber =
                 config.hints() ? Optional.of(new PgHintSubscriber(database.subscriber(vertx))) : Optional.empty();
         var changes = new ChangeLogVerticle(bus, new ChangeLog(changeLogPool), subscriber);
@@ -80,13 +90,15 @@ public final class StoreModule implements LakeModule {
                 new JournalWriter(vertx, database.writers(JournalWriter.THREADS), config.hints(), changes::publish);
         return vertx.executeBlocking(
                         () -> {
-                            Schema.prepare(database);
+                            Schema.prepare(unchecked);
                             return database;
                         },
                         false)
                 .recover(error -> Future.failedFuture(database.explain(error)))
                 .compose(done -> vertx.deployVerticle(new StoreVerticle(
-                        bus, throttle, new StoreVerticle.Pools(pool, config.pool(), queryPool, prefetchPool))))
+                        bus, throttle, new StoreVerticle.Pools(pool, config.pool(), queryPool, prefetchPool, writes))))
+                .onSuccess(deployments::add)
+                .compose(id -> vertx.deployVerticle(watch))
                 .onSuccess(deployments::add)
                 .compose(id -> vertx.deployVerticle(new DutyVerticle(bus, database)))
                 .onSuccess(deployments::add)
@@ -95,14 +107,14 @@ public final class StoreModule implements LakeModule {
                 .compose(id -> vertx.deployVerticle(
                         new FeedVerticle(bus, database.pool(vertx, Purpose.SEARCH, FEED_CONNECTIONS), throttle)))
                 .onSuccess(deployments::add)
-                .compose(id -> vertx.deployVerticle(new EventVerticle(bus, eventPool)))
+                .compose(id -> vertx.deployVerticle(new EventVerticle(bus, eventPool, writes)))
                 .onSuccess(deployments::add)
                 .compose(id -> vertx.deployVerticle(new StoreWriteVerticle(bus, writer, throttle, changes::publish)))
                 .onSuccess(deployments::add)
-                .compose(id -> vertx.deployVerticle(new TailVerticle(bus, new Tail(tailPool), journals)))
+                .compose(id -> vertx.deployVerticle(new TailVerticle(bus, tail, journals)))
                 .onSuccess(deployments::add)
-                .compose(id -> vertx.deployVerticle(
-                        new DeviceVerticle(bus, new DeviceRows(pool, tailPool), new JournalRows(pool), journals)))
+                .compose(id -> vertx.deployVerticle(new DeviceVerticle(
+                        bus, new DeviceRows(pool, tailPool, writes), new JournalRows(pool), journals)))
                 .onSuccess(deployments::add);
     }
 
@@ -110,6 +122,7 @@ public final class StoreModule implements LakeModule {
     public Future<?> stop() {
         return Future.join(deployments.reversed().stream().map(vertx::undeploy).toList())
                 .onComplete(done -> writer.close())
-                .eventually(database::close);
+                .eventually(database::close)
+                .eventually(unchecked::close);
     }
 }

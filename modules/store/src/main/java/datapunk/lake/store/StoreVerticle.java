@@ -12,6 +12,7 @@ import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreApi.Generation;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.SqlFaults;
+import datapunk.lake.pg.Writes;
 import datapunk.lake.store.account.Accounts;
 import datapunk.lake.store.account.BrowserSessions;
 import datapunk.lake.store.account.KeyTable;
@@ -25,6 +26,7 @@ import io.vertx.core.VerticleBase;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.Tuple;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -39,6 +41,7 @@ final class StoreVerticle extends VerticleBase {
     private final Pool pool;
     private final Pool queryPool;
     private final Pool prefetchPool;
+    private final Writes writes;
     private final DatabaseLoadMeter loadMeter;
 
     /**
@@ -48,8 +51,9 @@ final class StoreVerticle extends VerticleBase {
      * @param size number of the fast ones
      * @param slow others for questions that can take seconds, so that nothing fast waits for them
      * @param prefetch a few others for prefetching
+     * @param writes for changes to accounts, sessions and keys
      */
-    record Pools(Pool fast, int size, Pool slow, Pool prefetch) {}
+    record Pools(Pool fast, int size, Pool slow, Pool prefetch, Writes writes) {}
 
     /** @param throttle is told when somebody asks */
     StoreVerticle(Bus bus, BackgroundThrottle throttle, Pools pools) {
@@ -58,6 +62,7 @@ final class StoreVerticle extends VerticleBase {
         this.pool = pools.fast();
         this.queryPool = pools.slow();
         this.prefetchPool = pools.prefetch();
+        this.writes = pools.writes();
         this.loadMeter = new DatabaseLoadMeter(pools.size(), () -> System.nanoTime() / 1_000_000);
     }
 
@@ -66,7 +71,7 @@ final class StoreVerticle extends VerticleBase {
         var tileHandler = new QuestionHandler(pool);
         var queryHandler = new QuestionHandler(queryPool);
         var ledgers = new Ledgers(pool);
-        var accounts = new Accounts(pool);
+        var accounts = new Accounts(pool, writes);
         var prefetchHandler = new QuestionHandler(prefetchPool);
         bus.answer(StoreApi.ANSWER, question -> {
             var handler = question.region() == QuestionRegion.TILES ? tileHandler : queryHandler;
@@ -84,12 +89,12 @@ final class StoreVerticle extends VerticleBase {
         bus.answer(StoreApi.CREATE_ACCOUNT, accounts::create);
         bus.answer(StoreApi.RENEW_TOKEN, accounts::renew);
         bus.answer(StoreApi.LIST_ACCOUNTS, question -> accounts.list());
-        var sessions = new BrowserSessions(pool);
+        var sessions = new BrowserSessions(pool, writes);
         bus.answer(SessionApi.OPEN, sessions::open);
         bus.answer(SessionApi.LIST, sessions::list);
         bus.answer(SessionApi.END, sessions::end);
         bus.answer(SessionApi.CREATE_CODE, sessions::createCode);
-        var keys = new KeyTable(pool);
+        var keys = new KeyTable(pool, writes);
         bus.answer(KeyApi.CREATE, keys::create);
         bus.answer(KeyApi.LIST, keys::list);
         bus.answer(KeyApi.USE, keys::use);
@@ -128,16 +133,28 @@ final class StoreVerticle extends VerticleBase {
                 .recover(error -> Future.failedFuture(SqlFaults.of(error)));
     }
 
+    private Report available(double pingSeconds) {
+        Optional<String> refused = writes.gate()
+                .refusal()
+                .map(fault -> fault.equals(SqlFaults.NO_QUORUM)
+                        ? "No synchronous standby is responding. Reads work, but changes are refused and imports wait until"
+                                + " one is back."
+                        : fault.detail());
+        return new Report(
+                "postgres",
+                refused.isEmpty() ? Status.UP : Status.DEGRADED,
+                refused.orElse("The database is available."),
+                List.of(
+                        Metric.of("lake_database_ping_seconds", pingSeconds),
+                        Metric.of("lake_database_writable", refused.isEmpty() ? 1 : 0)));
+    }
+
     private Future<?> report() {
         long begun = System.nanoTime();
         return pool.query("select 1")
                 .execute()
                 .timeout(5, TimeUnit.SECONDS)
-                .map(rows -> new Report(
-                        "postgres",
-                        Status.UP,
-                        "The database is available.",
-                        List.of(Metric.of("lake_database_ping_seconds", (System.nanoTime() - begun) / 1e9))))
+                .map(rows -> available((System.nanoTime() - begun) / 1e9))
                 .otherwise(error -> new Report(
                         "postgres",
                         Status.DOWN,

@@ -13,13 +13,13 @@ import datapunk.lake.app.run.ShutdownHook;
 import datapunk.lake.app.run.StartMode;
 import datapunk.lake.app.run.StepPrinter;
 import datapunk.lake.app.run.Version;
+import datapunk.lake.bus.FaultException;
 import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -113,7 +113,7 @@ final class UpCommand implements Callable<Integer> {
             ready(config, options, lake, begun, afterStart);
             if (!leave) {
                 announce(options, lake);
-                new CountDownLatch(1).await();
+                throw new CommandException(lake.awaitSchemaChange());
             }
             stopping = System.nanoTime();
         }
@@ -137,7 +137,13 @@ final class UpCommand implements Callable<Integer> {
     }
 
     private static void announce(GlobalOptions options, RunningLake lake) {
-        link(lake).print(options.terminal());
+        try {
+            link(lake).print(options.terminal());
+        } catch (FaultException e) {
+            options.terminal()
+                    .say("  Notice: No sign-in link was created because the database accepts no changes at the moment."
+                            + " Get one later with: " + CommandName.with("link"));
+        }
         if (options.json) {
             System.out.println(new JsonObject()
                     .put("url", lake.process().address().toString())

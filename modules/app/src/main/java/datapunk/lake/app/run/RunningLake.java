@@ -11,6 +11,7 @@ import datapunk.lake.backup.LakeRestore;
 import datapunk.lake.backup.dump.DumpCheck;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.LakeModule;
+import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.cache.CacheConfig;
 import datapunk.lake.cache.CacheModule;
 import datapunk.lake.edge.Certificate;
@@ -40,6 +41,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
@@ -257,6 +259,13 @@ public final class RunningLake implements AutoCloseable {
     /** Replaces the owner's access token, which ends all sessions. @return the new one */
     public String renewToken() {
         return OwnerAccount.renewToken(bus);
+    }
+
+    /** Blocks until the schema is no longer that of this version. @return why the process must stop */
+    public String awaitSchemaChange() throws InterruptedException {
+        var advice = new LinkedBlockingQueue<String>();
+        bus.subscribe(StoreApi.SCHEMA_REPLACED, replaced -> advice.add(replaced.advice()));
+        return "The server has stopped. " + advice.take();
     }
 
     /** Stops everything in reverse order; a second call waits for the first. */

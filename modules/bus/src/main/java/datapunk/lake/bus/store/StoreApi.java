@@ -77,6 +77,9 @@ public final class StoreApi {
     /** All accounts, oldest first. */
     public static final Call<ListAccounts, Accounts> LIST_ACCOUNTS = new Call<>("store.accounts.list", SHORT);
 
+    /** The schema is no longer that of this version, so the process must stop. Repeated every second. */
+    public static final Topic<SchemaReplaced> SCHEMA_REPLACED = new Topic<>("store.schema.replaced");
+
     /** How busy the database is with questions, every second. */
     public static final Topic<DatabaseLoad> LOAD_MEASURED = new Topic<>("store.load.measured");
 
@@ -140,6 +143,9 @@ public final class StoreApi {
 
     /** Asks for the generation. */
     public record ReadGeneration(Owner owner) implements BusMessage {}
+
+    /** Another schema was found. @param advice what happened, and what to do */
+    public record SchemaReplaced(String advice) implements BusMessage {}
 
     /** A generation; 0 when nothing was committed yet. The first one differs between databases. */
     public record Generation(long value) implements BusMessage {}

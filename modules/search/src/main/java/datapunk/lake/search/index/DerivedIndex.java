@@ -33,7 +33,7 @@ final class DerivedIndex {
 
     /** The records at this head or later. If only notes matter, places and trips may be older or missing. */
     synchronized Contents at(Head head, boolean onlyNotes) throws IOException {
-        boolean isSameLake = loadedAt != null && loadedAt.epoch().equals(head.epoch());
+        boolean isSameLake = loadedAt != null && head.follows(loadedAt);
         if (contents != null && loadedAt != null && isSameLake) {
             if (loadedAt.generation() == head.generation()
                     || (onlyNotes && loadedAt.edits().equals(head.edits()))) {

@@ -152,7 +152,7 @@ public final class WordIndex implements Closeable {
                 return false;
             }
             current.reader().incRef();
-            publish(new View(current.reader(), current.commit().at(Watermark.after(head.generation()))));
+            publish(new View(current.reader(), current.commit().at(Watermark.after(head.generation()), head)));
             return true;
         }
     }
@@ -170,7 +170,11 @@ public final class WordIndex implements Closeable {
         try (View before = acquire();
                 IndexWriter writer = files.writer()) {
             Watermark done = new IndexUpdate(feed, head, before.reader(), writer, isStopped).run(commit.watermark());
-            writer.setLiveCommitData(commit.at(done).data().entrySet());
+            Head latest = feed.head(done);
+            if (!latest.follows(head)) {
+                return Outcome.MORE; // rolls back, because what was read may have been discarded
+            }
+            writer.setLiveCommitData(commit.at(done, latest).data().entrySet());
             writer.commit();
             refresh(files);
             // Deleted documents stay in their segment until it is rewritten. After a crash, they still show that.

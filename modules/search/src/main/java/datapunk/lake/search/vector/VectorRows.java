@@ -2,6 +2,7 @@ package datapunk.lake.search.vector;
 
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Queries;
+import datapunk.lake.pg.Writes;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.Row;
@@ -12,6 +13,7 @@ import java.util.Map;
 /** One account's rows in the tables {@code embedding} and {@code embedding_state}. Calls block. */
 public final class VectorRows {
     private final Queries queries;
+    private final Queries writes;
     private final int shard;
     private final String model;
 
@@ -22,7 +24,8 @@ public final class VectorRows {
     record Stored(long number, long hash, Buffer vector) {}
 
     /** The rows of an account; vectors are those of the model with this ID. */
-    public VectorRows(Pool pool, Owner owner, String model) {
+    public VectorRows(Pool pool, Writes writes, Owner owner, String model) {
+        this.writes = new Queries(writes::run, VectorRows.class);
         this.queries = new Queries(pool, VectorRows.class);
         this.shard = owner.shard();
         this.model = model;
@@ -30,7 +33,7 @@ public final class VectorRows {
 
     /** Sets the account's switch. */
     public void setEnabled(boolean enabled) {
-        queries.list("switch", Row::size, shard, enabled).await();
+        writes.list("switch", Row::size, shard, enabled).await();
     }
 
     State state() {
@@ -65,12 +68,12 @@ public final class VectorRows {
     void insert(Map<Long, float[]> vectors) {
         Long[] hashes = vectors.keySet().toArray(Long[]::new);
         Buffer[] bytes = vectors.values().stream().map(VectorRows::quantise).toArray(Buffer[]::new);
-        queries.list("insert", Row::size, shard, model, hashes, bytes).await();
+        writes.list("insert", Row::size, shard, model, hashes, bytes).await();
     }
 
     /** Deletes the embeddings of these texts, of all models. */
     void delete(long[] hashes) {
-        queries.list("delete", Row::size, shard, boxed(hashes)).await();
+        writes.list("delete", Row::size, shard, boxed(hashes)).await();
     }
 
     private static Long[] boxed(long[] values) {

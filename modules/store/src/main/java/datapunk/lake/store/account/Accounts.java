@@ -9,6 +9,7 @@ import datapunk.lake.bus.store.StoreApi.RenewToken;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.SqlFaults;
+import datapunk.lake.pg.Writes;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgException;
 import io.vertx.sqlclient.Pool;
@@ -25,10 +26,12 @@ public final class Accounts {
     private static final int ATTEMPTS = 5;
 
     private final Pool pool;
+    private final Writes writes;
 
     /** Accounts in this database. */
-    public Accounts(Pool pool) {
+    public Accounts(Pool pool, Writes writes) {
         this.pool = pool;
+        this.writes = writes;
     }
 
     /** The account behind an access token or the secret of a session; fault {@code token-unknown}. */
@@ -54,7 +57,7 @@ public final class Accounts {
 
     /** Replaces the token of an account and ends its sessions and API keys; fault {@code account-unknown}. */
     public Future<Account> renew(RenewToken question) {
-        return run("account_renew", Tuple.of(question.owner().shard(), question.tokenHash()))
+        return write("account_renew", Tuple.of(question.owner().shard(), question.tokenHash()))
                 .recover(e -> Future.failedFuture(SqlFaults.of(e)))
                 .compose(rows -> rows.size() == 0
                         ? Future.failedFuture(Fault.user("account-unknown", "Account not found.")
@@ -68,7 +71,7 @@ public final class Accounts {
     }
 
     private Future<Account> create(CreateAccount question, int attempts) {
-        return run("account_create", Tuple.of(question.name(), question.tokenHash()))
+        return write("account_create", Tuple.of(question.name(), question.tokenHash()))
                 .map(rows -> account(rows.iterator().next()))
                 .recover(error -> {
                     String taken = taken(error);
@@ -104,6 +107,10 @@ public final class Accounts {
 
     private static Account account(Row row) {
         return new Account(new Owner(row.getInteger(0)), row.getString(1));
+    }
+
+    private Future<RowSet<Row>> write(String name, Tuple values) {
+        return writes.run(Sql.of(Accounts.class, name), values);
     }
 
     private Future<RowSet<Row>> run(String name, Tuple values) {

@@ -11,6 +11,7 @@ import datapunk.lake.bus.store.SessionApi.Sessions;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.SqlFaults;
+import datapunk.lake.pg.Writes;
 import io.vertx.core.Future;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.Row;
@@ -21,15 +22,17 @@ import java.util.ArrayList;
 /** Sessions of browsers, and the one-time codes that open them. Failures are faults. */
 public final class BrowserSessions {
     private final Pool pool;
+    private final Writes writes;
 
     /** Sessions in this database. */
-    public BrowserSessions(Pool pool) {
+    public BrowserSessions(Pool pool, Writes writes) {
         this.pool = pool;
+        this.writes = writes;
     }
 
     /** Opens a session; fault {@code token-unknown}. A code is used up, also by two who show it at once. */
     public Future<Done> open(OpenSession asked) {
-        return run("session_open", Tuple.of(asked.keyHash(), asked.secretHash(), asked.browser()))
+        return write("session_open", Tuple.of(asked.keyHash(), asked.secretHash(), asked.browser()))
                 .compose(rows -> rows.size() == 0
                         ? Future.failedFuture(Fault.user(
                                         "token-unknown",
@@ -64,14 +67,19 @@ public final class BrowserSessions {
                 asked.owner().shard(),
                 asked.id().orElse(null),
                 asked.secretHash().orElse(null));
-        return run("sessions_end", values).map(Done.DONE);
+        return write("sessions_end", values).map(Done.DONE);
     }
 
     /** Keeps a one-time code. */
     public Future<Done> createCode(CreateCode asked) {
         var values = Tuple.of(
                 asked.codeHash(), asked.owner().shard(), asked.validity().toSeconds());
-        return run("code_create", values).map(Done.DONE);
+        return write("code_create", values).map(Done.DONE);
+    }
+
+    private Future<RowSet<Row>> write(String name, Tuple values) {
+        return writes.run(Sql.of(BrowserSessions.class, name), values)
+                .recover(error -> Future.failedFuture(SqlFaults.of(error)));
     }
 
     private Future<RowSet<Row>> run(String name, Tuple values) {

@@ -9,6 +9,7 @@ import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.SqlFaults;
+import datapunk.lake.pg.Writes;
 import io.vertx.core.Future;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.Row;
@@ -24,17 +25,19 @@ public final class KeyTable {
             Fault.user("api-key-unknown", "Invalid or revoked API key. Create a new one on the API keys page.");
 
     private final Pool pool;
+    private final Writes writes;
 
     /** The keys in this database. */
-    public KeyTable(Pool pool) {
+    public KeyTable(Pool pool, Writes writes) {
         this.pool = pool;
+        this.writes = writes;
     }
 
     /** See {@link KeyApi#CREATE}. */
     public Future<ApiKey> create(KeyApi.CreateKey key) {
         String[] kinds = key.kinds().stream().map(KindGroup::code).toArray(String[]::new);
         var taken = Fault.user("name-taken", "A key named \"" + key.name() + "\" already exists. Choose another name.");
-        return run("key_create", Tuple.of(key.owner().shard(), key.name(), kinds, key.hash()))
+        return write("key_create", Tuple.of(key.owner().shard(), key.name(), kinds, key.hash()))
                 .map(rows -> key(nonEmpty(rows, taken).iterator().next()));
     }
 
@@ -53,7 +56,7 @@ public final class KeyTable {
     /** See {@link KeyApi#REVOKE}. */
     public Future<Done> revoke(KeyApi.RevokeKey request) {
         var missing = Fault.missing("api-key-not-found", "API key not found. It may have been revoked already.");
-        return run("key_revoke", Tuple.of(request.owner().shard(), request.id()))
+        return write("key_revoke", Tuple.of(request.owner().shard(), request.id()))
                 .map(rows -> nonEmpty(rows, missing))
                 .map(Done.DONE);
     }
@@ -75,6 +78,11 @@ public final class KeyTable {
                         .toList(),
                 row.getOffsetDateTime("created").toInstant(),
                 Optional.ofNullable(row.getOffsetDateTime("last_used")).map(OffsetDateTime::toInstant));
+    }
+
+    private Future<RowSet<Row>> write(String name, Tuple values) {
+        return writes.run(Sql.of(KeyTable.class, name), values)
+                .recover(error -> Future.failedFuture(SqlFaults.of(error)));
     }
 
     private Future<RowSet<Row>> run(String name, Tuple values) {

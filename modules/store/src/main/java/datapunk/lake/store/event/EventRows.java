@@ -64,7 +64,7 @@ final class EventRows {
             case POSITION -> located(row);
             case IMPORT ->
                 new ImportEnded(
-                        row.getLong("id"),
+                        row.getLong("event_id"),
                         row.getUUID("import_id"),
                         Ledger.Status.valueOf(row.getString("status").toUpperCase(Locale.ROOT)),
                         Columns.counts(row));
@@ -90,7 +90,7 @@ final class EventRows {
                 number(row, "course"),
                 locality);
         return new Located(
-                row.getLong("id"),
+                row.getLong("event_id"),
                 text(row, "device"),
                 text(row, "name"),
                 Boolean.TRUE.equals(row.getBoolean("own")),
@@ -101,9 +101,9 @@ final class EventRows {
     private static DaysChanged days(Row row) {
         Integer[] days = row.getArrayOfIntegers("days");
         return days == null
-                ? new DaysChanged(row.getLong("id"), Period.ALWAYS, List.of())
+                ? new DaysChanged(row.getLong("event_id"), Period.ALWAYS, List.of())
                 : new DaysChanged(
-                        row.getLong("id"),
+                        row.getLong("event_id"),
                         Period.days(row.getInteger("first_day"), row.getInteger("end_day")),
                         Arrays.stream(days).map(LocalDate::ofEpochDay).toList());
     }

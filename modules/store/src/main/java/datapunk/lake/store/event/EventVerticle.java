@@ -9,6 +9,7 @@ import datapunk.lake.bus.store.live.EventApi.ReadEvents;
 import datapunk.lake.bus.store.live.WebhookApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Queries;
+import datapunk.lake.pg.Writes;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.sqlclient.Pool;
@@ -28,11 +29,11 @@ public final class EventVerticle extends VerticleBase {
     private boolean lookAgain;
 
     /** Answers from this database. */
-    public EventVerticle(Bus bus, Pool pool) {
+    public EventVerticle(Bus bus, Pool pool, Writes writes) {
         var queries = new Queries(pool, EventVerticle.class);
         this.bus = bus;
         this.log = new EventRows(queries);
-        this.webhooks = new WebhookRows(queries);
+        this.webhooks = new WebhookRows(queries, writes);
     }
 
     @Override

@@ -16,6 +16,7 @@ import datapunk.lake.bus.store.live.WebhookApi.WebhookTested;
 import datapunk.lake.bus.store.live.WebhookApi.Webhooks;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Queries;
+import datapunk.lake.pg.Writes;
 import io.vertx.core.Future;
 import io.vertx.sqlclient.Row;
 import java.net.URI;
@@ -32,8 +33,12 @@ final class WebhookRows {
     private static final Duration CLAIM = Duration.ofSeconds(30);
 
     private final Queries queries;
+    private final Queries writes;
+    private final Queries deliveries;
 
-    WebhookRows(Queries queries) {
+    WebhookRows(Queries queries, Writes writes) {
+        this.writes = new Queries(writes::run, WebhookRows.class);
+        this.deliveries = new Queries(writes::runWithoutBarrier, WebhookRows.class);
         this.queries = queries;
     }
 
@@ -41,7 +46,7 @@ final class WebhookRows {
         EventFilter filter = hook.filter();
         Fault full = Fault.user(
                 "too-many-webhooks", "An account can have at most " + MOST_WEBHOOKS + " webhooks. Remove one first.");
-        return queries.list(
+        return writes.list(
                         "webhook_add",
                         WebhookRows::status,
                         hook.owner().shard(),
@@ -66,13 +71,13 @@ final class WebhookRows {
     }
 
     Future<Done> remove(WebhookId asked) {
-        return queries.list("webhook_remove", _ -> Done.DONE, asked.owner().shard(), asked.id())
+        return writes.list("webhook_remove", _ -> Done.DONE, asked.owner().shard(), asked.id())
                 .map(WebhookRows::only);
     }
 
     Future<WebhookStatus> noteTest(WebhookTested test) {
         PostResult result = test.result();
-        return queries.list(
+        return writes.list(
                         "webhook_tested",
                         WebhookRows::status,
                         test.webhook().owner().shard(),
@@ -85,13 +90,15 @@ final class WebhookRows {
     }
 
     Future<Webhooks> claim(ClaimWebhooks asked) {
-        return queries.list("webhooks_claim", WebhookRows::status, asked.claim(), CLAIM.toMillis())
+        return deliveries
+                .list("webhooks_claim", WebhookRows::status, asked.claim(), CLAIM.toMillis())
                 .map(Webhooks::new);
     }
 
     Future<Done> advance(AdvanceWebhook asked) {
         Optional<PostResult> result = asked.result();
-        return queries.list(
+        return deliveries
+                .list(
                         "webhook_advance",
                         _ -> Done.DONE,
                         asked.webhook().owner().shard(),
@@ -127,7 +134,7 @@ final class WebhookRows {
                 .map(at -> new PostResult(at, row.getString("last_outcome"), row.getInteger("last_status")));
         return new WebhookStatus(
                 hook,
-                mark,
+                row.getLong("mark_id"),
                 row.getLong("delivered"),
                 row.getLong("last") - mark,
                 row.getLong("missed") + mark - row.getLong("mark"),

@@ -20,6 +20,7 @@ import datapunk.lake.model.live.SpeedUnit;
 import datapunk.lake.model.table.DayTable;
 import datapunk.lake.pg.Queries;
 import datapunk.lake.pg.SqlFaults;
+import datapunk.lake.pg.Writes;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.pgclient.PgException;
@@ -47,11 +48,13 @@ public final class DeviceRows {
 
     private final Queries queries;
     private final Queries urgent;
+    private final Queries writes;
 
     /** The devices in this database. @param urgent connections that no question takes, for what a sender waits for */
-    public DeviceRows(Pool pool, Pool urgent) {
+    public DeviceRows(Pool pool, Pool urgent, Writes writes) {
         this.queries = new Queries(pool, DeviceRows.class, DeviceRows::fault);
         this.urgent = new Queries(urgent, DeviceRows.class, DeviceRows::fault);
+        this.writes = new Queries(writes::run, DeviceRows.class, DeviceRows::fault);
     }
 
     static FaultException unknown() {
@@ -127,7 +130,7 @@ public final class DeviceRows {
                     for (int n = 2; taken.contains(id); n++) {
                         id = wanted + "-" + n;
                     }
-                    return queries.list(
+                    return writes.list(
                             statement,
                             DeviceRows::device,
                             owner.shard(),
@@ -147,7 +150,7 @@ public final class DeviceRows {
     }
 
     Future<Done> setKey(SetKey asked) {
-        return queries.list(
+        return writes.list(
                         "device_key",
                         _ -> Done.DONE,
                         asked.owner().shard(),

@@ -2,6 +2,7 @@ package datapunk.lake.store.live;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.StoreWriteApi.Undone;
 import datapunk.lake.bus.store.StoreWriteApi.UpdateIndex;
@@ -11,6 +12,7 @@ import datapunk.lake.bus.store.live.JournalApi;
 import datapunk.lake.bus.store.live.TailApi;
 import datapunk.lake.bus.store.live.TailApi.FoldTail;
 import datapunk.lake.model.Owner;
+import datapunk.lake.pg.SqlFaults;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.function.Supplier;
@@ -40,14 +42,23 @@ public final class DeviceVerticle extends VerticleBase {
         bus.answer(DeviceApi.CHANGE, asked -> announced(asked.owner(), writer.change(asked)));
         bus.answer(DeviceApi.REMOVE, asked -> removing(asked.owner(), () -> writer.remove(asked)));
         bus.answer(JournalApi.FORGET, asked -> removing(asked.owner(), () -> writer.forget(asked)));
-        bus.answer(JournalApi.LIST, asked -> fold(asked.owner()).compose(_ -> journals.list(asked)));
-        bus.answer(JournalApi.QUARANTINE, asked -> fold(asked.owner()).compose(_ -> journals.quarantine(asked)));
+        bus.answer(JournalApi.LIST, asked -> foldIfWritable(asked.owner()).compose(_ -> journals.list(asked)));
+        bus.answer(
+                JournalApi.QUARANTINE, asked -> foldIfWritable(asked.owner()).compose(_ -> journals.quarantine(asked)));
         bus.answer(TailApi.READ_REJECTED, journals::messages);
         return Future.succeededFuture();
     }
 
     private Future<Done> fold(Owner owner) {
         return bus.ask(TailApi.FOLD, new FoldTail(owner));
+    }
+
+    /** Reads continue without the staged messages while the database accepts no changes. */
+    private Future<Done> foldIfWritable(Owner owner) {
+        return fold(owner)
+                .recover(error -> error instanceof FaultException e && e.fault().equals(SqlFaults.NO_QUORUM)
+                        ? Future.succeededFuture(Done.DONE)
+                        : Future.failedFuture(error));
     }
 
     /** Removes from all that was acknowledged so far, and answers when days and places show it. */

@@ -194,7 +194,10 @@ public final class JournalWriter {
     }
 
     private <T> Future<T> write(Owner owner, Work<T> work) {
-        return threads.executeBlocking(() -> connections.transaction(c -> commit(c, owner, work)), false)
+        return connections
+                .database()
+                .gate()
+                .guard(() -> threads.executeBlocking(() -> connections.transaction(c -> commit(c, owner, work)), false))
                 .recover(error -> Future.failedFuture(SqlFaults.of(error)))
                 .<Committed<T>>map(Objects::requireNonNull)
                 .compose(done -> publish.apply(done.change()).map(_ -> done.result()));

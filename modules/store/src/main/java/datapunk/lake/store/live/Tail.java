@@ -13,6 +13,8 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.table.DayTable;
 import datapunk.lake.pg.Queries;
+import datapunk.lake.pg.WriteGate;
+import datapunk.lake.pg.Writes;
 import datapunk.lake.store.day.ChangeBuilder;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -24,9 +26,13 @@ import java.util.Set;
 /** The table {@code tail}. Appending takes no lock, so no fold, import or undo holds up an acknowledgement. */
 public final class Tail {
     private final Queries queries;
+    private final Queries writes;
+    private final WriteGate gate;
 
-    /** The tail in this database. */
-    public Tail(Pool pool) {
+    /** The tail in this database. An append changes a row even if it is a repetition, so it needs no barrier. */
+    public Tail(Pool pool, Writes writes) {
+        this.writes = new Queries(writes::runWithoutBarrier, Tail.class);
+        this.gate = writes.gate();
         this.queries = new Queries(pool, Tail.class);
     }
 
@@ -47,9 +53,9 @@ public final class Tail {
         String[] devices =
                 asked.deliveries().stream().map(Delivery::device).distinct().toArray(String[]::new);
         return asked.once()
-                .map(once -> queries.list(
+                .map(once -> writes.list(
                         "tail_append_once", Tail::appended, shard, data, devices, once.key(), once.content()))
-                .orElseGet(() -> queries.list("tail_append", Tail::appended, shard, data, devices))
+                .orElseGet(() -> writes.list("tail_append", Tail::appended, shard, data, devices))
                 .map(List::getFirst);
     }
 
@@ -62,6 +68,11 @@ public final class Tail {
                     .exception();
         }
         return new TailAppended(row.getBoolean(1), Set.of(row.getArrayOfStrings(0)));
+    }
+
+    /** Whether appends are refused at the moment. */
+    boolean isRefusing() {
+        return gate.refusal().isPresent();
     }
 
     /** The accounts that have anything in the tail. */
@@ -83,7 +94,7 @@ public final class Tail {
 
     /** Forgets the idempotency keys that are older than a day. */
     Future<?> forgetOldKeys() {
-        return queries.list("keys_forget", row -> row);
+        return writes.list("keys_forget", row -> row);
     }
 
     /** What the fold of deliveries may change; it has no generation yet. */

@@ -144,10 +144,13 @@ public final class TailVerticle extends VerticleBase {
                 .filter(backlog -> backlog.held() > 0)
                 .map(Tail.Backlog::why)
                 .findFirst();
+        Optional<String> refused = tail.isRefusing()
+                ? Optional.of("Live data is refused until the database accepts changes again.")
+                : full;
         return new Report(
                 "live",
-                why.isEmpty() && full.isEmpty() ? MonitorApi.Status.UP : MonitorApi.Status.DEGRADED,
-                full.or(() -> why.map(sentence ->
+                why.isEmpty() && refused.isEmpty() ? MonitorApi.Status.UP : MonitorApi.Status.DEGRADED,
+                refused.or(() -> why.map(sentence ->
                                 "Some live data is stored but cannot be shown yet. It is retried every hour. "
                                         + sentence))
                         .orElse("Ready to receive live data."),

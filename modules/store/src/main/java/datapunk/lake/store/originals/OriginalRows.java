@@ -69,6 +69,9 @@ public final class OriginalRows {
 
     /** See {@link OriginalsApi#LIST_RELEASED}. */
     public ReleasedOriginals released() throws SQLException {
+        if (connections.read(this::candidates).isEmpty()) {
+            return new ReleasedOriginals(List.of());
+        }
         return connections.transaction(c -> {
             List<Candidate> candidates = candidates(c);
             if (candidates.isEmpty()) {
@@ -120,7 +123,7 @@ public final class OriginalRows {
 
     /** See {@link OriginalsApi#LIST_UNSETTLED}. */
     public Originals unsettled() throws SQLException {
-        return connections.transaction(c -> new Originals(keys(c, "unsettled", array(places.earlier()))));
+        return connections.read(c -> new Originals(keys(c, "unsettled", array(places.earlier()))));
     }
 
     /** See {@link OriginalsApi#SETTLE}. */

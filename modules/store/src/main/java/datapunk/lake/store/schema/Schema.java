@@ -3,6 +3,7 @@ package datapunk.lake.store.schema;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.Migrations;
+import datapunk.lake.pg.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -62,6 +63,14 @@ public final class Schema {
         } catch (SQLException e) {
             throw database.explain(e);
         }
+    }
+
+    /**
+     * The database for the store's own connections, which needs the current schema. Each new connection first checks for
+     * a promotion or recovery, and then raises generations and event ids above any that it may have discarded.
+     */
+    public static Database detectingRewinds(Database database) {
+        return database.admitting(Sql.of(Schema.class, "admit"));
     }
 
     /** Enables PostGIS unless it is enabled. The connection must have autocommit on. */

@@ -180,12 +180,12 @@ final class Deletion {
         }
 
         FoundZone zone(FindZone asked) throws SQLException {
-            return connections.transaction(
+            return connections.read(
                     c -> new FoundZone(new UserZone(c, asked.owner().shard()).at(asked.time())));
         }
 
         DeletedPeriods periods(ListDeleted asked) throws SQLException {
-            return connections.transaction(c ->
+            return connections.read(c ->
                     new DeletedPeriods(DeletedTimes.read(c, asked.owner().shard()).times().stream()
                             .map(time -> new Delete(time.start(), time.end()))
                             .toList()));

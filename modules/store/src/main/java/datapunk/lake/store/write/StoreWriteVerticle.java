@@ -57,7 +57,7 @@ public final class StoreWriteVerticle extends VerticleBase {
     @Override
     public Future<?> start() {
         answer(StoreWriteApi.OPEN_IMPORT, writer::open);
-        answer(StoreWriteApi.LIST_UNFINISHED, question -> writer.unfinished());
+        answerRead(StoreWriteApi.LIST_UNFINISHED, question -> writer.unfinished());
         answer(StoreWriteApi.CLAIM_IMPORT, writer::claim);
         answer(StoreWriteApi.CANCEL_IMPORT, writer::cancel);
         answer(StoreWriteApi.PAUSE_IMPORT, writer::pause);
@@ -77,7 +77,7 @@ public final class StoreWriteVerticle extends VerticleBase {
                         .compose(change -> afterPublishing(change, Done.DONE)));
         bus.answer(
                 StoreWriteApi.REST,
-                rest -> throttle.restNanos() == 0 ? Future.succeededFuture(Done.DONE) : blocking(this::rest));
+                rest -> throttle.restNanos() == 0 ? Future.succeededFuture(Done.DONE) : on(threads, this::rest));
         answer(StoreApi.REBUILD, writer::rebuild);
         bus.answer(StoreApi.CORRECT, this::correct);
         bus.answer(
@@ -86,12 +86,12 @@ public final class StoreWriteVerticle extends VerticleBase {
                         .compose(done -> afterPublishing(done.change(), Done.DONE)));
         answerDeletions(writer.deletions());
         WatchedFolders folders = writer.folders();
-        answer(FolderStoreApi.LIST, question -> folders.list());
+        answerRead(FolderStoreApi.LIST, question -> folders.list());
         answer(FolderStoreApi.ADD, folders::add);
         answer(FolderStoreApi.REMOVE, folders::remove);
-        answer(FolderStoreApi.KNOWN, folders::known);
+        answerRead(FolderStoreApi.KNOWN, folders::known);
         answer(FolderStoreApi.ADD_KNOWN, folders::know);
-        answer(RereadApi.LIST_OUTDATED, writer::outdated);
+        answerRead(RereadApi.LIST_OUTDATED, writer::outdated);
         answer(RereadApi.CONFIRM_UNREAD, writer::confirm);
         answerOriginals(writer.originals());
         bus.answer(
@@ -118,12 +118,12 @@ public final class StoreWriteVerticle extends VerticleBase {
         answer(OriginalsApi.END_HOLD, originals::endHold);
         answer(OriginalsApi.LIST_RELEASED, _ -> originals.released());
         answer(OriginalsApi.FORGET, originals::forget);
-        answer(OriginalsApi.LIST_UNSETTLED, _ -> originals.unsettled());
+        answerRead(OriginalsApi.LIST_UNSETTLED, _ -> originals.unsettled());
         answer(OriginalsApi.SETTLE, originals::settle);
     }
 
     private void answerDeletions(Deletion.Queries queries) {
-        answer(DeletionApi.LIST, queries::periods);
+        answerRead(DeletionApi.LIST, queries::periods);
         bus.answer(DeletionApi.PREVIEW, asked -> afterFolding(asked.owner(), () -> queries.preview(asked)));
         bus.answer(DeletionApi.FIND_ZONE, asked -> afterFolding(asked.owner(), () -> queries.zone(asked)));
     }
@@ -159,7 +159,7 @@ public final class StoreWriteVerticle extends VerticleBase {
 
     /** Does work for which nobody waits. */
     private <A> Future<A> inBackground(Task<A> task) {
-        return on(background, () -> BackgroundWork.run(throttle::rest, task::run));
+        return writer.gate().guard(() -> on(background, () -> BackgroundWork.run(throttle::rest, task::run)));
     }
 
     private Done rest() {
@@ -171,8 +171,13 @@ public final class StoreWriteVerticle extends VerticleBase {
         bus.answer(call, question -> blocking(() -> work.of(question)));
     }
 
+    /** For work that only reads, which continues while writes are refused. */
+    private <Q extends BusMessage, A extends BusMessage> void answerRead(Call<Q, A> call, Work<Q, A> work) {
+        bus.answer(call, question -> on(threads, () -> work.of(question)));
+    }
+
     private <A> Future<A> blocking(Task<A> task) {
-        return on(threads, task);
+        return writer.gate().guard(() -> on(threads, task));
     }
 
     private <A> Future<A> on(ExecutorService executor, Task<A> task) {

@@ -27,6 +27,7 @@ import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.Correction.Delete;
 import datapunk.lake.pg.WriteConnections;
+import datapunk.lake.pg.WriteGate;
 import datapunk.lake.store.consumer.Consumers;
 import datapunk.lake.store.consumer.MapConsumer;
 import datapunk.lake.store.day.ChangeBuilder;
@@ -77,6 +78,10 @@ public final class StoreWriter implements AutoCloseable {
         this.places = places;
     }
 
+    WriteGate gate() {
+        return writeConnections.database().gate();
+    }
+
     /** The folders that this data folder watches. */
     WatchedFolders folders() {
         return new WatchedFolders(writeConnections, places.folder());
@@ -108,7 +113,7 @@ public final class StoreWriter implements AutoCloseable {
     /** The imports that have not ended. */
     public UnfinishedImports unfinished() throws SQLException {
         claims.renew();
-        return writeConnections.transaction(c -> new LedgerWriter(c).unfinished(places, claims, consumers.versions()));
+        return writeConnections.read(c -> new LedgerWriter(c).unfinished(places, claims, consumers.versions()));
     }
 
     /** Claims an import that no living process holds. */
@@ -287,7 +292,7 @@ public final class StoreWriter implements AutoCloseable {
 
     /** Contents that the current readers may understand better. */
     public OutdatedReadings outdated(ListOutdated asked) throws SQLException {
-        return writeConnections.transaction(c -> new Readings(c, asked.owner().shard()).outdated(asked));
+        return writeConnections.read(c -> new Readings(c, asked.owner().shard()).outdated(asked));
     }
 
     /** Remembers that no current reader can read these contents. */

@@ -31,7 +31,7 @@ final class WatchedFolders {
 
     /** All folders. */
     StoredFolders list() throws SQLException {
-        return writeConnections.transaction(c -> {
+        return writeConnections.read(c -> {
             List<StoredFolder> folders = new ArrayList<>();
             try (var s = new Statements(c).prepare("folders", dataFolderId);
                     var found = s.executeQuery()) {
@@ -78,7 +78,7 @@ final class WatchedFolders {
 
     /** The known files of a folder. */
     KnownFiles known(ListKnown asked) throws SQLException {
-        return writeConnections.transaction(c -> {
+        return writeConnections.read(c -> {
             List<KnownFile> files = new ArrayList<>();
             try (var s = new Statements(c)
                             .prepare("folder_files", asked.owner().shard(), dataFolderId, asked.folder());

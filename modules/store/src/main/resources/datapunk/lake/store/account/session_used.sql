@@ -1,1 +1,4 @@
-update session set used = now() where secret_hash = $1
+-- Part of a read, so it waits neither for a standby nor for a lock.
+update session set used = now()
+where secret_hash = (select secret_hash from session where secret_hash = $1 for update skip locked)
+  and set_config('synchronous_commit', 'local', true) = 'local'

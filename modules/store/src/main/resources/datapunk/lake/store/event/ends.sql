@@ -1,1 +1,1 @@
-select shard_key, last from event_log
+select shard_key, event_id(l, last) from event_log l

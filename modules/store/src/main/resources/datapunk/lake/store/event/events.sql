@@ -1,8 +1,10 @@
 -- At most $3 events after the id $2, in a ring of $4. The id 0 stands before the first event of an account.
-select case when asked = start then coalesce($2, start) else start end as after, up_to, up_to < l.last as more,
+select case when $2::bigint = 0 and asked = start then 0 else event_id(l, start) end as after,
+       event_id(l, up_to) as up_to, up_to < l.last as more, event_id(l, e.id) as event_id,
        e.*, d.name, d.own, o.country_code, o.country, o.region_code, o.region, o.zone, o.town, i.*
 from event_log l
-cross join lateral (select case when $2::bigint = 0 then l.began else coalesce($2, l.last) end as asked) a
+cross join lateral (select case when $2::bigint = 0 then l.began when $2 is null then l.last
+                                else event_number(l, $2) end as asked) a
 cross join lateral (select case when asked between l.dropped and l.last then asked else l.dropped end as start) s
 cross join lateral (select least(l.last, start + $3::int) as up_to) u
 left join event e on e.shard_key = l.shard_key and e.id > start and e.id <= up_to

@@ -11,6 +11,7 @@ select (select id from lake)::text || '/' || coalesce(g.epoch, 0),
        array(select s.id::int
              from live_device v
              join stream s on s.shard_key = $1 and s.feed = 'live.' || v.id and s.kind = any ($2::text[])
-             where v.shard_key = $1 and not v.own)
+             where v.shard_key = $1 and not v.own),
+       coalesce(g.skipped, '{}')
 from (select) one
 left join generation g on g.shard_key = $1

@@ -1,8 +1,9 @@
 -- Caches know a lake by its id, and browsers what they have seen by its generation.
-update lake set id = gen_random_uuid();
+update lake set id = gen_random_uuid(), timeline = coalesce(lake_timeline(), timeline);
 delete from change;
 update generation set gen = greatest(gen + 1, (extract(epoch from clock_timestamp()) * 1000)::bigint);
 insert into change (shard_key, gen, everything, days, cells) select shard_key, gen, true, '{}', '{}' from generation;
+update embedding_state set removals = greatest(removals + 1, extract(epoch from clock_timestamp()) * 1000);
 -- Whoever was signed out since the backup stays out.
 delete from session;
 delete from sign_in_code;
@@ -11,6 +12,7 @@ delete from api_key;
 -- Ids of events that were given since the backup are not given again, and nothing old is posted once more.
 delete from event;
 update webhook w set missed = missed + l.last - mark from event_log l where l.shard_key = w.shard_key;
-update event_log set last = greatest(last + 1, extract(epoch from clock_timestamp()) * 1000000);
+update event_log l
+set last = greatest(event_id(l, last) + 1, extract(epoch from clock_timestamp()) * 1000000), jump_numbers = '{}', jump_ids = '{}';
 update event_log set dropped = last;
 update webhook w set mark = l.last, claim = null, due = now(), failures = 0 from event_log l where l.shard_key = w.shard_key;

@@ -52,7 +52,7 @@ class AccountIT {
     static void start() throws SQLException {
         lake = new KnownLake();
         ledgers = new Ledgers(lake.pool);
-        accounts = new Accounts(lake.pool);
+        accounts = new Accounts(lake.pool, lake.writes);
     }
 
     @AfterAll

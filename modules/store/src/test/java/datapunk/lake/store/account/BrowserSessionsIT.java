@@ -37,8 +37,8 @@ class BrowserSessionsIT {
     @BeforeAll
     static void start() throws SQLException {
         lake = new KnownLake();
-        accounts = new Accounts(lake.pool);
-        sessions = new BrowserSessions(lake.pool);
+        accounts = new Accounts(lake.pool, lake.writes);
+        sessions = new BrowserSessions(lake.pool, lake.writes);
     }
 
     @AfterAll

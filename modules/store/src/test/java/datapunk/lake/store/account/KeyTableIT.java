@@ -29,8 +29,8 @@ class KeyTableIT {
     @BeforeAll
     static void start() throws SQLException {
         lake = new KnownLake();
-        accounts = new Accounts(lake.pool);
-        keys = new KeyTable(lake.pool);
+        accounts = new Accounts(lake.pool, lake.writes);
+        keys = new KeyTable(lake.pool, lake.writes);
     }
 
     @AfterAll

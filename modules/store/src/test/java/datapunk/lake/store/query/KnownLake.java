@@ -20,6 +20,8 @@ import datapunk.lake.model.hash.Hash64;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.Migrations;
 import datapunk.lake.pg.WriteConnections;
+import datapunk.lake.pg.WriteGate;
+import datapunk.lake.pg.Writes;
 import datapunk.lake.store.index.LongList;
 import datapunk.lake.store.index.PendingFixes;
 import datapunk.lake.store.schema.Schema;
@@ -51,6 +53,7 @@ public final class KnownLake implements AutoCloseable {
     public static final Owner OWNER = new Owner(1);
     public final Vertx vertx = Vertx.vertx();
     public final Pool pool;
+    public final Writes writes;
     public final String url;
     public final StoreWriter writer;
     private final WriteConnections writeConnections;
@@ -76,6 +79,7 @@ public final class KnownLake implements AutoCloseable {
                 .connectingTo(options)
                 .using(vertx)
                 .build();
+        writes = new Writes(pool, new WriteGate());
         questionHandler = new QuestionHandler(pool);
     }
 

@@ -31,10 +31,12 @@ import datapunk.lake.model.Locality;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.live.Position;
+import datapunk.lake.pg.Database;
 import datapunk.lake.store.StoreConfig;
 import datapunk.lake.store.StoreModule;
 import datapunk.lake.store.query.KnownLake;
 import datapunk.lake.store.schema.RestoredSchema;
+import datapunk.lake.store.schema.Schema;
 import datapunk.lake.store.write.TestLake.TestFile;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -166,6 +168,40 @@ class EventLogIT {
         assertEquals(0, page(0).after(), "nothing is missing before the first event");
         leave.run();
         assertFalse(BUS.hasSubscribers(EventApi.HAPPENED));
+    }
+
+    /** Lets a new connection find another timeline than the stored one. */
+    private void changeTimeline() throws SQLException {
+        lake.text("update lake set timeline = 0 returning 1");
+        Schema.detectingRewinds(Database.at(TestLake.URL)).open().close();
+    }
+
+    @Test
+    void onANewTimelineIdsJumpButNoEventIsLostOrRenamed() throws Exception {
+        WebhookId hook = addWebhook();
+        locate(0, 2);
+        List<Event> before = all(Event.class);
+        long last = before.getLast().id();
+
+        changeTimeline();
+        changeTimeline();
+        locate(2, 4);
+
+        List<Event> after = all(Event.class);
+        assertEquals(before, after.subList(0, 2));
+        assertTrue(after.get(2).id() > last + 1, "the next id may have been seen before the rewind");
+        assertEquals(
+                List.of(last, after.subList(2, 4)),
+                List.of(page(last).after(), page(last).events()));
+        assertEquals(page(last), page(last + 1), "a discarded id gets a gap, and then what is new");
+
+        UUID claim = UUID.randomUUID();
+        assertEquals(4, claim(claim).orElseThrow().waiting());
+        got(BUS.ask(
+                WebhookApi.ADVANCE,
+                new WebhookApi.AdvanceWebhook(hook, claim, after.get(2).id(), Optional.empty(), Optional.empty())));
+        WebhookStatus status = got(BUS.ask(WebhookApi.READ, hook));
+        assertEquals(List.of(after.get(2).id(), 1L, 0L), List.of(status.mark(), status.waiting(), status.missed()));
     }
 
     @Test

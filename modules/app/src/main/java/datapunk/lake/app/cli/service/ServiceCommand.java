@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli.service;
 
+import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.output.Terminal;
@@ -15,7 +16,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -70,7 +70,7 @@ public final class ServiceCommand implements Callable<Integer> {
         try (RunningLake lake = start(options.config(), out);
                 var _ = new ShutdownHook(lake::close)) {
             out.say("Listening at " + lake.process().address() + ". Sign in with: " + CommandName.with("link"));
-            new CountDownLatch(1).await();
+            throw new CommandException(lake.awaitSchemaChange());
         }
     }
 

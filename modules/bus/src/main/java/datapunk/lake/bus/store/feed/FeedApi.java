@@ -56,10 +56,32 @@ public final class FeedApi {
      * @param edits changes whenever the user adds or removes an edit
      * @param importing whether an import is running
      * @param foreignStreams streams of other people's devices, which are not part of the user's history
+     * @param skipped for each failover or recovery, the last generation before it and the first one after it
      */
     public record Head(
-            String epoch, long generation, long backlog, String edits, boolean importing, Set<Integer> foreignStreams)
+            String epoch,
+            long generation,
+            long backlog,
+            String edits,
+            boolean importing,
+            Set<Integer> foreignStreams,
+            List<Long> skipped)
             implements BusMessage {
+        /** Whether this generation was discarded by a failover or recovery, so that nothing read at it is valid. */
+        public boolean isDiscarded(long seen) {
+            for (int i = 0; i < skipped.size(); i += 2) {
+                if (seen > skipped.get(i) && seen < skipped.get(i + 1)) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        /** Whether the database has continued without a restore, failover or recovery since an earlier head. */
+        public boolean follows(Head earlier) {
+            return epoch.equals(earlier.epoch) && skipped.equals(earlier.skipped);
+        }
+
         /** Whether the user has any edits. */
         public boolean hasEdits() {
             return !edits.isEmpty();

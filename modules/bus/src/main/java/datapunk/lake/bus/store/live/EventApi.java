@@ -28,7 +28,7 @@ public final class EventApi {
      * All events whose id is greater than {@code after} and at most {@code upTo}, but for those that were deleted.
      *
      * @param after if it is not the id that was asked for, the log does not reach back to that one or never had it,
-     *     and these are its oldest events
+     *     and these are its oldest events, or those since the rewind that discarded it
      * @param upTo after which to read on
      * @param more whether the log goes on
      */
