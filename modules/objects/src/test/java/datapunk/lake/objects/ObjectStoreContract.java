@@ -29,6 +29,11 @@ public abstract class ObjectStoreContract {
     /** A new, empty store. */
     protected abstract ObjectStore store() throws IOException;
 
+    /** How many objects a listing is tested with. */
+    protected int many() {
+        return 25;
+    }
+
     /** Moves a file with these bytes into a store. */
     protected void put(ObjectStore store, String key, byte[] bytes) throws IOException {
         Path file = Files.write(Files.createTempFile(folder, "source", ""), bytes);
@@ -83,14 +88,14 @@ public abstract class ObjectStoreContract {
     void aListingHasEveryKeyWithItsPrefix() throws IOException {
         ObjectStore store = store();
         List<String> expected = new ArrayList<>();
-        for (int i = 0; i < 1_005; i++) {
+        for (int i = 0; i < many(); i++) {
             expected.add("1/" + (10_000 + i));
             put(store, expected.getLast(), new byte[0]);
         }
         put(store, "10/other", new byte[1]);
         assertEquals(expected, keys(store, "1/"));
-        assertEquals(expected.subList(1_000, 1_005), keys(store, "1/11"));
-        assertEquals(1_006, keys(store, "").size());
+        assertEquals(expected.subList(10, 20), keys(store, "1/1001"));
+        assertEquals(many() + 1, keys(store, "").size());
         assertEquals(List.of(), keys(store, "2/"));
     }
 

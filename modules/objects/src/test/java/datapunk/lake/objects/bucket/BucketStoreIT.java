@@ -66,6 +66,12 @@ class BucketStoreIT extends ObjectStoreContract {
         return open("s3://" + bucket + "/lake", proxy.url(), KEYS, Optional.empty());
     }
 
+    /** More than one page of a listing. */
+    @Override
+    protected int many() {
+        return 1_005;
+    }
+
     private static ObjectStore open(String text, String endpoint, Keys keys, Optional<Path> authority) {
         BucketUrl url = BucketUrl.parse(text);
         var access = new BucketAccess(Optional.of(URI.create(endpoint)), Optional.empty(), keys, authority);
