@@ -233,6 +233,7 @@ public record BackupBucket(ObjectStore store, ObjectStore originals) implements 
     public Download download(String name, Path temporary, Progress progress) throws IOException {
         Entry entry = entry(name);
         Scratch scratch = Scratch.create(temporary, entry.manifest().bytes(), entry.location());
+        boolean whole = false;
         try {
             Path folder = scratch.path().resolve("backup");
             LongConsumer counter = counter(progress, "downloading the backup");
@@ -243,10 +244,12 @@ public record BackupBucket(ObjectStore store, ObjectStore originals) implements 
                 Files.createDirectories(folder.resolve(Backup.DATABASE));
                 store.download(name + "/" + file, folder.resolve(file), counter);
             }
+            whole = true;
             return new Download(new Backup(folder, entry.manifest(), Optional.of(originals)), scratch);
-        } catch (IOException | RuntimeException e) {
-            scratch.close();
-            throw e;
+        } finally {
+            if (!whole) {
+                scratch.close();
+            }
         }
     }
 }

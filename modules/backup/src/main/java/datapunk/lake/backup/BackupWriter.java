@@ -116,6 +116,7 @@ public final class BackupWriter {
             LakeContents contents = LakeContents.read(connection);
             long databaseBytes = Long.parseLong(value(connection, "select pg_database_size(current_database())"));
             Map<String, Long> originals = lake.originals().list();
+            BackupFolder.originals(folder.path()).linkLegacy(originals);
             FreeSpace space = FreeSpace.of(folder.path(), lake.data());
             space.require((long) (databaseBytes * SHARE) + copiedBytes(originals), "a backup");
             int postgres = connection.getMetaData().getDatabaseMajorVersion();

@@ -2,6 +2,8 @@ package datapunk.lake.backup;
 
 import datapunk.lake.backup.Manifest.Reason;
 import datapunk.lake.backup.dump.DumpCheck;
+import datapunk.lake.backup.night.NightDuty;
+import datapunk.lake.backup.night.Nights;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.monitor.MonitorApi.Report;
 import datapunk.lake.objects.StoreException;

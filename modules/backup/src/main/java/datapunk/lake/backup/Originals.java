@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -73,6 +74,23 @@ record Originals(Path folder, Optional<ObjectStore> remote) {
     boolean has(String path, long bytes) throws IOException {
         Path file = folder.resolve(path);
         return Files.exists(file) && Files.size(file) == bytes;
+    }
+
+    /** Links those that this folder has in the layout of earlier versions, so that they are not copied again. */
+    void linkLegacy(Map<String, Long> wanted) throws IOException {
+        Map<String, Path> homes = new LegacyOriginals(folder).list();
+        for (var original : wanted.entrySet()) {
+            Path home = OriginalKey.isKey(original.getKey()) ? homes.get(OriginalKey.sha256(original.getKey())) : null;
+            Path target = folder.resolve(original.getKey());
+            for (Path file : home == null ? List.<Path>of() : LegacyOriginals.entries(home)) {
+                if (!Files.exists(target) && Files.size(file) == original.getValue()) {
+                    Files.createDirectories(DurableFiles.folder(target));
+                    if (link(file, target)) {
+                        DurableFiles.forceNames(DurableFiles.folder(target));
+                    }
+                }
+            }
+        }
     }
 
     /** What these originals would need here, if they had to be copied. */

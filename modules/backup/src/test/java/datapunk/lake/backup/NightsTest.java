@@ -3,6 +3,7 @@ package datapunk.lake.backup;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.backup.night.Nights;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;

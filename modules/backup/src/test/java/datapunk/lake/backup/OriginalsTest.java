@@ -48,6 +48,16 @@ class OriginalsTest {
     }
 
     @Test
+    void whatAnEarlierVersionBackedUpIsNotCopiedAgain() throws IOException {
+        Originals kept = uploads(TEXT);
+        Map<String, Long> wanted = Map.of("1/" + HASH, (long) TEXT.length(), "1/" + "b".repeat(64), 5L);
+        kept.linkLegacy(wanted);
+        assertEquals(5, kept.missingBytes(wanted));
+        kept.keepOnly(wanted.keySet());
+        assertEquals(Map.of("1/" + HASH, (long) TEXT.length()), kept.list());
+    }
+
+    @Test
     void onAnotherDiskAnOriginalIsCopiedUnlessItIsDamaged() throws IOException {
         assumeTrue(Files.isWritable(OTHER_DISK), "no other disk");
         Path other = Files.createTempDirectory(OTHER_DISK, "lake-test");

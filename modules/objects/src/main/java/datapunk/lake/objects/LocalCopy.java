@@ -34,13 +34,16 @@ public record LocalCopy(Path path, Optional<Scratch> scratch) implements Closeab
             return inPlace(path.get());
         }
         Scratch scratch = Scratch.create(temporary, object.bytes(), location);
+        boolean whole = false;
         try {
             Path file = scratch.path().resolve("object");
             store.download(key, file, copied);
+            whole = true;
             return new LocalCopy(file, Optional.of(scratch));
-        } catch (IOException | RuntimeException e) {
-            scratch.close();
-            throw e;
+        } finally {
+            if (!whole) {
+                scratch.close();
+            }
         }
     }
 

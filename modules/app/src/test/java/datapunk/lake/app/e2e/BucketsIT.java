@@ -105,17 +105,14 @@ class BucketsIT extends SharedOriginalsIT {
         try (var program = program("data", database);
                 var lake = program.up()) {
             proxy.breakResponsesAfter(200_000, () -> {});
-            assertEquals(
-                    10_000,
-                    done(program.run("import", "--json", url + "/one.json"))
-                            .json()
-                            .getLong("stored"));
+            done(program.run("import", url + "/one.json"));
+            assertEquals(10_000, lake.client().summary().getLong("fixes"));
             assertTrue(proxy.breaks() > 0, "the download was resumed");
             proxy.repair();
             JsonObject prefix = done(program.run("import", "--json", "gs://" + bucket + "/in"))
                     .json();
             assertEquals(List.of("in/a b+%ü.json", "in/deep/b.json"), TwoAccounts.column(prefix, "files", "path"));
-            assertEquals(30, prefix.getLong("stored"));
+            assertEquals(List.of("10", "20"), TwoAccounts.column(prefix, "files", "stored"));
             fails(url + "/none does not exist", program.run("import", url + "/none"));
             fails("s3://no-such-bucket does not exist", program.run("import", "s3://no-such-bucket/a"));
             fails("Unsupported URL scheme", program.run("import", "ftp://example.org/a"));
@@ -131,7 +128,7 @@ class BucketsIT extends SharedOriginalsIT {
                     done(program.run("watch", "--stop", "--json", url + "/in/"))
                             .json()
                             .getJsonArray("folders"));
-            lake.client().undo(prefix.getString("id"));
+            lake.client().undo(prefix.getString("import"));
             server.request(
                     bucket + "/in/deep/b.json",
                     "-o",

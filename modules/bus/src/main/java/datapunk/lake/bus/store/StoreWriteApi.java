@@ -87,20 +87,13 @@ public final class StoreWriteApi {
      *
      * @param path on this machine, or the URL of an object in a bucket
      * @param name as the person knows it
-     * @param kept whether it is an uploaded original, {@code …/ACCOUNT/SHA-256}; the lake deletes it when no import
-     *     needs it any more
-     * @param bytes size of an original or an object; otherwise -1
-     * @param modified when an object was last changed, UTC milliseconds; otherwise 0
+     * @param kept whether it is an uploaded original, {@code …/ACCOUNT/SHA-256}, which the lake keeps and deletes
+     * @param bytes size of an original or an object, else -1 @param modified of an object, UTC milliseconds, else 0
      */
     public record InputPath(String path, String name, boolean kept, long bytes, long modified) {
         /** A file of unknown size. */
         public InputPath(String path, String name, boolean kept) {
             this(path, name, kept, -1, 0);
-        }
-
-        /** The key of an uploaded original. It stays the same when the original moves. */
-        public String key() {
-            return path.substring(path.lastIndexOf('/', path.lastIndexOf('/') - 1) + 1);
         }
     }
 

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongConsumer;
 
 /** Provides the files of one import, one at a time, and waits while their store is unavailable. */
 final class JobInputs {
@@ -30,10 +31,16 @@ final class JobInputs {
 
     /** The input as a local file. @throws UncheckedIOException when it cannot be had */
     LocalCopy fetch(InputPath input, ProgressEstimator estimator) {
-        estimator.startContent(input.name());
         return retrier.ask(() -> {
+            long[] copied = {0};
+            LongConsumer progress = bytes -> {
+                cancellation.throwIfRequested();
+                copied[0] += bytes;
+                estimator.startContent(
+                        input.name() + " (↓ " + 100 * copied[0] / Math.max(copied[0], input.bytes()) + "%)");
+            };
             try {
-                return Future.succeededFuture(context.source().fetch(input, _ -> cancellation.throwIfRequested()));
+                return Future.succeededFuture(context.source().fetch(input, progress));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -3,6 +3,7 @@ package datapunk.lake.ingest.source;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.StoreWriteApi.InputPath;
+import datapunk.lake.bus.store.originals.OriginalsApi;
 import datapunk.lake.formats.ContentVisitor;
 import datapunk.lake.objects.LocalCopy;
 import datapunk.lake.objects.StoreException;
@@ -24,7 +25,7 @@ public record InputSource(FileStores stores) {
 
     /** Whether this process can read an input that another one was given. Asks no bucket. */
     public boolean isReadable(InputPath input) {
-        if (input.kept() && Files.isReadable(stores.originals().folder().resolve(input.key()))) {
+        if (input.kept() && Files.isReadable(stores.originals().folder().resolve(OriginalsApi.key(input.path())))) {
             return true;
         }
         return BucketUrl.isUrl(input.path())
@@ -67,12 +68,13 @@ public record InputSource(FileStores stores) {
 
     private LocalCopy original(InputPath input, LongConsumer copied) throws IOException {
         var originals = stores.originals();
-        if (originals.size(input.key()).isPresent()) {
-            return originals.fetch(input.key(), stores.temporary(), copied);
+        String key = OriginalsApi.key(input.path());
+        if (originals.size(key).isPresent()) {
+            return originals.fetch(key, stores.temporary(), copied);
         }
         // It may be in another data folder on this machine.
         return LocalCopy.inPlace(
-                BucketUrl.isUrl(input.path()) ? originals.folder().resolve(input.key()) : Path.of(input.path()));
+                BucketUrl.isUrl(input.path()) ? originals.folder().resolve(key) : Path.of(input.path()));
     }
 
     /** The URLs among the inputs of an import. */

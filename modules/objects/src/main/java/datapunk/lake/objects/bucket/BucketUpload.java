@@ -10,12 +10,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
+import java.util.logging.Logger;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.utils.Md5Utils;
 
 /** Uploads one file, in parts if it is large. The server verifies each request against its Content-MD5. */
 final class BucketUpload {
+    private static final Logger LOG = Logger.getLogger(BucketUpload.class.getName());
     private static final int PART_BYTES = 8 << 20;
     private static final int MAX_PARTS = 10_000;
     private static final String TYPE = "application/octet-stream";
@@ -53,6 +55,7 @@ final class BucketUpload {
                         s3 -> s3.createMultipartUpload(create ->
                                 create.bucket(url.bucket()).key(url.key()).contentType(TYPE)))
                 .uploadId();
+        boolean whole = false;
         try {
             long partBytes = Math.max(PART_BYTES, Math.ceilDiv(size, MAX_PARTS));
             List<CompletedPart> parts = new ArrayList<>();
@@ -65,9 +68,11 @@ final class BucketUpload {
                             .key(url.key())
                             .uploadId(id)
                             .multipartUpload(all -> all.parts(parts))));
-        } catch (IOException | RuntimeException e) {
-            abort(id, e);
-            throw e;
+            whole = true;
+        } finally {
+            if (!whole) {
+                abort(id);
+            }
         }
     }
 
@@ -85,7 +90,7 @@ final class BucketUpload {
         return CompletedPart.builder().partNumber(number).eTag(response.eTag()).build();
     }
 
-    private void abort(String id, Exception failure) {
+    private void abort(String id) {
         boolean interrupted = Thread.interrupted();
         try {
             client.call(
@@ -93,7 +98,7 @@ final class BucketUpload {
                     s3 -> s3.abortMultipartUpload(
                             abort -> abort.bucket(url.bucket()).key(url.key()).uploadId(id)));
         } catch (StoreException e) {
-            failure.addSuppressed(e);
+            LOG.warning(() -> "event=upload-not-aborted detail=\"" + e.getMessage() + "\"");
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();

@@ -4,9 +4,11 @@ import datapunk.lake.objects.FolderStore;
 import datapunk.lake.objects.LocalCopy;
 import datapunk.lake.objects.ObjectStore;
 import datapunk.lake.objects.Scratch;
+import datapunk.lake.objects.StoreException;
 import datapunk.lake.objects.StoredObject;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -38,7 +40,23 @@ public record OriginalStore(Path folder, Optional<ObjectStore> shared) {
     /** Moves a file into the store; see {@link ObjectStore#move}. */
     public void move(Path file, String key) throws IOException {
         Files.createDirectories(folder);
-        shared.orElseGet(() -> new FolderStore(folder)).move(file, key, _ -> {});
+        try {
+            shared.orElseGet(() -> new FolderStore(folder)).move(file, key, _ -> {});
+        } catch (IOException e) {
+            throw explained(e);
+        }
+    }
+
+    /** A failure of a shared folder, such as a missing permission or a stale mount, as a failure of the store. */
+    private IOException explained(IOException error) {
+        if (shared.isEmpty() || error instanceof StoreException) {
+            return error;
+        }
+        String why = error instanceof AccessDeniedException ? "permission denied" : error.getMessage();
+        return new StoreException(
+                StoreException.Kind.REFUSED,
+                "Cannot use " + shared.get().location() + ": " + why + ". Check its mount, owner and free space.",
+                error);
     }
 
     /** The size of an original, if it exists. */
@@ -46,7 +64,15 @@ public record OriginalStore(Path folder, Optional<ObjectStore> shared) {
         try {
             return Optional.of(Files.size(folder.resolve(key)));
         } catch (NoSuchFileException e) {
-            return shared.isEmpty() ? Optional.empty() : shared.get().find(key).map(StoredObject::bytes);
+            return shared.isEmpty() ? Optional.empty() : sharedSize(shared.get(), key);
+        }
+    }
+
+    private Optional<Long> sharedSize(ObjectStore store, String key) throws IOException {
+        try {
+            return store.find(key).map(StoredObject::bytes);
+        } catch (IOException e) {
+            throw explained(e);
         }
     }
 

@@ -60,7 +60,7 @@ public final class OriginalRows {
     public void imported(Connection connection, OpenImport open) throws SQLException {
         List<String> keys = open.inputs().stream()
                 .filter(InputPath::kept)
-                .map(InputPath::key)
+                .map(input -> OriginalsApi.key(input.path()))
                 .toList();
         if (!keys.isEmpty()) {
             update(connection, "unlock", open.owner().shard(), places.store(), array(keys), false);
@@ -102,6 +102,12 @@ public final class OriginalRows {
                         rows.getString(3)));
             }
         }
+        // After a crash, an import's original also has an expired lock.
+        Set<String> imported = found.stream()
+                .filter(one -> one.importId().isPresent())
+                .map(Candidate::key)
+                .collect(Collectors.toSet());
+        found.removeIf(one -> one.importId().isEmpty() && imported.contains(one.key()));
         return found;
     }
 

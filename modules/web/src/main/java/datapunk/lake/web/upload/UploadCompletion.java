@@ -74,27 +74,13 @@ final class UploadCompletion {
                         : Future.failedFuture(error));
     }
 
-    /** After one failure, the files that have not begun fail at once. */
     private Future<List<InputPath>> store(UploadFolder folder, List<VerifiedFile> files) {
-        var failure = new AtomicReference<Exception>();
+        var failure = new AtomicReference<IOException>();
         Map<String, Future<InputPath>> stored = new HashMap<>();
         for (VerifiedFile file : files) {
             stored.computeIfAbsent(
                     file.key(),
-                    _ -> storing.executeBlocking(
-                                    () -> {
-                                        Exception earlier = failure.get();
-                                        if (earlier != null) {
-                                            throw earlier;
-                                        }
-                                        try {
-                                            return folder.store(file);
-                                        } catch (IOException | RuntimeException e) {
-                                            failure.set(e);
-                                            throw e;
-                                        }
-                                    },
-                                    false)
+                    _ -> storing.executeBlocking(() -> store(folder, file, failure), false)
                             .map(Objects::requireNonNull));
         }
         return Future.join(List.copyOf(stored.values()))
@@ -105,5 +91,20 @@ final class UploadCompletion {
                             return new InputPath(one.path(), file.name(), true, one.bytes());
                         })
                         .toList());
+    }
+
+    /** Once the store has failed, the files that have not begun fail at once. */
+    private static InputPath store(UploadFolder folder, VerifiedFile file, AtomicReference<IOException> failure)
+            throws IOException {
+        IOException earlier = failure.get();
+        if (earlier != null) {
+            throw earlier;
+        }
+        try {
+            return folder.store(file);
+        } catch (IOException e) {
+            failure.set(e);
+            throw e;
+        }
     }
 }

@@ -47,6 +47,11 @@ public final class OriginalsApi {
 
     private OriginalsApi() {}
 
+    /** The key in the path or URL of an original. It stays the same when the original moves. */
+    public static String key(String location) {
+        return location.substring(location.lastIndexOf('/', location.lastIndexOf('/') - 1) + 1);
+    }
+
     /** Originals by key. */
     public record Originals(Set<String> keys) implements BusMessage {
         public Originals {

@@ -1,4 +1,4 @@
-package datapunk.lake.backup;
+package datapunk.lake.backup.night;
 
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.DatabaseAddress;
@@ -10,20 +10,20 @@ import org.jspecify.annotations.Nullable;
  * Decides which process of a lake makes the nightly backups: the one that has an advisory lock. It keeps the lock until it
  * ends, so that a second process, perhaps on another machine, does not make one more.
  */
-final class NightDuty implements AutoCloseable {
+public final class NightDuty implements AutoCloseable {
     /** "lakebkup" in ASCII. */
     private static final long LOCK = 0x6c616b65626b7570L;
 
     private final Database database;
     private @Nullable Connection session;
 
-    NightDuty(DatabaseAddress database) {
+    /** The duty of the lake in this database. */
+    public NightDuty(DatabaseAddress database) {
         this.database = new Database(database);
     }
 
     /** The session that has the lock; null if another process has it. */
-    @Nullable
-    Connection take() throws SQLException {
+    public @Nullable Connection take() throws SQLException {
         Connection known = session;
         if (known != null && known.isValid(2)) {
             return known;
