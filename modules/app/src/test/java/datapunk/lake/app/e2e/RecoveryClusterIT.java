@@ -16,17 +16,22 @@ import datapunk.lake.cluster.local.Programs;
 import datapunk.lake.cluster.setup.Service;
 import datapunk.lake.cluster.status.Waiting;
 import datapunk.lake.servers.ServerSearch;
+import datapunk.lake.testkit.SeaweedServer;
+import datapunk.lake.testkit.SelfSigned;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetServerOptions;
+import io.vertx.core.net.PemKeyCertOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,8 +47,7 @@ class RecoveryClusterIT {
     private LocalCluster cluster;
     private ClusterClient client;
 
-    @BeforeEach
-    void start() throws IOException {
+    private void start(String archive, String settings) throws IOException {
         assumeTrue(Programs.missing().isEmpty(), () -> "not installed: " + Programs.missing());
         assumeTrue(ServerSearch.ofThisMachine().pgBackRest().fit(), "pgbackrest is not installed");
         cluster = new LocalCluster(folder, JavaCommand.WORDS, _ -> List.of());
@@ -57,7 +61,7 @@ class RecoveryClusterIT {
                 settings:
                   lake.port: 23480
                   lake.search.meaning: false
-                """.formatted(Files.createDirectory(folder.resolve("archive"))));
+                """.formatted(archive) + settings.indent(2));
         client = new ClusterClient(vertx, cluster.file());
         cluster.startServers(client);
     }
@@ -72,6 +76,7 @@ class RecoveryClusterIT {
 
     @Test
     void aRecoveryIsExactAndSurvivesFailoversWithAHostThatMissedIt() throws Exception {
+        start(Files.createDirectory(folder.resolve("archive")).toString(), "");
         LocalHost first = primary();
         RecoveryProbe api = up(first).awaitRecoverable();
         String key = api.device("Phone");
@@ -86,6 +91,13 @@ class RecoveryClusterIT {
         api.send(key, 3);
         api.email(folder, "roses");
         assertEquals(List.of(1, 2, 3), api.points());
+        RecoveryProbe onPrimary = api;
+        Await.until(
+                "the new primary has made a base backup",
+                () -> onPrimary.metric("lake_base_backups").equals(Optional.of(2.0)));
+        JsonObject latest =
+                succeeded(restore(first, "--dry-run", "--to", "latest")).json();
+        assertTrue(latest.getString("baseBackup").endsWith("D"), latest::encode);
         refused(restore(first, "--to", time.toString()), "in use from", "Stop the lake on every host");
         second.stop(Service.LAKE);
 
@@ -115,7 +127,42 @@ class RecoveryClusterIT {
     }
 
     @Test
-    void aClusterThatLostAllItsDisksIsRebuiltFromTheArchive() throws Exception {
+    void aClusterThatLostAllItsDisksIsRebuiltFromABucket() throws Exception {
+        try (var s3 = new SeaweedServer(Files.createDirectory(folder.resolve("s3")))) {
+            SelfSigned tls = SelfSigned.write(folder, "localhost");
+            start("s3://" + s3.createBucket() + "/archive", """
+                    lake.s3.endpoint: https://localhost:%d
+                    lake.s3.ca: %s
+                    lake.s3.access.key: %s
+                    lake.s3.secret.key: %s
+                    """.formatted(
+                    withTls(s3.port(), tls), tls.certificate(), SeaweedServer.ACCESS_KEY, SeaweedServer.SECRET_KEY));
+            loseAllDisksAndRecover();
+        }
+    }
+
+    /** A port that adds TLS under a host name, because pgBackRest 2.45 accepts no certificate for an IP address. */
+    private int withTls(int port, SelfSigned tls) {
+        var options = new NetServerOptions()
+                .setSsl(true)
+                .setKeyCertOptions(new PemKeyCertOptions()
+                        .setCertPath(tls.certificate().toString())
+                        .setKeyPath(tls.key().toString()));
+        NetClient plain = vertx.createNetClient();
+        return vertx.createNetServer(options)
+                .connectHandler(outside -> {
+                    outside.pause();
+                    plain.connect(port, "127.0.0.1").onSuccess(inside -> {
+                        outside.pipeTo(inside);
+                        inside.pipeTo(outside);
+                    });
+                })
+                .listen(0, "127.0.0.1")
+                .await()
+                .actualPort();
+    }
+
+    private void loseAllDisksAndRecover() throws IOException {
         RecoveryProbe api = up(primary()).awaitRecoverable();
         String key = api.device("Phone");
         api.send(key, 1);
