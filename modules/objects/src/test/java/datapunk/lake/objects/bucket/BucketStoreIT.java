@@ -210,6 +210,7 @@ class BucketStoreIT extends ObjectStoreContract {
             String head = request.toLowerCase(Locale.ROOT);
             assertTrue(head.contains("/auto/s3/aws4_request"), head);
             assertEquals(head.startsWith("put "), head.contains("\ncontent-md5: "), head);
+            assertEquals(head.matches("(?s)(put|post) .*"), head.contains("\ncontent-length: "), head);
             assertFalse(head.contains("chunked") || head.contains("streaming-") || head.contains("?delete"), head);
             head.lines()
                     .filter(line -> line.startsWith("x-amz-"))
