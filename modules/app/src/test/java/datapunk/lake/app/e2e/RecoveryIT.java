@@ -8,6 +8,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,7 @@ class RecoveryIT {
 
             refused(lake.tryRestore("2001-02-03T04:05Z"), "before the oldest base backup", " to now");
             JsonObject result = lake.restore(time);
-            assertEquals(time, Instant.parse(result.getString("target")).plusNanos(time.getNano() % 1000));
+            assertEquals(time.truncatedTo(ChronoUnit.MICROS), Instant.parse(result.getString("target")));
             assertTrue(Instant.parse(result.getString("lastCommit")).isBefore(time));
             assertTrue(Files.exists(Path.of(result.getString("aside"), "data", "PG_VERSION")));
 

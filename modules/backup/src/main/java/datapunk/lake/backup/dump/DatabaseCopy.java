@@ -43,7 +43,7 @@ public final class DatabaseCopy {
         }
     }
 
-    /** Creates the database. @param server any other database of the server that gets it */
+    /** Creates the database on a server, through a connection to any other of its databases. */
     public void load(DatabaseAddress server, Runnable watch) throws IOException {
         run(server, "pg_restore", List.of("--create", "--exit-on-error", JOBS, "--dbname=", dump.toString()), watch);
     }

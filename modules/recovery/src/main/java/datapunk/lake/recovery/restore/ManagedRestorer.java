@@ -24,7 +24,7 @@ public final class ManagedRestorer implements Restorer {
     private final ManagedArchive managed;
     private final Path archive;
 
-    /** @throws BackupException if no archive is configured */
+    /** Fails unless an archive is configured and pgBackRest is installed. */
     public ManagedRestorer(LakeRestore lake, RecoveryConfig config) {
         this.lake = lake;
         this.managed = new ManagedArchive(lake.data(), config);

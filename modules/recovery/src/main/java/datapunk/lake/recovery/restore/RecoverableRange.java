@@ -41,7 +41,7 @@ public record RecoverableRange(String location, List<Period> periods, Map<String
         }
     }
 
-    /** Reads it. @param current whether a history is that of the database in use */
+    /** Reads it; {@code current} tells whether a history is that of the database in use. */
     public static RecoverableRange read(PgBackRest archive, Predicate<History> current) {
         if (archive.folder().filter(Files::notExists).isPresent()) {
             throw new BackupException(

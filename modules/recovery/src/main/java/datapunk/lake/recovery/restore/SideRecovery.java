@@ -28,7 +28,7 @@ public final class SideRecovery {
     private final RecoveryTarget target;
     private final History history;
 
-    /** Plans it. @throws BackupException if the target is outside the range */
+    /** Plans it, and refuses a target outside the range. */
     public SideRecovery(LakeRestore lake, RecoverableRange range, RecoveryTarget target) {
         this.lake = lake;
         this.range = range;
