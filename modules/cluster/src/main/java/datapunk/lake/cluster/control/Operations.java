@@ -3,6 +3,8 @@ package datapunk.lake.cluster.control;
 import datapunk.lake.bus.cluster.ClusterStatus;
 import datapunk.lake.bus.cluster.ClusterStatus.Node;
 import datapunk.lake.bus.cluster.ClusterStatus.NodeRole;
+import datapunk.lake.bus.cluster.ClusterStatus.State;
+import datapunk.lake.cluster.spec.Durability;
 import datapunk.lake.cluster.client.ClusterClient;
 import datapunk.lake.cluster.client.ClusterClient.Reply;
 import datapunk.lake.cluster.setup.PatroniConfig;
@@ -131,8 +133,13 @@ public record Operations(ClusterClient client) {
     public ClusterStatus apply() {
         Observation seen = Observation.take(client);
         JsonObject config = PatroniConfig.shared(client.spec());
-        if (new Assessment(seen).status().paused()) {
+        ClusterStatus before = new Assessment(seen).status();
+        if (before.paused()) {
             config.put("pause", true);
+        } else if (before.state() == State.READ_ONLY && client.spec().durability() == Durability.AVAILABLE) {
+            // Patroni 3.0.2 keeps waiting for a standby after strict mode ends, until synchronous mode has been off.
+            configure(anyPatroni(seen), HttpMethod.PUT, config.copy().put("synchronous_mode", false));
+            Waiting.until(client, "writes to resume", LIMIT, ClusterStatus::isWritable);
         }
         configure(anyPatroni(seen), HttpMethod.PUT, config);
         return Waiting.until(

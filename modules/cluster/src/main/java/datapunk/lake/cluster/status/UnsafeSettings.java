@@ -32,7 +32,7 @@ final class UnsafeSettings {
                 .isPresent()) {
             found.add(new Problem("standby-names", "", ClusterRules.HAND_SET_STANDBYS + " Remove it with: " + apply));
         }
-        seen.primary().ifPresent(primary -> settings(primary.getJsonObject("settings"), found));
+        seen.primary().ifPresent(primary -> settings(primary.getJsonObject("settings"), durability, found));
         for (Observation.Answers host : seen.hosts()) {
             String version = host.patroniVersion();
             if (seen.spec().software().etcd3() && !version.isEmpty() && !Software.isSafeWithEtcd3(version)) {
@@ -42,7 +42,13 @@ final class UnsafeSettings {
         return found;
     }
 
-    private static void settings(JsonObject settings, List<Problem> found) {
+    private static void settings(JsonObject settings, String durability, List<Problem> found) {
+        if (durability.equals("quorum") && settings.getJsonObject(STANDBY_NAMES).getString("value").isEmpty()) {
+            found.add(new Problem(
+                    "durability-differs",
+                    "",
+                    "Durability is quorum, but the primary does not wait for a standby. See Patroni's log there."));
+        }
         if (settings.getJsonObject(STANDBY_NAMES).getString("file").endsWith(".auto.conf")) {
             found.add(new Problem(
                     "standby-names",

@@ -1,0 +1,130 @@
+package datapunk.lake.app.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import datapunk.lake.app.e2e.LakeProgram.CommandResult;
+import datapunk.lake.app.run.RunningProcess;
+import datapunk.lake.cluster.local.Programs;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One real failover: the demo's primary is killed while points arrive through both lake processes. */
+class ClusterDemoIT {
+    private static final Instant DAY = Instant.parse("2020-01-01T00:00:00Z");
+    private static final long PAUSE_NANOS = 250_000_000;
+
+    private final HttpClient http = HttpClient.newHttpClient();
+    private List<RunningProcess> lakes = List.of();
+    private int acknowledged;
+    private int refused;
+
+    @Test
+    void killingThePrimarysHostLosesNoAcknowledgedPoint(@TempDir Path home) throws IOException {
+        assumeTrue(Programs.missing().isEmpty(), () -> "not installed: " + Programs.missing());
+        Path data = home.resolve("data");
+        try (var program = LakeProgram.withOwnServers(data)) {
+            Process demo = program.begin("cluster", "demo");
+            Path folder;
+            try {
+                Path link = data.resolve("cluster-demo/folder");
+                lakes = List.of(awaitLake(demo, link, "lake1"), awaitLake(demo, link, "lake2"));
+                folder = Files.readSymbolicLink(link);
+                failOver(program);
+            } finally {
+                demo.destroy();
+                Await.until("the demo has stopped", () -> !demo.isAlive());
+            }
+            assertFalse(Files.exists(folder));
+            assertEquals(
+                    List.of(),
+                    ProcessHandle.allProcesses()
+                            .flatMap(process -> process.info().commandLine().stream())
+                            .filter(line -> line.contains(folder.toString()))
+                            .toList());
+        }
+    }
+
+    private void failOver(LakeProgram program) {
+        String first = sendUntil(cluster -> acknowledged >= 4).getString("primary");
+        CommandResult killed = program.run("cluster", "demo", "kill", "--json");
+        assertEquals(List.of(first), killed.json().getJsonArray("killed").getList());
+        int before = acknowledged;
+        JsonObject after = sendUntil(cluster -> acknowledged >= before + 4 && cluster.getString("primary") != null);
+        assertNotEquals(first, after.getString("primary"));
+        assertTrue(refused > 0, "writes are refused while there is no primary");
+        assertEquals(0, program.run("cluster", "demo", "start").code());
+        sendUntil(cluster -> cluster.getString("state").equals("healthy"));
+        for (RunningProcess lake : lakes) {
+            String points = get(lake, "/api/export.csv?from=2020-01-01&to=2020-01-02");
+            assertEquals(acknowledged, points.lines().filter(line -> line.contains("2020-01-01T")).count(), points);
+        }
+        assertTrue(get(lakes.getFirst(), "/metrics").contains("lake_cluster_timeline 2"));
+    }
+
+    private static RunningProcess awaitLake(Process demo, Path folder, String host) {
+        return Await.value(host + " listens", () -> {
+            assertTrue(demo.isAlive(), "the demo has ended");
+            return RunningProcess.of(folder.resolve("state").resolve(host).resolve("lake"));
+        });
+    }
+
+    /** Sends each point until it is acknowledged. Returns the first status that meets the condition. */
+    private JsonObject sendUntil(Predicate<JsonObject> condition) {
+        return Await.value("the cluster is as expected", () -> {
+            LockSupport.parkNanos(PAUSE_NANOS);
+            RunningProcess lake = lakes.get((acknowledged + refused) % 2);
+            String point = JsonObject.of("time", DAY.plusSeconds(acknowledged).toString(), "lat", 50, "lon", 8)
+                    .encode();
+            HttpResponse<String> response =
+                    send(request(lake, "/api/observations").POST(HttpRequest.BodyPublishers.ofString(point)));
+            if (response.statusCode() == 200) {
+                acknowledged++;
+                return Optional.of(new JsonObject(get(lake, "/api/cluster"))).filter(condition);
+            }
+            assertEquals(503, response.statusCode(), response.body());
+            assertTrue(response.headers().firstValue("Retry-After").isPresent());
+            refused++;
+            return Optional.empty();
+        });
+    }
+
+    private String get(RunningProcess lake, String path) {
+        HttpResponse<String> response = send(request(lake, path));
+        assertEquals(200, response.statusCode(), response.body());
+        return response.body();
+    }
+
+    private static HttpRequest.Builder request(RunningProcess lake, String path) {
+        return HttpRequest.newBuilder(URI.create(lake.url() + path))
+                .header("Authorization", "Bearer " + lake.key())
+                .timeout(Await.GUARD);
+    }
+
+    private HttpResponse<String> send(HttpRequest.Builder request) {
+        try {
+            return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+}

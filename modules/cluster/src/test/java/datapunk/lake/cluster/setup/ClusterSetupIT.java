@@ -1,0 +1,122 @@
+package datapunk.lake.cluster.setup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import datapunk.lake.cluster.local.Programs;
+import datapunk.lake.cluster.setup.Secrets.Password;
+import datapunk.lake.cluster.spec.ClusterException;
+import datapunk.lake.servers.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The files that {@code cluster init} writes from its own example. */
+class ClusterSetupIT {
+    @TempDir
+    Path folder;
+
+    private Path file;
+
+    @BeforeEach
+    void init() throws IOException {
+        file = folder.resolve("cluster.yml");
+        ClusterSetup.writeExample(file);
+        new ClusterSetup(file).init();
+    }
+
+    private void edit(String from, String to) throws IOException {
+        String text = Files.readString(file);
+        assertTrue(text.contains(from), from);
+        Files.writeString(file, text.replace(from, to));
+    }
+
+    private String refusal() {
+        return assertThrows(ClusterException.class, () -> new ClusterSetup(file).init())
+                .getMessage();
+    }
+
+    private String read(String path) throws IOException {
+        return Files.readString(folder.resolve(path));
+    }
+
+    @Test
+    void everythingIsPrivateAndNoHostGetsTheKeyOfTheAuthority() throws IOException {
+        String key = read("secrets/ca.key");
+        for (String name : List.of("secrets", "hosts")) {
+            try (var paths = Files.walk(folder.resolve(name))) {
+                for (Path path : paths.toList()) {
+                    String permissions = PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
+                    assertTrue(permissions.endsWith("------"), path + " " + permissions);
+                    if (name.equals("hosts") && Files.isRegularFile(path)) {
+                        assertFalse(Files.readString(path).contains(key), path::toString);
+                    }
+                }
+            }
+        }
+        String unit = read("hosts/a/systemd/lake-cluster-redis.service");
+        assertFalse(unit.contains(Secrets.in(folder).password(Password.REDIS)), "units are world-readable");
+        assertNotEquals(read("hosts/a/secrets/host.pem"), read("hosts/b/secrets/host.pem"));
+    }
+
+    @Test
+    void aSecondRunKeepsTheSecretsAndAppliesChanges() throws IOException {
+        String before = read("secrets/ca.pem") + read("hosts/b/secrets/lake.password");
+        edit("#durability: quorum", "durability: available");
+        edit("#archive:", "archive:");
+        new ClusterSetup(file).init();
+        assertEquals(before, read("secrets/ca.pem") + read("hosts/b/secrets/lake.password"));
+        assertTrue(read("hosts/b/patroni.yml").contains("synchronous_mode_strict: false"));
+        assertTrue(read("hosts/b/pgbackrest.conf").contains("repo1-path=/mnt/shared/archive"));
+    }
+
+    @Test
+    void changesThatFilesCannotMakeAreRefused() throws IOException {
+        edit("192.0.2.13", "192.0.2.14");
+        assertTrue(refusal().contains("remove-node c"), refusal());
+        edit("name: c", "name: d");
+        assertTrue(refusal().contains("c is no longer in the cluster file"), refusal());
+        edit(
+                "name: d\n    address: 192.0.2.14",
+                "name: c\n    address: 192.0.2.13\n  - {name: d, address: 192.0.2.14, runs: [lake]}");
+        assertTrue(refusal().contains("add-node d"), refusal());
+        edit("#first-port: 7400", "first-port: 7500");
+        assertTrue(refusal().contains("cannot change"), refusal());
+    }
+
+    @Test
+    void aHostsCopyOfTheFileCannotFoundAnotherCluster() {
+        file = folder.resolve("hosts/a/cluster.yml");
+        assertTrue(refusal().contains("where you first ran"), refusal());
+    }
+
+    @Test
+    void theScriptsPassShellCheck() {
+        assumeTrue(Programs.isInstalled("shellcheck"), "shellcheck is not installed");
+        Shell.Result result = Shell.run(
+                "shellcheck",
+                "--exclude=SC1091,SC2050,SC2194", // sourced files are elsewhere; generated comparisons are constant
+                folder.resolve("hosts/a/start.sh").toString(),
+                folder.resolve("hosts/a/install.sh").toString());
+        assertTrue(result.ok(), result.output());
+    }
+
+    @Test
+    void systemdAcceptsTheUnits() {
+        assumeTrue(Programs.isInstalled("systemd-analyze"), "systemd is not installed");
+        Shell.Result result = Shell.run(
+                "systemd-analyze",
+                "verify",
+                folder.resolve("hosts/a/systemd/lake-cluster.target").toString());
+        assertTrue(result.ok() && !result.output().contains("lake-cluster"), result.output());
+    }
+}
