@@ -26,6 +26,7 @@ import datapunk.lake.cluster.spec.ClusterException;
 import datapunk.lake.cluster.spec.Host;
 import datapunk.lake.cluster.spec.Port;
 import datapunk.lake.cluster.status.Assessment;
+import datapunk.lake.cluster.status.Observation;
 import datapunk.lake.cluster.status.Waiting;
 import datapunk.lake.pg.Database;
 import datapunk.lake.servers.Shell;
@@ -218,6 +219,7 @@ class ManagementIT {
                 folder.resolve("patroni.yml"),
                 original.replace("\netcd:", "\netcd3:") + "    synchronous_standby_names: b\n");
         try (var onHost = new ClusterClient(vertx, folder.resolve("cluster.yml"))) {
+            Waiting.until(onHost, "the first answers", Duration.ofMinutes(3), ManagementIT::isSettled);
             assertEquals(
                     List.of("standby-names", "patroni-etcd3"),
                     Doctor.examine(onHost).problems().stream()
@@ -250,6 +252,20 @@ class ManagementIT {
         await(ManagementIT::isSettled);
         assertEquals(List.of(), problems());
         new Operations(client).switchover(Optional.of("a"));
+        assertEquals(rows, sql("select count(*) from kept"));
+    }
+
+    @Test
+    void aStandbyThatMayLackWritesIsPromotedOnlyByHand() throws IOException, SQLException {
+        String standby = host(NodeRole.STANDBY);
+        assertRefused("cluster switchover", () -> new Operations(client).promote(standby));
+        await(status -> status.nodes().stream().allMatch(node -> node.lagBytes().orElse(0L) == 0));
+        cluster.host(host(NodeRole.PRIMARY)).kill(Service.PATRONI);
+        cluster.host(host(NodeRole.SYNC_STANDBY)).kill(Service.PATRONI);
+        await(_ -> Observation.take(client).hosts().stream()
+                .anyMatch(answers -> answers.patroni().getBoolean("cluster_unlocked", false)));
+        assertEquals(State.UNAVAILABLE, Assessment.of(client).state());
+        assertEquals(State.READ_ONLY, new Operations(client).promote(standby).state());
         assertEquals(rows, sql("select count(*) from kept"));
     }
 
@@ -288,7 +304,7 @@ class ManagementIT {
     }
 
     private static boolean curl(String arguments) {
-        return run("curl -sf --noproxy * " + arguments).ok();
+        return run("curl -sf --http1.1 --noproxy * " + arguments).ok();
     }
 
     private static Shell.Result run(String command) {

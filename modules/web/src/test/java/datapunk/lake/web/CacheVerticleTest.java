@@ -174,6 +174,7 @@ class CacheVerticleTest {
     @ParameterizedTest
     @CsvSource({
         "GET,/api/cache",
+        "GET,/api/cluster",
         "GET,/api/cache/why?path=/api/summary",
         "PATCH,/api/cache/regions/tiles",
         "PATCH,/api/cache/warmer"

@@ -28,9 +28,33 @@ class ClusterPageIT extends BrowserTestCase {
             false,
             new Quorum("quorum", 2, 2, 3, 2),
             List.of(
-                    new Node("a", "192.0.2.1", NodeRole.UNREACHABLE, "", Optional.empty(), Optional.empty(), Etcd.DOWN, Redis.DOWN),
-                    new Node("b", "192.0.2.2", NodeRole.PRIMARY, "running", Optional.of(2), Optional.empty(), Etcd.UP, Redis.PRIMARY),
-                    new Node("c", "192.0.2.3", NodeRole.SYNC_STANDBY, "running", Optional.of(2), Optional.of(48_000L), Etcd.UP, Redis.REPLICA)),
+                    new Node(
+                            "a",
+                            "192.0.2.1",
+                            NodeRole.UNREACHABLE,
+                            "",
+                            Optional.empty(),
+                            Optional.empty(),
+                            Etcd.DOWN,
+                            Redis.DOWN),
+                    new Node(
+                            "b",
+                            "192.0.2.2",
+                            NodeRole.PRIMARY,
+                            "running",
+                            Optional.of(2),
+                            Optional.empty(),
+                            Etcd.UP,
+                            Redis.PRIMARY),
+                    new Node(
+                            "c",
+                            "192.0.2.3",
+                            NodeRole.SYNC_STANDBY,
+                            "running",
+                            Optional.of(2),
+                            Optional.of(48_000L),
+                            Etcd.UP,
+                            Redis.REPLICA)),
             List.of(new Slot("c", true, 48_000)),
             Optional.of(new Archive(Optional.of(42L), 1, false)),
             List.of(new Problem("host-down", "a", "Host a does not answer. <b>Start it</b>.")));
@@ -64,7 +88,8 @@ class ClusterPageIT extends BrowserTestCase {
             assertTrue(session.byTestId("quorum").innerText().contains("2 of 3, 2 needed"));
             assertTrue(session.byTestId("slots").innerText().contains("Active"));
             assertTrue(session.byTestId("archive").innerText().contains("42"));
-            assertEquals(0, session.number("() => (p => p.scrollWidth - p.clientWidth)(document.querySelector('.page'))"));
+            assertEquals(
+                    0, session.number("() => (p => p.scrollWidth - p.clientWidth)(document.querySelector('.page'))"));
             session.assertAccessible();
             session.page.route(API, route -> route.fulfill(new Route.FulfillOptions().setStatus(503)));
             session.awaitText("Last updated at");

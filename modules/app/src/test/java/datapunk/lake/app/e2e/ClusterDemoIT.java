@@ -73,8 +73,11 @@ class ClusterDemoIT {
         assertEquals(0, program.run("cluster", "demo", "start").code());
         sendUntil(cluster -> cluster.getString("state").equals("healthy"));
         for (RunningProcess lake : lakes) {
-            String points = get(lake, "/api/export.csv?from=2020-01-01&to=2020-01-02");
-            assertEquals(acknowledged, points.lines().filter(line -> line.contains("2020-01-01T")).count(), points);
+            String points = get(lake, "/api/points?format=csv&from=2020-01-01&to=2020-01-02");
+            assertEquals(
+                    acknowledged,
+                    points.lines().filter(line -> line.contains("2020-01-01T")).count(),
+                    points);
         }
         assertTrue(get(lakes.getFirst(), "/metrics").contains("lake_cluster_timeline 2"));
     }

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 /** Reaches the services of the cluster that a cluster file describes, with the secrets beside that file. */
 public final class ClusterClient implements AutoCloseable {
     /** The time limit of a request that only reads. */
-    public static final Duration READ = Duration.ofSeconds(3);
+    public static final Duration READ = Duration.ofSeconds(5);
 
     private final Vertx vertx;
     private final Path folder;

@@ -4,11 +4,11 @@ import datapunk.lake.bus.cluster.ClusterStatus;
 import datapunk.lake.bus.cluster.ClusterStatus.Node;
 import datapunk.lake.bus.cluster.ClusterStatus.NodeRole;
 import datapunk.lake.bus.cluster.ClusterStatus.State;
-import datapunk.lake.cluster.spec.Durability;
 import datapunk.lake.cluster.client.ClusterClient;
 import datapunk.lake.cluster.client.ClusterClient.Reply;
 import datapunk.lake.cluster.setup.PatroniConfig;
 import datapunk.lake.cluster.spec.ClusterException;
+import datapunk.lake.cluster.spec.Durability;
 import datapunk.lake.cluster.spec.Host;
 import datapunk.lake.cluster.spec.Port;
 import datapunk.lake.cluster.spec.Role;
@@ -72,18 +72,39 @@ public record Operations(ClusterClient client) {
     }
 
     private void handOver(Host primary, String next) {
-        Reply reply = client.send(
-                        primary,
-                        Port.PATRONI,
-                        ClusterClient.request(HttpMethod.POST, "/switchover", LIMIT),
-                        JsonObject.of("leader", primary.name(), "candidate", next))
+        ask(primary, "/switchover", JsonObject.of("leader", primary.name(), "candidate", next));
+    }
+
+    /** Patroni stops waiting for a new primary after 20 seconds, but the change goes on. */
+    private void ask(Host host, String path, JsonObject change) {
+        Reply reply = client.send(host, Port.PATRONI, ClusterClient.request(HttpMethod.POST, path, LIMIT), change)
                 .otherwise(new Reply(503, "status unknown"))
                 .await();
-        // Patroni stops waiting after 20 seconds, but the switchover goes on.
         if (!reply.ok() && !reply.body().contains("status unknown")) {
-            throw new ClusterException("Patroni refused the switchover: " + reply.body() + ". Check: "
+            throw new ClusterException(
+                    "Patroni refused: " + reply.body() + ". Check: " + CommandName.with("cluster status"));
+        }
+    }
+
+    /** Refuses unless a cluster without a primary could promote this host. */
+    public void checkPromotion(String name) {
+        databaseHost(name);
+        ClusterStatus status = Assessment.of(client);
+        if (status.primary().isPresent()) {
+            throw new ClusterException("There is a primary. To move it without losing data, run: "
+                    + CommandName.with("cluster switchover " + name));
+        }
+        if (status.has(name, NodeRole.UNREACHABLE) || status.quorum().etcdUp() == 0) {
+            throw new ClusterException("Host " + name + " and a majority of etcd must be running. Check: "
                     + CommandName.with("cluster status"));
         }
+    }
+
+    /** Makes a standby the primary although it may lack acknowledged writes. */
+    public ClusterStatus promote(String name) {
+        checkPromotion(name);
+        ask(databaseHost(name), "/failover", JsonObject.of("candidate", name));
+        return Waiting.until(client, name + " to be promoted", LIMIT, status -> status.has(name, NodeRole.PRIMARY));
     }
 
     /** Refuses unless a host is a standby whose data can be copied again. */

@@ -43,7 +43,8 @@ final class UnsafeSettings {
     }
 
     private static void settings(JsonObject settings, String durability, List<Problem> found) {
-        if (durability.equals("quorum") && settings.getJsonObject(STANDBY_NAMES).getString("value").isEmpty()) {
+        if (durability.equals("quorum")
+                && settings.getJsonObject(STANDBY_NAMES).getString("value").isEmpty()) {
             found.add(new Problem(
                     "durability-differs",
                     "",

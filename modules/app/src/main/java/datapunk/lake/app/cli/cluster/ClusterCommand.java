@@ -65,13 +65,29 @@ public final class ClusterCommand implements Callable<Integer> {
             throws IOException, InterruptedException {
         return change(options, "Checking the cluster", cluster -> {
             cluster.checkReinit(host);
-            String warning = "This deletes the copy of the database on " + host + ".";
-            if (!yes && !(options.global.canAsk() && options.global.confirms(warning + " Continue?"))) {
-                throw new CommandException("Nothing was changed. " + warning + " Add --yes to confirm.");
-            }
+            confirm(options, yes, "This deletes the copy of the database on " + host + ".");
             options.global.terminal().say("Copying. This continues on the host if you press Ctrl-C …");
             return cluster.reinit(host);
         });
+    }
+
+    @Command(name = "promote", description = "Force a standby to become the primary. This can lose acknowledged data.")
+    int promote(
+            @Mixin ClusterOptions options,
+            @Parameters(paramLabel = "HOST", description = "The standby.") String host,
+            @Option(names = "--yes", description = "Do not ask for confirmation.") boolean yes)
+            throws IOException, InterruptedException {
+        return change(options, "Checking the cluster", cluster -> {
+            cluster.checkPromotion(host);
+            confirm(options, yes, "Acknowledged writes that " + host + " has not received will be lost permanently.");
+            return cluster.promote(host);
+        });
+    }
+
+    private static void confirm(ClusterOptions options, boolean yes, String warning) {
+        if (!yes && !(options.global.canAsk() && options.global.confirms(warning + " Continue?"))) {
+            throw new CommandException("Nothing was changed. " + warning + " Add --yes to confirm.");
+        }
     }
 
     @Command(name = "pause", description = "Turn automatic failover off, for maintenance.")
