@@ -46,6 +46,7 @@ export const cluster: typeof english = {
   waiting: 'Ausstehend',
   segments: (n) => plural(n, 'Log-Segment', 'Log-Segmente'),
   messages: {
+    'no-answer': () => 'Kein Host antwortet. Prüfe, ob sie laufen und ob dieser Rechner ihre Ports erreicht.',
     'etcd-majority': () => 'etcd hat keine Mehrheit, deshalb kann kein Host Primärserver sein. Starte oder verbinde mehr als die Hälfte seiner Hosts.',
     'no-primary': () => 'Es gibt keinen Primärserver. Ein Failover dauert etwa 30 Sekunden. Dauert es länger, starte den letzten Primärserver oder seinen synchronen Standby: Nur sie haben alle bestätigten Änderungen.',
     'no-quorum': () => 'Kein Standby bestätigt Änderungen, deshalb werden sie abgelehnt. Starte oder verbinde einen Standby.',

@@ -1,6 +1,5 @@
 package datapunk.lake.app.e2e;
 
-import java.util.Optional;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -16,6 +15,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.lucene.index.SegmentInfos;
 import org.apache.lucene.store.FSDirectory;
@@ -70,9 +70,12 @@ class ReplicationIT {
 
     /** The number of points in the first answer that is not marked as stale. */
     private long points() {
-        return Await.value("the lake has a current answer", () -> Optional.of(http.send(lake.request("/api/summary")))
-                .filter(response -> response.headers().firstValue("ETag").isPresent())
-                .map(response -> new JsonObject(response.body()).getLong("fixes")));
+        return Await.value(
+                "the lake has a current answer",
+                () -> Optional.of(http.send(lake.request("/api/summary")))
+                        .filter(response ->
+                                response.headers().firstValue("ETag").isPresent())
+                        .map(response -> new JsonObject(response.body()).getLong("fixes")));
     }
 
     private HttpRequest.Builder delete(String path) {
@@ -204,7 +207,10 @@ class ReplicationIT {
 
         lake.close();
 
-        assertEquals("0", postgres.execute("select count(*)" + ReplicatedPostgres.WAITING + " and application_name = 'lake-tail'"));
+        assertEquals(
+                "0",
+                postgres.execute(
+                        "select count(*)" + ReplicatedPostgres.WAITING + " and application_name = 'lake-tail'"));
     }
 
     @Test
@@ -289,7 +295,11 @@ class ReplicationIT {
                                         + lake.request("/").build().uri().getPort() + "/hook")),
                 json("POST", "/api/session/code", new JsonObject()),
                 json("POST", "/api/rebuild", new JsonObject()),
-                json("POST", "/api/imports", JsonObject.of("paths", List.of(folder.resolve("tulips.eml").toString()))),
+                json(
+                        "POST",
+                        "/api/imports",
+                        JsonObject.of(
+                                "paths", List.of(folder.resolve("tulips.eml").toString()))),
                 json("PUT", "/api/search/settings", JsonObject.of("meaning", false)),
                 delete("/api/sessions"),
                 delete("/api/kinds/mail"),

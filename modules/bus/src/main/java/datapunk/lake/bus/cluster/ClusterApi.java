@@ -8,7 +8,7 @@ import java.time.Duration;
 public final class ClusterApi {
     /** Reads roles, quorum, lag, slots and archive. Needs no database. */
     public static final Call<ReadCluster, ClusterStatus> STATUS =
-            new Call<>("cluster.status.read", Duration.ofSeconds(25));
+            new Call<>("cluster.status.read", Duration.ofSeconds(30));
 
     private ClusterApi() {}
 

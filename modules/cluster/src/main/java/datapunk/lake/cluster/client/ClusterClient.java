@@ -35,6 +35,8 @@ import java.util.Base64;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /** Reaches the services of the cluster that a cluster file describes, with the secrets beside that file. */
@@ -42,6 +44,14 @@ public final class ClusterClient implements AutoCloseable {
     /** The time limit of a request that only reads. */
     public static final Duration READ = Duration.ofSeconds(5);
 
+    /** It logs errors that also fail the request. Held here because a logger loses its filter once it is collected. */
+    private static final Logger REDIS_LOG = Logger.getLogger("io.vertx.redis.client.impl.RedisConnectionManager");
+
+    static {
+        REDIS_LOG.setFilter(entry -> !"Unhandled Error".equals(entry.getMessage()));
+    }
+
+    private final AtomicBoolean unused = new AtomicBoolean(true);
     private final Vertx vertx;
     private final Path folder;
     private final ClusterSpec spec;
@@ -89,6 +99,11 @@ public final class ClusterClient implements AutoCloseable {
     /** What the cluster file says. */
     public ClusterSpec spec() {
         return spec;
+    }
+
+    /** True at the first call only. The first requests also load TLS, which a slow machine counts against them. */
+    public boolean isFirstUse() {
+        return unused.getAndSet(false);
     }
 
     /** The folder of the cluster file. */

@@ -40,6 +40,10 @@ public record Observation(
             return patroni.getJsonObject("patroni", new JsonObject()).getString("version", "");
         }
 
+        boolean isIncomplete() {
+            return (host.runs(Role.DATABASE) && patroni.isEmpty()) || etcd == Etcd.DOWN || redis == Redis.DOWN;
+        }
+
         boolean claimsPrimary() {
             return List.of("master", "primary").contains(patroni.getString("role", ""))
                     && patroni.getString("state", "").equals("running")
@@ -49,9 +53,10 @@ public record Observation(
 
     /** Asks all hosts at once. Blocks for a few seconds at most. */
     public static Observation take(ClusterClient client) {
-        List<Future<Answers>> asked =
-                client.spec().hosts().stream().map(host -> ask(client, host)).toList();
-        List<Answers> hosts = asked.stream().map(answers -> answers.await()).toList();
+        List<Answers> hosts = askAll(client);
+        if (client.isFirstUse() && hosts.stream().filter(Answers::isIncomplete).count() > 1) {
+            hosts = askAll(client);
+        }
         Optional<Host> primary = primaryOf(hosts);
         Optional<JsonObject> config = anyPatroniOf(hosts)
                 .map(host -> json(client.get(host, Port.PATRONI, "/config")).await())
@@ -82,6 +87,12 @@ public record Observation(
                 .filter(Answers::claimsPrimary)
                 .max(Comparator.comparing(answers -> answers.patroni().getInteger("timeline", 0)))
                 .map(Answers::host);
+    }
+
+    private static List<Answers> askAll(ClusterClient client) {
+        List<Future<Answers>> asked =
+                client.spec().hosts().stream().map(host -> ask(client, host)).toList();
+        return asked.stream().map(answers -> answers.await()).toList();
     }
 
     private static Future<Answers> ask(ClusterClient client, Host host) {

@@ -10,6 +10,7 @@ import datapunk.lake.bus.cluster.ClusterStatus.Quorum;
 import datapunk.lake.bus.cluster.ClusterStatus.Redis;
 import datapunk.lake.bus.cluster.ClusterStatus.Slot;
 import datapunk.lake.bus.cluster.ClusterStatus.State;
+import datapunk.lake.cluster.spec.Port;
 import datapunk.lake.model.program.CommandName;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,15 @@ final class Problems {
     }
 
     List<Problem> all() {
+        if (facts.nodes().stream().filter(node -> node.role() != NodeRole.NONE).allMatch(Problems::isSilent)) {
+            add(
+                    "no-answer",
+                    "",
+                    "No host answers. Check that they are running, that this machine can reach their ports "
+                            + seen.spec().port(Port.ETCD) + " to " + seen.spec().port(Port.SENTINEL)
+                            + ", and that they were installed with these secrets.");
+            return found;
+        }
         availability();
         found.addAll(UnsafeSettings.of(seen, facts.quorum().durability()));
         if (facts.paused()) {
@@ -78,8 +88,7 @@ final class Problems {
 
     private void host(Node node) {
         String name = node.name();
-        boolean database = node.role() != NodeRole.UNREACHABLE && node.role() != NodeRole.NONE;
-        if (!database && node.etcd() == Etcd.DOWN && node.redis() == Redis.DOWN) {
+        if (isSilent(node)) {
             add("host-down", name, "Host " + name + " does not answer. Start it; it rejoins by itself.");
             return;
         }
@@ -102,6 +111,14 @@ final class Problems {
         if (node.redis() == Redis.DOWN) {
             down("redis", "Redis", name);
         }
+    }
+
+    /** False for a host that runs only a lake, because nothing on it is asked. */
+    private static boolean isSilent(Node node) {
+        boolean voterDown = node.etcd() == Etcd.DOWN && node.redis() == Redis.DOWN;
+        return node.role() == NodeRole.UNREACHABLE
+                ? voterDown || node.etcd() == Etcd.NONE
+                : node.role() == NodeRole.NONE && voterDown;
     }
 
     private void down(String service, String title, String host) {

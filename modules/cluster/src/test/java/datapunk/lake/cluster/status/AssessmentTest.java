@@ -97,6 +97,8 @@ class AssessmentTest {
         lose(1);
         assertEquals(State.READ_ONLY, status().state());
         assertEquals(List.of("etcd-majority", "no-quorum", "host-down", "host-down"), problems());
+        lose(0);
+        assertEquals(List.of("no-answer"), problems());
     }
 
     @Test

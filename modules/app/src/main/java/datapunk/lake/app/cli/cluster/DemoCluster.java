@@ -10,6 +10,7 @@ import datapunk.lake.cluster.setup.Service;
 import datapunk.lake.cluster.spec.Role;
 import datapunk.lake.cluster.spec.Software;
 import datapunk.lake.cluster.status.Waiting;
+import datapunk.lake.model.program.CommandName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +48,7 @@ record DemoCluster(Path folder) {
                 "-XX:TieredStopAtLevel=1",
                 "-Xmx256m",
                 "--enable-native-access=ALL-UNNAMED",
+                "-Dlake.command=" + CommandName.typed(),
                 "-cp",
                 Installation.current()
                         .standaloneJar()

@@ -137,8 +137,8 @@ final class SetupCommands {
             String address =
                     setup.membership().recorded(name).orElseThrow().host(name).address();
             folders.put(name, setup.hostFolder(name).toString());
-            out.say("  scp -r " + Installation.quoted(setup.hostFolder(name) + "/.") + " " + address
-                    + ":lake-host && ssh -t " + address + " 'sudo sh lake-host/install.sh && rm -r lake-host'");
+            out.say("  scp -pr " + Installation.quoted(setup.hostFolder(name)) + " " + address + ":lake-host && ssh -t "
+                    + address + " 'sudo sh lake-host/install.sh; rm -r lake-host'");
         }
         out.say("");
         if (options.json) {
