@@ -88,14 +88,16 @@ public record Operations(ClusterClient client) {
 
     /** Refuses unless a cluster without a primary could promote this host. */
     public void checkPromotion(String name) {
-        databaseHost(name);
-        ClusterStatus status = Assessment.of(client);
-        if (status.primary().isPresent()) {
+        Host host = databaseHost(name);
+        Observation seen = Observation.take(client);
+        if (seen.primaryHost().isPresent()) {
             throw new ClusterException("There is a primary. To move it without losing data, run: "
                     + CommandName.with("cluster switchover " + name));
         }
-        if (status.has(name, NodeRole.UNREACHABLE) || status.quorum().etcdUp() == 0) {
-            throw new ClusterException("Host " + name + " and a majority of etcd must be running. Check: "
+        // A primary that only this machine cannot reach still holds the leader key.
+        if (seen.hosts().stream().noneMatch(answers -> answers.host().equals(host)
+                && answers.patroni().getBoolean("cluster_unlocked", false))) {
+            throw new ClusterException("Host " + name + " does not answer, or still follows a primary. Check: "
                     + CommandName.with("cluster status"));
         }
     }

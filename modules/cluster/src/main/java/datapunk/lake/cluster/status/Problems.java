@@ -45,6 +45,14 @@ final class Problems {
             add("paused", "", "Automatic failover is paused. Resume it with: " + CommandName.with("cluster resume"));
         }
         facts.nodes().forEach(this::host);
+        if (facts.nodes().stream().anyMatch(node -> node.redis() == Redis.REPLICA)
+                && facts.nodes().stream().noneMatch(node -> node.redis() == Redis.PRIMARY)) {
+            add(
+                    "redis-no-primary",
+                    "",
+                    "Redis has no primary, so the cache is not shared. If this lasts while most hosts are up, reset"
+                            + " Redis as described in docs/cluster-recovery.md.");
+        }
         for (Slot slot : facts.slots()) {
             if (!slot.active() && slot.retainedBytes() > MAX_RETAINED) {
                 add(
@@ -66,7 +74,7 @@ final class Problems {
 
     private void availability() {
         Quorum quorum = facts.quorum();
-        if (quorum.etcdUp() * 2 <= quorum.etcdMembers()) {
+        if (quorum.etcdUp() == 0) { // a member is healthy only as part of a majority
             add(
                     "etcd-majority",
                     "",

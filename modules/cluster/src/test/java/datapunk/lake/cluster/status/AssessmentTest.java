@@ -49,7 +49,7 @@ class AssessmentTest {
     private Answers up(String name, String role) {
         var patroni = new JsonObject(
                 "{\"state\": \"running\", \"timeline\": 1, \"patroni\": {\"version\": \"3.0.2\"}, " + role + "}");
-        return new Answers(spec.host(name), patroni, Etcd.UP, Redis.REPLICA);
+        return new Answers(spec.host(name), patroni, Etcd.UP, name.equals("a") ? Redis.PRIMARY : Redis.REPLICA);
     }
 
     private void lose(int index) {
@@ -96,7 +96,9 @@ class AssessmentTest {
         assertEquals(List.of("host-down"), problems());
         lose(1);
         assertEquals(State.READ_ONLY, status().state());
-        assertEquals(List.of("etcd-majority", "no-quorum", "host-down", "host-down"), problems());
+        assertEquals(List.of("no-quorum", "host-down", "host-down"), problems());
+        hosts.set(0, new Answers(spec.host("a"), JsonObject.of("role", "replica"), Etcd.NO_MAJORITY, Redis.REPLICA));
+        assertEquals(List.of("etcd-majority", "no-primary", "host-down", "host-down", "redis-no-primary"), problems());
         lose(0);
         assertEquals(List.of("no-answer"), problems());
     }

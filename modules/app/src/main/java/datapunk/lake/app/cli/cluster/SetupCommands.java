@@ -132,7 +132,6 @@ final class SetupCommands {
     private static void report(GlobalOptions options, ClusterSetup setup, List<String> names) {
         Terminal out = options.terminal();
         var folders = new JsonObject();
-        out.say("");
         for (String name : names) {
             String address =
                     setup.membership().recorded(name).orElseThrow().host(name).address();
@@ -140,7 +139,6 @@ final class SetupCommands {
             out.say("  scp -pr " + Installation.quoted(setup.hostFolder(name)) + " " + address + ":lake-host && ssh -t "
                     + address + " 'sudo sh lake-host/install.sh; rm -r lake-host'");
         }
-        out.say("");
         if (options.json) {
             System.out.println(JsonObject.of("hosts", folders).encode());
         }
