@@ -54,6 +54,16 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <groupId>datapunk.lake</groupId>
+      <artifactId>lake-cluster</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-mqtt</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

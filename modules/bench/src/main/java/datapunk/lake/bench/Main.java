@@ -1,6 +1,7 @@
 package datapunk.lake.bench;
 
 import datapunk.lake.bench.cache.CacheBench;
+import datapunk.lake.bench.cluster.ClusterBench;
 import datapunk.lake.bench.formats.FormatsBench;
 import datapunk.lake.bench.timeline.ModesBench;
 import datapunk.lake.bench.timeline.TimelineBench;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Command;
             TimelineBench.class,
             ModesBench.class,
             CacheBench.class,
+            ClusterBench.class,
             SearchBench.class,
             WebBench.class
         })
