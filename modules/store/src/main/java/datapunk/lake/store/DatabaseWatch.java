@@ -1,5 +1,7 @@
 package datapunk.lake.store;
 
+import org.jspecify.annotations.Nullable;
+import java.util.UUID;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.StoreApi;
@@ -23,8 +25,9 @@ final class DatabaseWatch extends VerticleBase {
     private final Queries queries;
     private final WriteGate gate;
     private boolean wasStalled;
+    private @Nullable UUID lake;
 
-    private record State(String migration, boolean stalled) {}
+    private record State(String migration, boolean stalled, UUID lake) {}
 
     DatabaseWatch(Bus bus, Pool pool, WriteGate gate) {
         this.bus = bus;
@@ -40,13 +43,17 @@ final class DatabaseWatch extends VerticleBase {
 
     /** Without an answer the gate is open: writes to a database that is down fail by themselves. */
     private void check() {
-        queries.list("watch", row -> new State(row.getString(0), row.getBoolean(1)))
+        queries.list("watch", row -> new State(row.getString(0), row.getBoolean(1), row.getUUID(2)))
                 .timeout(ANSWER_SECONDS, TimeUnit.SECONDS)
                 .onComplete(rows -> apply(rows.getFirst()), _ -> noteQuorum(false))
                 .onComplete(_ -> vertx.setTimer(CHECK_MILLIS, _ -> check()));
     }
 
     private void apply(State state) {
+        lake = lake == null ? state.lake() : lake;
+        if (!lake.equals(state.lake())) {
+            bus.publish(StoreApi.SCHEMA_REPLACED, new StoreApi.SchemaReplaced("The database was restored. Start the lake again."));
+        }
         String expected = Schema.MIGRATIONS.getLast();
         if (expected.equals(state.migration())) {
             noteQuorum(state.stalled());

@@ -1,5 +1,7 @@
 package datapunk.lake.app.e2e;
 
+import java.sql.SQLException;
+import datapunk.lake.store.schema.RestoredSchema;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -310,6 +312,21 @@ class ReplicationIT {
         return lake.request(path)
                 .header("Content-Type", "application/json")
                 .method(method, BodyPublishers.ofString(body.encode()));
+    }
+
+    @Test
+    @Tag("slow")
+    void aProcessStopsWhenTheDatabaseIsRestoredUnderIt() throws SQLException {
+        try (var program = new LakeProgram(folder.resolve("second"), postgres.database().url());
+                var connection = postgres.database().connect()) {
+            LakeProgram.ServingLake second = program.up();
+            Await.until("it serves", () -> LakeProgram.text(second.output()).contains("Ctrl-C"));
+
+            RestoredSchema.adopt(connection, "", "");
+
+            assertEquals(1, second.process().onExit().join().exitValue());
+            assertTrue(LakeProgram.text(second.output()).contains("The database was restored"));
+        }
     }
 
     @Test

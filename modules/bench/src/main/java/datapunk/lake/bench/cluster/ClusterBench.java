@@ -1,5 +1,7 @@
 package datapunk.lake.bench.cluster;
 
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import datapunk.lake.cluster.local.Programs;
 import datapunk.lake.cluster.spec.ClusterException;
 import datapunk.lake.servers.Shell;
@@ -30,6 +32,9 @@ public final class ClusterBench implements Callable<Integer> {
     private static final List<String> PASSED_ON = List.of("lake.jar", "lake.flags", "java.io.tmpdir");
     private static final String JAVA =
             Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
+    /** The clients log every connection that a drill breaks. Held because a logger loses its level once collected. */
+    private static final Logger VERTX_LOG = Logger.getLogger("io.vertx");
 
     @Option(
             names = "--drills",
@@ -100,6 +105,7 @@ public final class ClusterBench implements Callable<Integer> {
     }
 
     private int measure(Path folder) throws IOException, InterruptedException {
+        VERTX_LOG.setLevel(Level.OFF);
         var report = new Report();
         try (var testbed = new Testbed(network(folder), folder, lake())) {
             System.err.println("starting three hosts");

@@ -1,5 +1,7 @@
 package datapunk.lake.bus.cache;
 
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
@@ -35,6 +37,13 @@ public final class RedisUrl {
 
     private static final Set<String> READ_BY_CLIENT = Set.of("user", "password", "db");
     private static final Pattern SECURITY = Pattern.compile("ssl|tls|cert|^ca|key|auth|pass|user|secur|verif|trust");
+
+    /** Logs every closed connection as severe; callers report failures themselves. Held so that it keeps its level. */
+    private static final Logger CLIENT_LOG = Logger.getLogger("io.vertx.redis.client.impl.RedisConnectionManager");
+
+    static {
+        CLIENT_LOG.setLevel(Level.OFF);
+    }
 
     private final String url;
     private final Optional<SentinelAddress> sentinels;

@@ -77,7 +77,7 @@ public final class StoreApi {
     /** All accounts, oldest first. */
     public static final Call<ListAccounts, Accounts> LIST_ACCOUNTS = new Call<>("store.accounts.list", SHORT);
 
-    /** The schema is no longer that of this version, so the process must stop. Repeated every second. */
+    /** The schema was changed or restored under this process, which must stop. Repeated every second. */
     public static final Topic<SchemaReplaced> SCHEMA_REPLACED = new Topic<>("store.schema.replaced");
 
     /** How busy the database is with questions, every second. */
