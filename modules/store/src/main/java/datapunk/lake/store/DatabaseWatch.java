@@ -1,7 +1,5 @@
 package datapunk.lake.store;
 
-import org.jspecify.annotations.Nullable;
-import java.util.UUID;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.StoreApi;
@@ -12,8 +10,10 @@ import datapunk.lake.store.schema.Schema;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.sqlclient.Pool;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /** Closes the write gate while commits cannot reach their quorum, and when the schema is no longer this version's. */
 final class DatabaseWatch extends VerticleBase {
@@ -52,7 +52,9 @@ final class DatabaseWatch extends VerticleBase {
     private void apply(State state) {
         lake = lake == null ? state.lake() : lake;
         if (!lake.equals(state.lake())) {
-            bus.publish(StoreApi.SCHEMA_REPLACED, new StoreApi.SchemaReplaced("The database was restored. Start the lake again."));
+            bus.publish(
+                    StoreApi.SCHEMA_REPLACED,
+                    new StoreApi.SchemaReplaced("The database was restored. Start the lake again."));
         }
         String expected = Schema.MIGRATIONS.getLast();
         if (expected.equals(state.migration())) {

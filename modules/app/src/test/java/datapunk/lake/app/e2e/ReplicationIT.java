@@ -1,12 +1,11 @@
 package datapunk.lake.app.e2e;
 
-import java.sql.SQLException;
-import datapunk.lake.store.schema.RestoredSchema;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.store.schema.RestoredSchema;
 import datapunk.lake.testkit.ReplicatedPostgres;
 import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;
@@ -16,6 +15,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -317,7 +317,8 @@ class ReplicationIT {
     @Test
     @Tag("slow")
     void aProcessStopsWhenTheDatabaseIsRestoredUnderIt() throws SQLException {
-        try (var program = new LakeProgram(folder.resolve("second"), postgres.database().url());
+        try (var program = new LakeProgram(
+                        folder.resolve("second"), postgres.database().url());
                 var connection = postgres.database().connect()) {
             LakeProgram.ServingLake second = program.up();
             Await.until("it serves", () -> LakeProgram.text(second.output()).contains("Ctrl-C"));

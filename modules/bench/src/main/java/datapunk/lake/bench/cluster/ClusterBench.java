@@ -1,7 +1,5 @@
 package datapunk.lake.bench.cluster;
 
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import datapunk.lake.cluster.local.Programs;
 import datapunk.lake.cluster.spec.ClusterException;
 import datapunk.lake.servers.Shell;
@@ -16,6 +14,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

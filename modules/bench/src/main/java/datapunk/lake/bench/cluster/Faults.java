@@ -3,9 +3,12 @@ package datapunk.lake.bench.cluster;
 import datapunk.lake.bus.cluster.ClusterStatus;
 import datapunk.lake.bus.cluster.ClusterStatus.NodeRole;
 import datapunk.lake.cluster.control.Operations;
+import datapunk.lake.cluster.setup.ClusterArchive;
 import datapunk.lake.cluster.setup.Service;
 import datapunk.lake.testkit.FileTree;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,6 +21,7 @@ final class Faults {
     /** How long writes are tried while they must be refused. */
     private static final Duration HOLD = Duration.ofSeconds(8);
 
+    private static final String HIDDEN = ".hidden";
     private static final String CANCEL =
             "select pid, pg_cancel_backend(pid)::int from pg_stat_activity where wait_event = 'SyncRep' and usename = user";
 
@@ -66,7 +70,7 @@ final class Faults {
         switch (drill) {
             case KILL -> powerOff(primary);
             case FREEZE -> testbed.host(primary).freeze();
-            case PARTITION, CONTROL -> testbed.network.isolate(primary);
+            case PARTITION, CONTROL -> isolatePrimary();
             case STANDBY -> powerOff(synchronous);
             case STANDBYS -> {
                 return killStandbys();
@@ -88,7 +92,20 @@ final class Faults {
     /** Ends the fault. Starting the processes again is left to {@link Testbed#recover}. */
     void heal() throws IOException {
         testbed.network.heal();
+        if (Files.exists(archiveSettings(HIDDEN))) {
+            Files.move(archiveSettings(HIDDEN), archiveSettings(""));
+        }
         testbed.host(primary).thaw();
+    }
+
+    /** Also cuts it off from the archive folder, through which its commits would still reach the standbys. */
+    private void isolatePrimary() throws IOException {
+        Files.move(archiveSettings(""), archiveSettings(HIDDEN));
+        testbed.network.isolate(primary);
+    }
+
+    private Path archiveSettings(String suffix) {
+        return testbed.host(primary).layout().configuration().resolve(ClusterArchive.FILE + suffix);
     }
 
     private void powerOff(String host) throws IOException {

@@ -1,7 +1,5 @@
 package datapunk.lake.bus.cache;
 
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
@@ -22,6 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.regex.Pattern;
 
 /** The URL of a Redis server or of its sentinels, with the TLS options, read in the same way for every client. */
