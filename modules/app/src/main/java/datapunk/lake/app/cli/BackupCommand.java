@@ -28,8 +28,10 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Backs the lake up. */
 @Command(
@@ -45,6 +47,9 @@ import picocli.CommandLine.Parameters;
 final class BackupCommand implements Callable<Integer> {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
 
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
     @Mixin
     private GlobalOptions options = new GlobalOptions();
 
@@ -54,7 +59,7 @@ final class BackupCommand implements Callable<Integer> {
             description =
                     "Destination folder, ideally on another disk, or an s3:// or gs:// URL. Uploaded files that it"
                             + " already contains are not copied again. Default: the nightly backup folder.")
-    private @Nullable String to;
+    private @Nullable Path to;
 
     @Option(names = "--list", description = "List the backups in the folder instead of making one.")
     private boolean list;
@@ -62,7 +67,7 @@ final class BackupCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         LakeConfig config = options.config();
-        BackupTarget target = to == null ? config.backupTarget() : target(config, to);
+        BackupTarget target = to == null ? config.backupTarget() : target(config, Locations.typed(spec));
         try {
             return list ? list(target) : write(config, target);
         } catch (StoreException e) {

@@ -16,8 +16,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Lets the lake watch folders. */
 @Command(
@@ -27,6 +29,9 @@ import picocli.CommandLine.Parameters;
             "Watching continues after a restart. Without FOLDER, lists watched folders and their" + " activity."
         })
 public final class WatchCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
     @Mixin
     private GlobalOptions options = new GlobalOptions();
 
@@ -34,7 +39,7 @@ public final class WatchCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "FOLDER",
             description = "The folder to watch, or the s3:// or gs:// URL of a prefix.")
-    private @Nullable String folder;
+    private @Nullable Path folder;
 
     @Option(names = "--stop", description = "Stop watching this folder. Imported data is kept.")
     private boolean stop;
@@ -49,18 +54,19 @@ public final class WatchCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Terminal out = options.terminal();
+        String location = folder == null ? "" : Locations.typed(spec);
         if (stop && folder == null) {
             throw new UsageException("Specify the folder. List watched folders with: " + CommandName.with("watch"));
         }
         try (var lake = options.requireRunning()) {
             JsonObject watched = folder == null
                     ? lake.folders()
-                    : stop ? lake.leave(real(folder)) : lake.watch(Locations.absolute(folder), without);
+                    : stop ? lake.leave(real(location)) : lake.watch(Locations.absolute(location), without);
             if (options.json) {
                 System.out.println(watched.encode());
             } else if (folder != null && !stop) {
-                out.say("Watching " + folder + ". New files are imported as soon as they are complete.");
-                out.say("To import the existing files: " + CommandName.with("import " + folder));
+                out.say("Watching " + location + ". New files are imported as soon as they are complete.");
+                out.say("To import the existing files: " + CommandName.with("import " + location));
             } else {
                 print(out, watched);
             }

@@ -3,6 +3,7 @@ package datapunk.lake.app.cli.options;
 import datapunk.lake.objects.bucket.BucketUrl;
 import java.nio.file.Path;
 import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Arguments that are either a path or a bucket URL. */
 public final class Locations {
@@ -15,6 +16,11 @@ public final class Locations {
         } catch (IllegalArgumentException e) {
             throw new UsageException(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** The first argument of a command as it was typed. As a path, a URL would lose a slash. */
+    public static String typed(CommandSpec command) {
+        return command.positionalParameters().getFirst().originalStringValues().getFirst();
     }
 
     /** The URL or the absolute path. */
