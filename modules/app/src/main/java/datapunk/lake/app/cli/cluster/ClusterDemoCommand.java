@@ -99,18 +99,11 @@ final class ClusterDemoCommand implements Callable<Integer> {
                 if (!summary.equals(shown)) {
                     shown = summary;
                     out.say(LocalTime.now(ZoneId.systemDefault()).format(TIME) + "  " + summary
-                            + points(sender, status));
+                            + "; " + (status.isWritable() ? sender.countAndCompare() : sender.count()));
                 }
                 TimeUnit.SECONDS.sleep(1);
             }
         }
-    }
-
-    /** Counts first, so that the lake must hold at least that many points. */
-    private static String points(DemoSender sender, ClusterStatus status) {
-        String acknowledged = "; points acknowledged: " + sender.acknowledged();
-        Optional<Long> stored = status.isWritable() ? sender.stored() : Optional.empty();
-        return acknowledged + stored.map(count -> ", stored: " + count).orElse("");
     }
 
     private static String deviceKey(RunningProcess lake) {

@@ -37,20 +37,24 @@ final class DemoSender implements AutoCloseable {
         var _ = thread.scheduleWithFixedDelay(this::send, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    int acknowledged() {
-        return acknowledged.get();
+    /** The points acknowledged so far. */
+    String count() {
+        return "points acknowledged: " + acknowledged.get();
     }
 
-    /** The number of points in the lake; empty if no lake answers. */
-    Optional<Long> stored() {
-        return lakes.stream()
-                .flatMap(lake -> body(HttpRequest.newBuilder(lake.resolve("/api/summary"))).stream())
-                .map(summary -> new JsonObject(summary).getLong("fixes"))
-                .max(Long::compare);
+    /** The same, and the points in the lake at that moment if a lake answers. */
+    synchronized String countAndCompare() {
+        return count()
+                + lakes.stream()
+                        .flatMap(lake -> body(HttpRequest.newBuilder(lake.resolve("/api/summary"))).stream())
+                        .map(summary -> new JsonObject(summary).getLong("fixes"))
+                        .max(Long::compare)
+                        .map(stored -> ", stored: " + stored)
+                        .orElse("");
     }
 
     /** A walk in circles around the centre of Copenhagen. */
-    private void send() {
+    private synchronized void send() {
         int index = acknowledged.get();
         var point = JsonObject.of(
                 "time", begun.plus(INTERVAL.multipliedBy(index)).toString(),
