@@ -95,8 +95,9 @@ public record Operations(ClusterClient client) {
                     + CommandName.with("cluster switchover " + name));
         }
         // A primary that only this machine cannot reach still holds the leader key.
-        if (seen.hosts().stream().noneMatch(answers -> answers.host().equals(host)
-                && answers.patroni().getBoolean("cluster_unlocked", false))) {
+        if (seen.hosts().stream()
+                .noneMatch(answers ->
+                        answers.host().equals(host) && answers.patroni().getBoolean("cluster_unlocked", false))) {
             throw new ClusterException("Host " + name + " does not answer, or still follows a primary. Check: "
                     + CommandName.with("cluster status"));
         }

@@ -40,10 +40,6 @@ public record Observation(
             return patroni.getJsonObject("patroni", new JsonObject()).getString("version", "");
         }
 
-        boolean isIncomplete() {
-            return (host.runs(Role.DATABASE) && patroni.isEmpty()) || etcd == Etcd.DOWN || redis == Redis.DOWN;
-        }
-
         boolean claimsPrimary() {
             return List.of("master", "primary").contains(patroni.getString("role", ""))
                     && patroni.getString("state", "").equals("running")
@@ -51,12 +47,18 @@ public record Observation(
         }
     }
 
-    /** Asks all hosts at once. Blocks for a few seconds at most. */
+    /** Asks all hosts at once. Blocks, for longer if a host hangs. */
     public static Observation take(ClusterClient client) {
-        List<Answers> hosts = askAll(client);
-        if (client.isFirstUse() && hosts.stream().filter(Answers::isIncomplete).count() > 1) {
-            hosts = askAll(client);
-        }
+        long begun = System.nanoTime();
+        Observation seen = once(client);
+        boolean timedOut = System.nanoTime() - begun > ClusterClient.READ.toNanos();
+        return client.isFirstUse() && timedOut ? once(client) : seen;
+    }
+
+    private static Observation once(ClusterClient client) {
+        List<Future<Answers>> asked =
+                client.spec().hosts().stream().map(host -> ask(client, host)).toList();
+        List<Answers> hosts = asked.stream().map(answers -> answers.await()).toList();
         Optional<Host> primary = primaryOf(hosts);
         Optional<JsonObject> config = anyPatroniOf(hosts)
                 .map(host -> json(client.get(host, Port.PATRONI, "/config")).await())
@@ -87,12 +89,6 @@ public record Observation(
                 .filter(Answers::claimsPrimary)
                 .max(Comparator.comparing(answers -> answers.patroni().getInteger("timeline", 0)))
                 .map(Answers::host);
-    }
-
-    private static List<Answers> askAll(ClusterClient client) {
-        List<Future<Answers>> asked =
-                client.spec().hosts().stream().map(host -> ask(client, host)).toList();
-        return asked.stream().map(answers -> answers.await()).toList();
     }
 
     private static Future<Answers> ask(ClusterClient client, Host host) {

@@ -98,8 +98,8 @@ final class ClusterDemoCommand implements Callable<Integer> {
                 String summary = ClusterText.summary(status);
                 if (!summary.equals(shown)) {
                     shown = summary;
-                    out.say(LocalTime.now(ZoneId.systemDefault()).format(TIME) + "  " + summary
-                            + "; " + (status.isWritable() ? sender.countAndCompare() : sender.count()));
+                    out.say(LocalTime.now(ZoneId.systemDefault()).format(TIME) + "  " + summary + "; "
+                            + (status.isWritable() ? sender.countAndCompare() : sender.count()));
                 }
                 TimeUnit.SECONDS.sleep(1);
             }

@@ -12,6 +12,7 @@ import io.vertx.core.file.FileSystemOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -56,6 +57,7 @@ final class ClusterOptions {
     static int run(Path file, Action action) throws IOException, InterruptedException {
         Vertx vertx = Vertx.vertx(new VertxOptions()
                 .setEventLoopPoolSize(1)
+                .setMaxEventLoopExecuteTime(Duration.ofMinutes(1).toNanos()) // it loads TLS
                 .setFileSystemOptions(new FileSystemOptions().setClassPathResolvingEnabled(false)));
         try (var client = new ClusterClient(vertx, file)) {
             return action.run(client);
