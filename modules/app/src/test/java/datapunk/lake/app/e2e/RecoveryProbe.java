@@ -126,8 +126,11 @@ record RecoveryProbe(RunningProcess process) {
                 .findFirst();
     }
 
+    /** Retries while the lake is unavailable, as after a failover. */
     String get(String path) {
-        HttpResponse<String> response = send(request(path, process.key()));
+        HttpResponse<String> response = Await.value(
+                path + " is available",
+                () -> Optional.of(send(request(path, process.key()))).filter(answer -> answer.statusCode() != 503));
         assertEquals(200, response.statusCode(), response::body);
         return response.body();
     }

@@ -83,8 +83,12 @@ public final class ProgramInterface {
         spec.options()
                 .forEach(option ->
                         Stream.of(option.names()).forEach(flag -> facts.add(name + " " + flag + argument(option))));
-        spec.positionalParameters()
-                .forEach(parameter -> facts.add(name + " #" + parameter.index() + argument(parameter)));
+        spec.positionalParameters().forEach(parameter -> {
+            String fact = name + " #" + parameter.index() + argument(parameter);
+            facts.add(fact);
+            // An optional argument accepts every call that a required one does.
+            facts.add(fact.replaceFirst(" 0\\.\\.1$", " 1 required"));
+        });
         command.getSubcommands().values().forEach(sub -> commands(sub, facts));
     }
 
