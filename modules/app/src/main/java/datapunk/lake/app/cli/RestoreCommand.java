@@ -90,7 +90,7 @@ final class RestoreCommand implements Callable<Integer> {
         } else if (PointInTime.isClusterAside(config, from)) {
             archive.switchBack(from);
         } else {
-            restore(from, backups, out);
+            restore(from, backups, out, archive);
         }
         return 0;
     }
@@ -112,7 +112,7 @@ final class RestoreCommand implements Callable<Integer> {
         }
     }
 
-    private void restore(String from, LakeBackups backups, Terminal out) throws IOException {
+    private void restore(String from, LakeBackups backups, Terminal out, PointInTime archive) throws IOException {
         long begun = System.nanoTime();
         Path folder = Path.of(from).toAbsolutePath().normalize();
         Optional<Path> aside;
@@ -133,7 +133,7 @@ final class RestoreCommand implements Callable<Integer> {
         }
         aside.ifPresent(path -> out.say(PointInTime.asideFolder(path.toString())));
         out.say("Device keys were restored too. If you revoked a key after this backup, revoke it again.");
-        out.say("Start the lake with: " + CommandName.with("up"));
+        archive.sayStart();
         if (options.json) {
             System.out.println(new JsonObject()
                     .put("aside", aside.map(Path::toString).orElse(null))

@@ -172,7 +172,8 @@ public final class PointInTime {
         aside.ifPresent(name -> out.say(cluster ? asideDatabase(name) : asideFolder(name)));
     }
 
-    private void sayStart() {
+    /** Says how to start the lake, here or on all hosts of the cluster. */
+    public void sayStart() {
         out.say(
                 config.storage().cluster().isPresent()
                         ? "Start the lake on every host with: sudo systemctl start lake-cluster-lake"
