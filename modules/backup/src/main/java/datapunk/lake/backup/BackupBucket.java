@@ -207,7 +207,11 @@ public record BackupBucket(ObjectStore store, ObjectStore originals) implements 
         return store.find(name + MANIFEST).isPresent();
     }
 
-    /** The name of the only backup. @throws BackupException when there is none, or more than one */
+    /**
+     * The name of the only backup.
+     *
+     * @throws BackupException when there is none, or more than one
+     */
     public String only() throws IOException {
         Set<String> names = complete(store.list(BackupFolder.PREFIX));
         if (names.size() == 1) {

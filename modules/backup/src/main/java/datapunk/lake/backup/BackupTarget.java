@@ -12,7 +12,11 @@ import java.util.stream.Stream;
 
 /** Where backups are kept: a folder, or a prefix in a bucket. Both have the same layout. */
 public interface BackupTarget {
-    /** A complete backup. @param location its path or URL */
+    /**
+     * A complete backup.
+     *
+     * @param location its path or URL
+     */
     record Entry(String location, Manifest manifest) {
         /** The last part of its location. */
         public String name() {
@@ -32,10 +36,18 @@ public interface BackupTarget {
     /** Whether the last backup is whole and holds the same data. */
     boolean lastHolds(LakeContents contents);
 
-    /** Why no backup can be written, if that is known without trying. @param data the lake's data folder */
+    /**
+     * Why no backup can be written, if that is known without trying.
+     *
+     * @param data the lake's data folder
+     */
     Optional<String> problem(Path data);
 
-    /** Writes a backup. @throws BackupException when that fails; then no backup appears */
+    /**
+     * Writes a backup.
+     *
+     * @throws BackupException when that fails; then no backup appears
+     */
     Entry write(BackedUpLake lake, Reason reason, Progress progress);
 
     /**
@@ -45,7 +57,11 @@ public interface BackupTarget {
      */
     void deleteOld(int nights) throws IOException;
 
-    /** Those that {@link #deleteOld} deletes. @param all newest first */
+    /**
+     * Those that {@link #deleteOld} deletes.
+     *
+     * @param all newest first
+     */
     static <T> List<T> surplus(List<T> all, Function<T, Manifest> manifest, int nights) {
         Function<Reason, Stream<T>> of =
                 reason -> all.stream().filter(backup -> manifest.apply(backup).reason() == reason);

@@ -28,7 +28,11 @@ public interface ObjectStore {
     /** All objects whose keys begin with a prefix, ordered by key. */
     List<StoredObject> list(String prefix) throws IOException;
 
-    /** Reads an object. The stream fails rather than ending early. @throws StoreException also if it is missing */
+    /**
+     * Reads an object. The stream fails rather than ending early.
+     *
+     * @throws StoreException also if it is missing
+     */
     InputStream open(String key) throws IOException;
 
     /** Deletes an object, if there is one. */
@@ -39,7 +43,11 @@ public interface ObjectStore {
         return Optional.empty();
     }
 
-    /** Copies an object to a file, which is deleted after a failure. @param copied as in {@link #move} */
+    /**
+     * Copies an object to a file, which is deleted after a failure.
+     *
+     * @param copied as in {@link #move}
+     */
     default void download(String key, Path file, LongConsumer copied) throws IOException {
         boolean whole = false;
         try (InputStream in = open(key);

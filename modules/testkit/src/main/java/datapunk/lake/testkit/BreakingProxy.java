@@ -34,7 +34,11 @@ public final class BreakingProxy implements AutoCloseable {
         return "http://127.0.0.1:" + listener.getLocalPort();
     }
 
-    /** Breaks each connection when its responses exceed this size. @param before runs before each break */
+    /**
+     * Breaks each connection when its responses exceed this size.
+     *
+     * @param before runs before each break
+     */
     public void breakResponsesAfter(long bytes, Runnable before) {
         beforeBreak = before;
         responseLimit = bytes;

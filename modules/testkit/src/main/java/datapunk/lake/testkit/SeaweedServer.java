@@ -88,7 +88,11 @@ public final class SeaweedServer implements AutoCloseable {
         return name;
     }
 
-    /** Makes a signed request with curl, an independent client. @param path {@code BUCKET/KEY}, percent-encoded */
+    /**
+     * Makes a signed request with curl, an independent client.
+     *
+     * @param path {@code BUCKET/KEY}, percent-encoded
+     */
     public void request(String path, String... options) {
         var result = curl(path, options);
         assertTrue(result.ok(), result::toString);

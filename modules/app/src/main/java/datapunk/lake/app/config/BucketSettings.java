@@ -66,7 +66,7 @@ final class BucketSettings {
         return keys.map(found -> new BucketAccess(endpoint, region, found, authority));
     }
 
-    /** @param variables the fallbacks for S3 */
+    /** A setting, or else for S3 the first of these variables. */
     private Optional<Value> value(String name, String... variables) {
         return Setting.of(provider.setting(name))
                 .flatMap(setting -> settings.text(setting).map(text -> new Value(setting.key(), text)))

@@ -12,7 +12,11 @@ public final class Nights {
 
     private Nights() {}
 
-    /** Whether a night has passed since the last backup. @param last when that was, or when the lake was created */
+    /**
+     * Whether a night has passed since the last backup.
+     *
+     * @param last when that was, or when the lake was created
+     */
     public static boolean isDue(Instant last, Instant now, ZoneId zone) {
         ZonedDateTime tonight = now.atZone(zone).with(TIME);
         ZonedDateTime night = tonight.toInstant().isAfter(now) ? tonight.minusDays(1) : tonight;

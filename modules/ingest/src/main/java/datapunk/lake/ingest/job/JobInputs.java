@@ -29,7 +29,11 @@ final class JobInputs {
         return new InputFile(input, InputSource.among(urls, input, context.walkFunction()));
     }
 
-    /** The input as a local file. @throws UncheckedIOException when it cannot be had */
+    /**
+     * The input as a local file.
+     *
+     * @throws UncheckedIOException when it cannot be had
+     */
     LocalCopy fetch(InputPath input, ProgressEstimator estimator) {
         return retrier.ask(() -> {
             long[] copied = {0};

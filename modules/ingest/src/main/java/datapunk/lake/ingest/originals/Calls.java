@@ -9,7 +9,11 @@ import java.util.concurrent.CompletionException;
 final class Calls {
     private Calls() {}
 
-    /** The response. @throws datapunk.lake.bus.FaultException when there is none */
+    /**
+     * The response.
+     *
+     * @throws datapunk.lake.bus.FaultException when there is none
+     */
     static <Q extends BusMessage, A extends BusMessage> A ask(Bus bus, Call<Q, A> call, Q request) {
         try {
             return bus.ask(call, request)

@@ -31,7 +31,11 @@ public final class OriginalsCleaner {
 
     private record Import(Owner owner, Optional<UUID> id) {}
 
-    /** Deletes what can be deleted now. Blocks. @throws datapunk.lake.bus.FaultException when the database is away */
+    /**
+     * Deletes what can be deleted now. Blocks.
+     *
+     * @throws datapunk.lake.bus.FaultException when the database is away
+     */
     public synchronized void clean() {
         long deadline = System.nanoTime() + OriginalsApi.DELETION_TIME.toNanos();
         Map<Import, List<String>> gone = new HashMap<>();

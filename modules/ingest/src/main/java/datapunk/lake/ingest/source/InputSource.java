@@ -85,7 +85,11 @@ public record InputSource(FileStores stores) {
                 .collect(Collectors.toSet());
     }
 
-    /** Reads an object as if the other objects of its import were beside it. @param urls see {@link #urls} */
+    /**
+     * Reads an object as if the other objects of its import were beside it.
+     *
+     * @param urls see {@link #urls}
+     */
     public static WalkFunction among(Set<String> urls, InputPath input, WalkFunction walk) {
         if (!urls.contains(input.path())) {
             return walk;

@@ -13,7 +13,11 @@ import java.util.Optional;
  */
 public record BucketAccess(Optional<URI> endpoint, Optional<String> region, Keys keys, Optional<Path> authority) {
 
-    /** Credentials. @param sessionToken only of temporary ones */
+    /**
+     * Credentials.
+     *
+     * @param sessionToken only of temporary ones
+     */
     public record Keys(String access, String secret, Optional<String> sessionToken) {
         /** None of the values. */
         @Override

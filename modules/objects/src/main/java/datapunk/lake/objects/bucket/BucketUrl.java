@@ -18,7 +18,11 @@ public record BucketUrl(Provider provider, String bucket, String key) {
         return ANY_URL.matcher(text).lookingAt();
     }
 
-    /** Reads a URL. @throws IllegalArgumentException with a message for the user */
+    /**
+     * Reads a URL.
+     *
+     * @throws IllegalArgumentException with a message for the user
+     */
     public static BucketUrl parse(String text) {
         int colon = text.indexOf("://");
         String scheme = colon < 0 ? "" : text.substring(0, colon).toLowerCase(Locale.ROOT);

@@ -140,7 +140,7 @@ public final class OriginalRows {
                 c -> update(c, "settle", sizes.encode(), array(places.earlier()), places.store()));
     }
 
-    /** @return the keys that were not locked for the opposite purpose */
+    /** Locks and returns those keys that are not locked for the opposite purpose. */
     private Set<String> lock(Connection connection, Set<String> keys, boolean deleting, Duration time)
             throws SQLException {
         return keys(connection, "lock", places.store(), deleting, time.toSeconds(), array(keys));

@@ -42,7 +42,7 @@ final class UploadCompletion {
         this.storing = vertx.createSharedWorkerExecutor("lake-storing", PARALLEL_FILES, 1, TimeUnit.DAYS);
     }
 
-    /** @param start gets the stored files, in the order given */
+    /** Stores the files, and passes them to {@code start} in the order given. */
     <T> Future<T> complete(UploadFolder folder, List<UploadedFile> sent, Function<List<InputPath>, Future<T>> start) {
         return verify(folder, sent).compose(files -> {
             var held = new Originals(files.stream().map(VerifiedFile::original).collect(Collectors.toSet()));

@@ -9,7 +9,11 @@ import picocli.CommandLine.Model.CommandSpec;
 public final class Locations {
     private Locations() {}
 
-    /** The URL, or empty for a path. @throws UsageException when the URL is invalid */
+    /**
+     * The URL, or empty for a path.
+     *
+     * @throws UsageException when the URL is invalid
+     */
     public static Optional<BucketUrl> url(String argument) {
         try {
             return Optional.of(argument).filter(BucketUrl::isUrl).map(BucketUrl::parse);

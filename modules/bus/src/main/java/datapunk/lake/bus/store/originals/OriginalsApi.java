@@ -87,7 +87,11 @@ public final class OriginalsApi {
     /** Asks for originals whose records are out of date. */
     public record ListUnsettled() implements BusMessage {}
 
-    /** The originals that were found. @param sizes bytes by key */
+    /**
+     * The originals that were found.
+     *
+     * @param sizes bytes by key
+     */
     public record SettleOriginals(Map<String, Long> sizes) implements BusMessage {
         public SettleOriginals {
             sizes = Map.copyOf(sizes);
