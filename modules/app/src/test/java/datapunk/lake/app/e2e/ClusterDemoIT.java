@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import datapunk.lake.app.e2e.LakeProgram.CommandResult;
 import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.cluster.local.Programs;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,8 +65,11 @@ class ClusterDemoIT {
     }
 
     private void failOver(LakeProgram program) {
-        String first = sendUntil(cluster -> acknowledged >= 4).getString("primary");
-        CommandResult killed = program.run("cluster", "demo", "kill", "--json");
+        String first = sendUntil(cluster ->
+                        acknowledged >= 4 && cluster.getString("state").equals("healthy"))
+                .getString("primary");
+        CommandResult killed = program.run("cluster", "demo", "kill", first, "--json");
+        assertEquals(0, killed.code(), killed.err());
         assertEquals(List.of(first), killed.json().getJsonArray("killed").getList());
         int before = acknowledged;
         JsonObject after = sendUntil(cluster -> acknowledged >= before + 4 && cluster.getString("primary") != null);
@@ -73,13 +78,17 @@ class ClusterDemoIT {
         assertEquals(0, program.run("cluster", "demo", "start").code());
         sendUntil(cluster -> cluster.getString("state").equals("healthy"));
         for (RunningProcess lake : lakes) {
-            String points = get(lake, "/api/points?format=csv&from=2020-01-01&to=2020-01-02");
+            JsonArray rows =
+                    new JsonObject(get(lake, "/api/points?from=2020-01-01&to=2020-01-02")).getJsonArray("rows");
             assertEquals(
-                    acknowledged,
-                    points.lines().filter(line -> line.contains("2020-01-01T")).count(),
-                    points);
+                    IntStream.range(0, acknowledged).mapToObj(DAY::plusSeconds).toList(),
+                    rows.stream()
+                            .map(row -> Instant.ofEpochMilli(((JsonArray) row).getLong(0)))
+                            .toList());
         }
-        assertTrue(get(lakes.getFirst(), "/metrics").contains("lake_cluster_timeline 2"));
+        Await.until(
+                "the metrics show three copies",
+                () -> get(lakes.getFirst(), "/metrics").contains("lake_cluster_copies 3"));
     }
 
     private static RunningProcess awaitLake(Process demo, Path folder, String host) {
