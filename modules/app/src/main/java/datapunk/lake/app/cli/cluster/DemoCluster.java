@@ -22,25 +22,6 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /** The demo's hosts: three with a database, and two with a lake, so that its pages survive every failover. */
 record DemoCluster(Path folder) {
-    private static final String FILE = """
-            name: demo
-            patroni: %2$s
-            dcs: %3$s
-            hosts:
-              - {name: a, address: %1$s.1, runs: [database, etcd]}
-              - {name: b, address: %1$s.2, runs: [database, etcd]}
-              - {name: c, address: %1$s.3, runs: [database, etcd]}
-              - {name: lake1, address: %1$s.4, runs: [lake]}
-              - {name: lake2, address: %1$s.5, runs: [lake]}
-            settings:
-              lake.host: 127.0.0.1
-              lake.port: 0
-              lake.open: true
-              lake.originals.url: %4$s
-              lake.search.meaning: false
-              lake.backup.keep: 0
-            """;
-
     LocalCluster local() {
         List<String> lake = List.of(
                 Installation.current().java().toString(),
@@ -63,11 +44,28 @@ record DemoCluster(Path folder) {
         LocalCluster cluster = local();
         var random = ThreadLocalRandom.current();
         String patroni = Programs.patroniVersion();
-        cluster.init(FILE.formatted(
-                "127." + random.nextInt(100, 250) + "." + random.nextInt(250),
-                patroni,
-                Software.isSafeWithEtcd3(patroni) ? "etcd3" : "etcd",
-                Files.createDirectories(folder.resolve("originals"))));
+        cluster.init("""
+                name: demo
+                patroni: %2$s
+                dcs: %3$s
+                hosts:
+                  - {name: a, address: %1$s.1, runs: [database, etcd]}
+                  - {name: b, address: %1$s.2, runs: [database, etcd]}
+                  - {name: c, address: %1$s.3, runs: [database, etcd]}
+                  - {name: lake1, address: %1$s.4, runs: [lake]}
+                  - {name: lake2, address: %1$s.5, runs: [lake]}
+                settings:
+                  lake.host: 127.0.0.1
+                  lake.port: 0
+                  lake.open: true
+                  lake.originals.url: %4$s
+                  lake.search.meaning: false
+                  lake.backup.keep: 0
+                """.formatted(
+                        "127." + random.nextInt(100, 250) + "." + random.nextInt(250),
+                        patroni,
+                        Software.isSafeWithEtcd3(patroni) ? "etcd3" : "etcd",
+                        Files.createDirectories(folder.resolve("originals"))));
     }
 
     /** Starts the lake processes and waits until they listen. */
