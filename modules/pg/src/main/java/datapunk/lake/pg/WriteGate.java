@@ -5,6 +5,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,7 +43,7 @@ public final class WriteGate {
     /** Refuses writes with this fault, including those in progress. */
     public void close(Fault fault) {
         refusal = Optional.of(fault);
-        for (Consumer<Fault> fail : waiting) {
+        for (Consumer<Fault> fail : List.copyOf(waiting)) {
             waiting.remove(fail);
             fail.accept(fault);
         }

@@ -43,13 +43,12 @@ public final class SentinelRedis implements AutoCloseable {
         replica = start(server + "replicaof 127.0.0.1 " + master);
         until(() -> run(replica, "info", "replication").contains("master_link_status:up"));
         for (int i = 0; i < 3; i++) {
-            String sentinel = """
+            sentinels.add(start("""
                     sentinel monitor lake 127.0.0.1 %d 2
                     sentinel auth-pass lake %s
                     sentinel down-after-milliseconds lake 1000
                     sentinel failover-timeout lake 2000
-                    """;
-            sentinels.add(start(sentinel.formatted(master, PASSWORD), "--sentinel"));
+                    """.formatted(master, PASSWORD), "--sentinel"));
         }
     }
 

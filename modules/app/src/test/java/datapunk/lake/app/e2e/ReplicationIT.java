@@ -99,9 +99,10 @@ class ReplicationIT {
     }
 
     private Path mail(String word) throws IOException {
-        String text =
-                "From: ann@example.org\nDate: Fri, 1 May 2020 09:00:00 +0000\nMessage-ID: <%s@example.org>\nSubject: %<s\n\nText\n";
-        return Files.writeString(folder.resolve(word + ".eml"), text.formatted(word));
+        return Files.writeString(
+                folder.resolve(word + ".eml"),
+                "From: ann@example.org\nDate: Fri, 1 May 2020 09:00:00 +0000\nMessage-ID: <%s@example.org>\nSubject: %<s\n\nText\n"
+                        .formatted(word));
     }
 
     private long found(String word) {

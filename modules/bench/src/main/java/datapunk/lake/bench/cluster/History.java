@@ -23,7 +23,11 @@ record History(List<Attempt> attempts) {
         return points(Attempt::isAcknowledgedWrite);
     }
 
-    /** The acknowledged points that are missing. @param stored the number of copies of each point */
+    /**
+     * The acknowledged points that are missing.
+     *
+     * @param stored the number of copies of each point
+     */
     long lost(Map<Long, Long> stored) {
         return acknowledged().stream()
                 .filter(point -> !stored.containsKey(point))

@@ -17,7 +17,11 @@ final class Poll {
         boolean holds() throws IOException, InterruptedException;
     }
 
-    /** Waits until a condition holds. @param what completes "Waited for ..." */
+    /**
+     * Waits until a condition holds.
+     *
+     * @param what completes "Waited for ..."
+     */
     static void until(String what, Condition condition) throws IOException, InterruptedException {
         Instant deadline = Instant.now().plus(LIMIT);
         String last = "";

@@ -24,7 +24,24 @@ final class Testbed implements AutoCloseable {
     /** The port of each lake's MQTT broker. */
     static final int MQTT_PORT = 1883;
 
-    private static final String CLUSTER = """
+    final Vertx vertx = Vertx.vertx();
+    final Network network;
+    final Path folder;
+    final ClusterClient client;
+    final Lakes lakes;
+    private final LocalCluster cluster;
+    private final List<LocalHost> hosts;
+
+    /**
+     * Writes the configuration.
+     *
+     * @param lake the command that runs the lake
+     */
+    Testbed(Network network, Path folder, List<String> lake) throws IOException {
+        this.network = network;
+        this.folder = folder;
+        cluster = new LocalCluster(folder, lake, host -> network.enter(host.name()));
+        cluster.init("""
             hosts:
               - {name: a, address: %s}
               - {name: b, address: %s}
@@ -37,28 +54,13 @@ final class Testbed implements AutoCloseable {
               lake.limit.address: "off"
               lake.backup.keep: 0
               lake.search.meaning: false
-            """;
-
-    final Vertx vertx = Vertx.vertx();
-    final Network network;
-    final Path folder;
-    final ClusterClient client;
-    final Lakes lakes;
-    private final LocalCluster cluster;
-    private final List<LocalHost> hosts;
-
-    /** Writes the configuration. @param lake the command that runs the lake */
-    Testbed(Network network, Path folder, List<String> lake) throws IOException {
-        this.network = network;
-        this.folder = folder;
-        cluster = new LocalCluster(folder, lake, host -> network.enter(host.name()));
-        cluster.init(CLUSTER.formatted(
-                Network.address("a"),
-                Network.address("b"),
-                Network.address("c"),
-                Files.createDirectories(folder.resolve("archive")),
-                Files.createDirectories(folder.resolve("originals")),
-                MQTT_PORT));
+            """.formatted(
+                        Network.address("a"),
+                        Network.address("b"),
+                        Network.address("c"),
+                        Files.createDirectories(folder.resolve("archive")),
+                        Files.createDirectories(folder.resolve("originals")),
+                        MQTT_PORT));
         client = new ClusterClient(vertx, cluster.file());
         hosts = cluster.hosts();
         lakes = new Lakes(hosts);

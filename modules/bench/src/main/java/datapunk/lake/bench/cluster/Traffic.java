@@ -62,7 +62,11 @@ final class Traffic implements AutoCloseable {
         }
     }
 
-    /** Sends a request and classifies its response. @param point 0 for a read */
+    /**
+     * Sends a request and classifies its response.
+     *
+     * @param point 0 for a read
+     */
     static Attempt http(Lakes lakes, String host, long point, Request request) throws InterruptedException {
         Attempt.Kind kind = point == 0 ? Attempt.Kind.READ : Attempt.Kind.HTTP;
         Instant begun = Instant.now();

@@ -25,7 +25,11 @@ record Upload(String id, long firstDay) {
     private static final long FIRST_DAY = 16_000;
     private static final Set<String> RUNNING = Set.of("queued", "running", "waiting");
 
-    /** Uploads a file to a host, and returns when its import has been accepted. @param number selects the days */
+    /**
+     * Uploads a file to a host, and returns when its import has been accepted.
+     *
+     * @param number selects the days
+     */
     static Upload start(Testbed testbed, String host, int number) throws IOException, InterruptedException {
         long firstDay = FIRST_DAY + (long) DAYS * number;
         Path file = write(testbed.folder.resolve("Records.json"), firstDay);
