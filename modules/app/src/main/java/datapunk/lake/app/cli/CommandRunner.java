@@ -34,7 +34,9 @@ public final class CommandRunner {
                 .setParameterExceptionHandler((error, _) -> fail(usageError(error), ExitCode.USAGE, json))
                 .setExecutionExceptionHandler((error, _, _) -> fail(
                         ErrorMessages.of(error),
-                        error instanceof UsageException ? ExitCode.USAGE : ExitCode.SOFTWARE,
+                        error instanceof UsageException || error instanceof InvalidPathException
+                                ? ExitCode.USAGE
+                                : ExitCode.SOFTWARE,
                         json));
         if (args.length == 0 || args[0].equals("help")) {
             return help(

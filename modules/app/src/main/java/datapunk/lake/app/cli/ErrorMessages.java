@@ -3,6 +3,7 @@ package datapunk.lake.app.cli;
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.client.LakeClientException;
 import datapunk.lake.app.config.ConfigException;
+import datapunk.lake.app.config.SystemLocale;
 import datapunk.lake.backup.BackupException;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.cluster.spec.ClusterException;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.util.Objects;
 import java.util.logging.Level;
@@ -22,6 +24,7 @@ final class ErrorMessages {
 
     static String of(Exception error) {
         return switch (error) {
+            case InvalidPathException e -> SystemLocale.fileNameWarning().orElse(String.valueOf(e.getMessage()));
             case CommandException _,
                     LakeClientException _,
                     ConfigException _,
