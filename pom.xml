@@ -35,6 +35,8 @@
     <module>modules/backup</module>
     <module>modules/recovery</module>
     <module>modules/cluster</module>
+    <module>modules/indexes</module>
+    <module>modules/alerts</module>
     <module>modules/boot</module>
     <module>modules/app</module>
     <module>modules/bench</module>
@@ -263,6 +265,16 @@
       <dependency>
         <groupId>datapunk.lake</groupId>
         <artifactId>lake-objects</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>datapunk.lake</groupId>
+        <artifactId>lake-indexes</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>datapunk.lake</groupId>
+        <artifactId>lake-alerts</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -13,7 +13,7 @@ export interface View {
 }
 
 /** Pages without more in their address than a name and an id. */
-const PAGES = ['life', 'map', 'day', 'places', 'place', 'trips', 'trip', 'years', 'memories', 'search', 'add', 'devices', 'settings', 'health', 'cache', 'cluster', 'sessions', 'about', 'parts'] as const
+const PAGES = ['life', 'map', 'day', 'places', 'place', 'trips', 'trip', 'years', 'memories', 'search', 'add', 'devices', 'settings', 'health', 'cache', 'cluster', 'pipeline', 'traces', 'alerts', 'indexes', 'sessions', 'about', 'parts'] as const
 export type Page = (typeof PAGES)[number]
 
 /** The filters and settings of the search page. As in a range, the day `to` is not included. */

@@ -1,15 +1,17 @@
 <script lang="ts">
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert'
+  import { clusterStatus } from '../api/cluster'
   import { command } from '../api/command'
   import ClusterFacts from '../cluster/ClusterFacts.svelte'
   import { clock } from '../logic/format'
   import CopyValue from '../parts/CopyValue.svelte'
   import Rich from '../parts/Rich.svelte'
-  import { cluster } from '../state/cluster.svelte'
+  import { Polled } from '../state/polled.svelte'
   import { w } from '../words'
 
   /** Shows the cluster. Changes are made with the command line, which works without a lake process. */
   const s = w.settings.cluster
+  const cluster = new Polled(clusterStatus)
   const status = $derived(cluster.latest)
 
   $effect(() => cluster.poll())

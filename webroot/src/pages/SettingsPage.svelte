@@ -8,6 +8,7 @@
   import { kindCounts } from '../logic/kinds'
   import { yearOf } from '../logic/life'
   import Rich from '../parts/Rich.svelte'
+  import SystemLinks from '../parts/SystemLinks.svelte'
   import Town from '../parts/Town.svelte'
   import ApiKeys from '../settings/ApiKeys.svelte'
   import Corrections from '../settings/Corrections.svelte'
@@ -152,7 +153,7 @@
       </table>
       <nav aria-label={s.system}>
         <a class="button" href="#/health">{s.health}</a>
-        {#if lake.isOwner}<a class="button plain" href="#/cache">{s.cache}</a><a class="button plain" href="#/cluster">{s.cluster.title}</a>{/if}
+        {#if lake.isOwner}<SystemLinks />{/if}
         <a class="button plain" href="#/about">{s.about}</a>
       </nav>
     </aside>

@@ -4,6 +4,7 @@
   import Plus from '@lucide/svelte/icons/plus'
   import Rows3 from '@lucide/svelte/icons/chart-no-axes-gantt'
   import Settings from '@lucide/svelte/icons/settings'
+  import AlertBadge from '../alerts/AlertBadge.svelte'
   import { formatRoute, type Page } from '../logic/url'
   import { imports } from '../state/imports.svelte'
   import { lake } from '../state/lake.svelte'
@@ -15,7 +16,7 @@
   /** Where each page belongs in the bar, and in the tabs of phones. */
   const HOME: Record<Page, Page> = {
     life: 'life', day: 'life', map: 'map', places: 'places', place: 'places', trips: 'trips', trip: 'trips', years: 'years',
-    memories: 'memories', search: 'memories', add: 'add', devices: 'settings', settings: 'settings', health: 'settings', cache: 'settings', cluster: 'settings', sessions: 'settings', about: 'settings', parts: 'settings',
+    memories: 'memories', search: 'memories', add: 'add', devices: 'settings', settings: 'settings', health: 'settings', cache: 'settings', cluster: 'settings', pipeline: 'settings', traces: 'settings', alerts: 'settings', indexes: 'settings', sessions: 'settings', about: 'settings', parts: 'settings',
   }
   const TAB: Partial<Record<Page, Page>> = { places: 'memories', trips: 'memories', years: 'memories' }
 
@@ -54,6 +55,7 @@
       {#if imports.active.length}<i title={w.bar.running}></i>{/if}
     </a>
   {/if}
+  {#if lake.isOwner}<AlertBadge />{/if}
   <a class="button plain icon tool settings" href="#/settings" aria-label={w.bar.settings} aria-current={current(here === 'settings')}><Settings size={20} strokeWidth={1.75} /></a>
 </header>
 <nav class="tabs" aria-label={w.bar.main}>

@@ -1,5 +1,9 @@
 import { bytes, count, plural } from '../logic/format'
 import { cluster } from './de-cluster'
+import { pipeline } from './de-pipeline'
+import { traces } from './de-traces'
+import { alerts } from './de-alerts'
+import { indexes } from './de-indexes'
 import { system } from './de-system'
 
 export const settings: typeof import('./en-settings').settings = {
@@ -266,6 +270,10 @@ export const settings: typeof import('./en-settings').settings = {
 
   ...system,
   cluster,
+  pipeline,
+  traces,
+  alerts,
+  indexes,
 
   partsPage: {
     title: { light: 'Hell', dark: 'Dunkel' },

@@ -69,7 +69,7 @@ export const de: Words = {
   },
   pages: {
     life: 'Leben', day: 'Tag', map: 'Karte', places: 'Orte', place: 'Ort', trips: 'Reisen', trip: 'Reise', years: 'Jahre', memories: 'Rückblick',
-    search: 'Suche', add: 'Daten hinzufügen', settings: 'Einstellungen', devices: 'Geräte', health: 'Systemstatus', cache: 'Cache', cluster: 'Cluster', sessions: 'Angemeldete Browser', about: 'Info', parts: 'Komponenten',
+    search: 'Suche', add: 'Daten hinzufügen', settings: 'Einstellungen', devices: 'Geräte', health: 'Systemstatus', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Warnungen', indexes: 'Indizes', sessions: 'Angemeldete Browser', about: 'Info', parts: 'Komponenten',
   } satisfies Record<Page, string>,
   failed: { title: 'Diese Seite konnte nicht geladen werden', text: 'Prüfe deine Verbindung.', broken: 'Ein Fehler ist aufgetreten', brokenText: 'Diese Seite kann wegen eines Programmfehlers nicht angezeigt werden. Deine Daten sind nicht betroffen.' },
   away: {

@@ -1,5 +1,9 @@
 import { bytes, count, plural } from '../logic/format'
 import { cluster } from './en-cluster'
+import { pipeline } from './en-pipeline'
+import { traces } from './en-traces'
+import { alerts } from './en-alerts'
+import { indexes } from './en-indexes'
 import { system } from './en-system'
 
 /** The settings, signing in, messages, keys and the page of all parts. */
@@ -268,6 +272,10 @@ export const settings = {
 
   ...system,
   cluster,
+  pipeline,
+  traces,
+  alerts,
+  indexes,
 
   partsPage: {
     title: { light: 'Light', dark: 'Dark' },

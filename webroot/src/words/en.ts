@@ -62,7 +62,7 @@ export const en = {
 
   pages: {
     life: 'Life', day: 'Day', map: 'Map', places: 'Places', place: 'Place', trips: 'Trips', trip: 'Trip', years: 'Years', memories: 'Memories',
-    search: 'Search', add: 'Add data', settings: 'Settings', devices: 'Devices', health: 'System health', cache: 'Cache', cluster: 'Cluster', sessions: 'Signed-in browsers', about: 'About', parts: 'Components',
+    search: 'Search', add: 'Add data', settings: 'Settings', devices: 'Devices', health: 'System health', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Alerts', indexes: 'Indexes', sessions: 'Signed-in browsers', about: 'About', parts: 'Components',
   } satisfies Record<Page, string>,
   failed: { title: 'This page could not be loaded', text: 'Check your connection.', broken: 'Something went wrong', brokenText: 'This page could not be displayed because of a bug. Your data is not affected.' },
   away: {

@@ -54,6 +54,8 @@ class ArchitectureTest {
             Map.entry("edge", Set.of("bus", "model")),
             Map.entry("embedding", Set.of()),
             Map.entry("search", Set.of("embedding", "pg", "geo", "bus", "model")),
+            Map.entry("indexes", Set.of("pg", "bus", "model")),
+            Map.entry("alerts", Set.of("pg", "bus", "model")),
             Map.entry("mcp", Set.of("bus", "model")),
             Map.entry("web", Set.of("objects", "mcp", "edge", "bus", "model")),
             Map.entry("mqtt", Set.of("edge", "bus", "model")),
@@ -85,6 +87,8 @@ class ArchitectureTest {
                             "objects",
                             "recovery",
                             "cluster",
+                            "indexes",
+                            "alerts",
                             "search",
                             "embedding")),
             Map.entry("testkit", Set.of("servers")),
@@ -108,7 +112,7 @@ class ArchitectureTest {
 
     /** The modules that answer calls, from the highest to the lowest layer. Calls only go down. */
     private static final List<String> LAYERS =
-            List.of("web", "cluster", "search", "ingest", "cache", "store", "monitor");
+            List.of("web", "alerts", "cluster", "indexes", "search", "ingest", "cache", "store", "monitor");
 
     private static final Pattern ADDRESS = Pattern.compile("[a-z]+\\.[a-z]+\\.[a-z]+");
 

@@ -57,6 +57,17 @@ final class HealthReports {
                 : new PartHealth(r.part(), r.status(), r.detail());
     }
 
+    /** The last reports, with the health that they have now. */
+    List<Report> latest() {
+        List<Report> all = new ArrayList<>();
+        for (ReceivedReport received : reports.values()) {
+            PartHealth part = health(received);
+            all.add(new Report(
+                    part.name(), part.status(), part.detail(), received.report().metrics()));
+        }
+        return all;
+    }
+
     List<Metric> metrics() {
         List<Metric> all = new ArrayList<>();
         for (ReceivedReport h : reports.values()) {

@@ -25,8 +25,10 @@ final class MonitorVerticle extends VerticleBase {
     public Future<?> start() {
         bus.answer(MonitorApi.REPORT, report -> {
             healthReports.report(report);
+            bus.publish(MonitorApi.REPORTED, report);
             return Future.succeededFuture(Done.DONE);
         });
+        bus.answer(MonitorApi.REPORTS, _ -> Future.succeededFuture(new MonitorApi.Reports(healthReports.latest())));
         bus.answer(MonitorApi.HEALTH, question -> Future.succeededFuture(healthReports.health()));
         bus.answer(
                 MonitorApi.METRICS,

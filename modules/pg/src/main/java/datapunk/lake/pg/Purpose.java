@@ -18,6 +18,8 @@ public enum Purpose {
     WRITES("lake-small-writes", 1000, 25),
     /** Checking the replication quorum and the schema. */
     WATCH("lake-watch", 1, 2),
+    /** Statistics for metrics and alerts. */
+    MONITORING("lake-monitoring", 64, 5),
     /** Leader locks. */
     LOCKS("lake-duty", 0, 2);
 

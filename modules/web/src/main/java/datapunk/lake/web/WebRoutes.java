@@ -2,6 +2,7 @@ package datapunk.lake.web;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.mcp.McpEndpoint;
+import datapunk.lake.web.alerts.AlertRoutes;
 import datapunk.lake.web.api.AnswerSender;
 import datapunk.lake.web.api.CorrectionRoutes;
 import datapunk.lake.web.api.FolderRoutes;
@@ -22,9 +23,11 @@ import datapunk.lake.web.devices.PhoneAddress;
 import datapunk.lake.web.events.EventRoute;
 import datapunk.lake.web.events.WebhookClient;
 import datapunk.lake.web.events.WebhookRoutes;
+import datapunk.lake.web.indexes.IndexRoutes;
 import datapunk.lake.web.live.LiveRoute;
 import datapunk.lake.web.page.PageRoutes;
 import datapunk.lake.web.page.SecurityHeaders;
+import datapunk.lake.web.pipeline.PipelineRoute;
 import datapunk.lake.web.problem.AddressCheck;
 import datapunk.lake.web.problem.FailureHandler;
 import datapunk.lake.web.problem.UrlLimit;
@@ -149,6 +152,9 @@ final class WebRoutes {
         tileServer.add(router);
         new CacheRoutes(bus, WebConfig.OWNER).add(router);
         ClusterRoute.add(router, bus, WebConfig.OWNER);
+        IndexRoutes.add(router, bus, WebConfig.OWNER);
+        AlertRoutes.add(router, bus, WebConfig.OWNER);
+        PipelineRoute.add(router, bus, WebConfig.OWNER);
         router.get("/api/openapi.yaml").handler(WebRoutes::document);
     }
 

@@ -36,7 +36,7 @@ final class DbCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         LakeConfig config = new GlobalOptions().config();
         if (Files.isDirectory(config.data())) {
-            Logs.toFiles(config.data(), config.logLevel(), StartMode.JOINING);
+            Logs.toFiles(config, StartMode.JOINING);
         }
         var ended = new CompletableFuture<Boolean>();
         // Ctrl-C cancels a query in psql but also reaches this process, which must keep the server running.

@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli;
 
+import datapunk.lake.app.cli.alerts.AlertsCommand;
 import datapunk.lake.app.cli.cluster.ClusterCommand;
 import datapunk.lake.app.cli.edit.EditCommand;
 import datapunk.lake.app.cli.imports.ImportCommand;
@@ -9,6 +10,7 @@ import datapunk.lake.app.cli.imports.RemoveCommand;
 import datapunk.lake.app.cli.imports.RereadCommand;
 import datapunk.lake.app.cli.imports.UndoCommand;
 import datapunk.lake.app.cli.imports.WatchCommand;
+import datapunk.lake.app.cli.index.IndexCommand;
 import datapunk.lake.app.cli.search.KeysCommand;
 import datapunk.lake.app.cli.search.SearchCommand;
 import datapunk.lake.app.cli.service.ServiceCommand;
@@ -50,6 +52,8 @@ import picocli.CommandLine.ScopeType;
             RestoreCommand.class,
             ClusterCommand.class,
             CacheCommand.class,
+            IndexCommand.class,
+            AlertsCommand.class,
             SettingsCommand.class,
             DbCommand.class,
             DoctorCommand.class

@@ -103,7 +103,7 @@ final class UpCommand implements Callable<Integer> {
                     + "\n  Stop it:        " + CommandName.with("stop")
                     + "\n  Add a process:  " + CommandName.with("up --join"));
         }
-        Logs.toFiles(config.data(), config.logLevel(), running.isPresent() ? startMode : StartMode.FIRST);
+        Logs.toFiles(config, running.isPresent() ? startMode : StartMode.FIRST);
         out.say((running.isPresent() ? "Joining the lake in " : "Starting Datapunk Lake in ") + config.data());
         long begun = System.nanoTime();
         RunningLake lake = RunningLake.start(config, startMode, Version.text(), new StepPrinter(out::say));

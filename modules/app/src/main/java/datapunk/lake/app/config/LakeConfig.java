@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.logging.Level;
 
 /**
  * Configuration of the lake.
@@ -32,7 +31,7 @@ import java.util.logging.Level;
  * @param search the embedding model, and whether it is used
  * @param backup when and where the lake backs itself up
  * @param storage cluster, point-in-time recovery and object storage
- * @param logLevel lowest level that is logged
+ * @param monitoring logs, traces and alerts
  */
 public record LakeConfig(
         Path data,
@@ -51,18 +50,12 @@ public record LakeConfig(
         SearchConfig search,
         Backup backup,
         StorageConfig storage,
-        String logLevel) {
+        MonitoringConfig monitoring) {
 
     private static final String CACHE = "lake.cache.";
 
     public LakeConfig {
         cache = Map.copyOf(cache);
-        try {
-            Level.parse(logLevel);
-        } catch (IllegalArgumentException e) {
-            throw new ConfigException(
-                    "Invalid lake.log.level \"" + logLevel + "\". Use SEVERE, WARNING, INFO or FINE.");
-        }
     }
 
     /**
@@ -120,7 +113,7 @@ public record LakeConfig(
                         (int) s.number(Setting.BACKUP_KEEP, 0, 1000),
                         true),
                 StorageConfig.of(s, data),
-                s.text(Setting.LOG_LEVEL).orElse("INFO"));
+                MonitoringConfig.of(s, data));
     }
 
     private static EdgeConfig edge(Settings s, Path data) {
@@ -180,7 +173,7 @@ public record LakeConfig(
                 search,
                 new Backup(backup.folder(), backup.keep(), false),
                 storage,
-                logLevel);
+                monitoring);
     }
 
     /** The same configuration without a token for the API. */
@@ -202,7 +195,7 @@ public record LakeConfig(
                 search,
                 backup,
                 storage,
-                logLevel);
+                monitoring);
     }
 
     /** The same configuration with another port. */
@@ -224,6 +217,6 @@ public record LakeConfig(
                 search,
                 backup,
                 storage,
-                logLevel);
+                monitoring);
     }
 }

@@ -145,7 +145,7 @@ public final class LakeBackups {
 
     private void openLog() {
         boolean running = RunningProcess.of(config.data()).isPresent();
-        Logs.toFiles(config.data(), config.logLevel(), running ? StartMode.JOINING : StartMode.FIRST);
+        Logs.toFiles(config, running ? StartMode.JOINING : StartMode.FIRST);
     }
 
     /** The restorations of this data folder, which is created if it is absent. */

@@ -1,5 +1,6 @@
 package datapunk.lake.app.run;
 
+import datapunk.lake.app.config.LakeConfig;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -26,20 +27,20 @@ public final class Logs {
      * Writes all logs of this process to {@code logs/lake.N.log} under the data folder. A joined process writes to
      * {@code logs/lake-joined.M.N.log}, where M is its own number.
      */
-    public static void toFiles(Path data, String level, StartMode startMode) {
+    public static void toFiles(LakeConfig config, StartMode startMode) {
         Logger root = Logger.getLogger("");
         for (Handler handler : root.getHandlers()) {
             root.removeHandler(handler);
         }
         Umask.ownerOnly();
         try {
-            Path folder = Files.createDirectories(data.resolve("logs"));
+            Path folder = Files.createDirectories(config.data().resolve("logs"));
             String name = startMode == StartMode.FIRST ? "/lake.%g.log" : "/lake-joined.%u.%g.log";
             var handler = new FileHandler(folder + name, FILE_BYTES, FILES, true);
             handler.setFormatter(new Line());
             handler.setEncoding("UTF-8");
             root.addHandler(handler);
-            root.setLevel(Level.parse(level));
+            root.setLevel(Level.parse(config.monitoring().logLevel()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

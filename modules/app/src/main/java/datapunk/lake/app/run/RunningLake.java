@@ -1,5 +1,6 @@
 package datapunk.lake.app.run;
 
+import datapunk.lake.alerts.AlertsModule;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.config.ObjectsConfig;
 import datapunk.lake.app.config.ServerUrls;
@@ -16,6 +17,7 @@ import datapunk.lake.cache.CacheConfig;
 import datapunk.lake.cache.CacheModule;
 import datapunk.lake.edge.Certificate;
 import datapunk.lake.edge.EdgeModule;
+import datapunk.lake.indexes.IndexesModule;
 import datapunk.lake.ingest.IngestModule;
 import datapunk.lake.monitor.MonitorModule;
 import datapunk.lake.mqtt.MqttModule;
@@ -113,6 +115,8 @@ public final class RunningLake implements AutoCloseable {
             modules.addAll(live(config, vertx, bus, edge));
             modules.add(backups(vertx, bus, backedUp, config));
             modules.addAll(backends.modules(vertx, bus));
+            modules.add(
+                    new AlertsModule(vertx, bus, config.monitoring().alerts(), backends.databaseUrl(), config.data()));
             startModules(modules, closeables, steps);
             Optional<String> token = OwnerAccount.createIfAbsent(bus);
             RunningProcess.forgetDead(config.data());
@@ -173,11 +177,12 @@ public final class RunningLake implements AutoCloseable {
                 new StoreConfig.LocalFiles(
                         DataFolderId.of(config.data()), objects.originals().isPresent()));
         return List.of(
-                new MonitorModule(vertx, bus),
+                new MonitorModule(vertx, bus, config.data().resolve("monitor")),
                 new StoreModule(vertx, bus, store),
                 new CacheModule(vertx, bus, cache),
                 new IngestModule(vertx, bus, stores, backends::freeBytes, config.maskSecrets()),
                 new SearchModule(vertx, bus, backends.databaseUrl(), config.search()),
+                new IndexesModule(vertx, bus, backends.databaseUrl()),
                 web);
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.config.LiveConfig;
+import datapunk.lake.app.config.MonitoringConfig;
 import datapunk.lake.app.config.StorageConfig;
 import datapunk.lake.app.e2e.Await;
 import datapunk.lake.app.e2e.Takeout;
@@ -73,7 +74,7 @@ final class RestartableLake implements AutoCloseable {
                 new SearchConfig(data.toAbsolutePath(), meaning, ""),
                 new LakeConfig.Backup(data.toAbsolutePath().resolve("backups"), 0, true),
                 StorageConfig.LOCAL,
-                "WARNING");
+                MonitoringConfig.DEFAULT);
     }
 
     /** Starts it, at the same address as before. */

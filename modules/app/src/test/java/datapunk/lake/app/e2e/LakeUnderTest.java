@@ -4,6 +4,7 @@ import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.client.LakeClientException;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.config.LiveConfig;
+import datapunk.lake.app.config.MonitoringConfig;
 import datapunk.lake.app.config.StorageConfig;
 import datapunk.lake.app.run.RunningLake;
 import datapunk.lake.app.run.RunningProcess;
@@ -69,7 +70,9 @@ final class LakeUnderTest implements AutoCloseable {
                 variables.isEmpty()
                         ? StorageConfig.LOCAL
                         : LakeConfig.read(environment).storage(),
-                "WARNING");
+                variables.isEmpty()
+                        ? MonitoringConfig.DEFAULT
+                        : LakeConfig.read(environment).monitoring());
         this.lake = RunningLake.start(config, "test", new StepPrinter(line -> {}));
         RunningProcess runningProcess = RunningProcess.of(data).orElseThrow();
         this.key = runningProcess.key();

@@ -3,6 +3,7 @@ package datapunk.lake.bus.monitor;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.Topic;
 import java.time.Duration;
 import java.util.List;
 
@@ -12,6 +13,12 @@ public final class MonitorApi {
 
     /** Reports the health of one part of the lake, every few seconds and at once when it changes. */
     public static final Call<Report, Done> REPORT = new Call<>("monitor.part.report", SHORT);
+
+    /** Every report of this process, as it arrives. */
+    public static final Topic<Report> REPORTED = new Topic<>("monitor.part.reported");
+
+    /** Reads the latest report of every part of this process; a part that has stopped reporting is down. */
+    public static final Call<ReadReports, Reports> REPORTS = new Call<>("monitor.reports.read", SHORT);
 
     /** Reads the health of all parts. */
     public static final Call<ReadHealth, Health> HEALTH = new Call<>("monitor.health.read", SHORT);
@@ -57,6 +64,16 @@ public final class MonitorApi {
         /** A value. @param labels name, value, name, value … */
         public static Metric of(String name, double value, String... labels) {
             return new Metric(name, List.of(labels), value);
+        }
+    }
+
+    /** Asks for the latest reports. */
+    public record ReadReports() implements BusMessage {}
+
+    /** The latest reports. */
+    public record Reports(List<Report> reports) implements BusMessage {
+        public Reports {
+            reports = List.copyOf(reports);
         }
     }
 

@@ -118,7 +118,7 @@ public final class ImportCommand implements Callable<Integer> {
     private int loadAlone() {
         LakeConfig config = options.config().onPort(0);
         Terminal out = options.terminal();
-        Logs.toFiles(config.data(), config.logLevel(), StartMode.FIRST);
+        Logs.toFiles(config, StartMode.FIRST);
         out.say("No lake is running. Starting one for this import.");
         try (var lake = RunningLake.start(config, Version.text(), new StepPrinter(out::say));
                 var shutdownHook = new ShutdownHook(lake::close)) {

@@ -75,7 +75,7 @@ public final class ServiceCommand implements Callable<Integer> {
     }
 
     static RunningLake start(LakeConfig config, Terminal out) {
-        Logs.toFiles(config.data(), config.logLevel(), StartMode.FIRST);
+        Logs.toFiles(config, StartMode.FIRST);
         return RunningLake.start(config, Version.text(), new StepPrinter(out::say));
     }
 

@@ -1,33 +1,37 @@
-import { clusterStatus, type ClusterStatus } from '../api/cluster'
 import { ApiError, errorText } from '../api/http'
 import { lake } from './lake.svelte'
 
-const POLL_INTERVAL = 2000
-
-/** The state of the Cluster page. The last status stays visible while the server does not answer. */
-class ClusterState {
-  latest = $state.raw<ClusterStatus | undefined>()
+/** A value that a page reloads while it is visible. The last one stays while the server does not answer. */
+export class Polled<T> {
+  latest = $state.raw<T | undefined>()
   /** When `latest` was received, in milliseconds. */
   receivedAt = $state(0)
   forbidden = $state(false)
   /** Why the last request failed; empty if it succeeded. */
   error = $state('')
+  readonly #read: () => Promise<T>
+  readonly #interval: number
   #loading = false
 
-  /** Loads the status every two seconds while the page is visible. Returns a function that stops it. */
+  constructor(read: () => Promise<T>, interval = 2000) {
+    this.#read = read
+    this.#interval = interval
+  }
+
+  /** Loads the value now and then periodically. Returns a function that stops it. */
   poll(): () => void {
     const refresh = () => {
-      if (!document.hidden && !this.#loading) void this.#load()
+      if (!document.hidden && !this.#loading) void this.load()
     }
     refresh()
-    const timer = setInterval(refresh, POLL_INTERVAL)
+    const timer = setInterval(refresh, this.#interval)
     return () => clearInterval(timer)
   }
 
-  async #load(): Promise<void> {
+  async load(): Promise<void> {
     this.#loading = true
     try {
-      this.latest = await clusterStatus()
+      this.latest = await this.#read()
       this.receivedAt = Date.now()
       this.forbidden = false
       this.error = ''
@@ -39,5 +43,3 @@ class ClusterState {
     this.#loading = false
   }
 }
-
-export const cluster = new ClusterState()

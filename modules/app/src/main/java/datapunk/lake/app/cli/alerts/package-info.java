@@ -1,0 +1,5 @@
+/** The {@code alerts} command. */
+@NullMarked
+package datapunk.lake.app.cli.alerts;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Lists, checks, rebuilds and advises on indexes. */
+@NullMarked
+package datapunk.lake.indexes;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,3 @@
+<script lang="ts">
+  /** Links to the Alerts page while an alert is firing. */
+</script>

@@ -1,0 +1,4 @@
+/** The Alerts page. */
+export const alerts = {
+  title: 'Alerts',
+}

@@ -1,0 +1,4 @@
+/** The Indexes page. */
+export const indexes = {
+  title: 'Indexes',
+}

@@ -1,0 +1,4 @@
+/** The Pipeline page. */
+export const pipeline = {
+  title: 'Pipeline',
+}

@@ -1,0 +1,4 @@
+/** The Traces page. */
+export const traces = {
+  title: 'Traces',
+}
