@@ -43,9 +43,7 @@ final class StyleRules {
             Map.entry("search/index/IndexFolder.java", "Lucene throws unchecked exceptions at damaged bytes"),
             Map.entry("store/consumer/Consumers.java", "a consumer that fails must not hinder the others"),
             Map.entry("store/live/Fold.java", "what one device has sent must not hinder the others"),
-            Map.entry(
-                    "store/write/StoreWriteVerticle.java",
-                    "an uncertain commit has to be published as a change of everything"),
+            Map.entry("store/throttle/SqlThreads.java", "hands what a task throws to whoever waits for it"),
             Map.entry(
                     "testkit/TestHome.java", "stops every server at the end of the tests, whatever one of them does"));
 

@@ -61,6 +61,7 @@ public final class IngestModule implements LakeModule {
     private final Supplier<LongFunction<Locality>> gazetteer;
     private final OriginalsMover mover;
     private final StageMetrics metrics = new StageMetrics();
+    private final StageMetrics liveMetrics = new StageMetrics();
     private final List<String> deployments = new ArrayList<>();
     private long reportTimer = -1;
 
@@ -122,7 +123,7 @@ public final class IngestModule implements LakeModule {
         var source = new InputSource(config.stores());
         var context = new ImportContext(
                 bus,
-                new Pipeline(bus, metrics),
+                new Pipeline(bus, metrics, liveMetrics),
                 walkFunction,
                 config.readers(),
                 config.maskSecrets(),
@@ -143,7 +144,8 @@ public final class IngestModule implements LakeModule {
                         bus, jobs, resumer, rereadable, config.stores().buckets())))
                 .compose(_ -> deploy(new FolderVerticle(bus, config.readers(), config.stores(), FOLDERS_INTERVAL)))
                 .compose(_ -> deploy(new LiveVerticle(
-                        bus, () -> new MessageStages(config.clock(), localityOfCell, metrics, config.maskSecrets()))))
+                        bus,
+                        () -> new MessageStages(config.clock(), localityOfCell, liveMetrics, config.maskSecrets()))))
                 .onSuccess(_ -> reportTimer = vertx.setPeriodic(1, REPORT_MILLIS, _ -> report(jobs)));
     }
 
@@ -176,6 +178,6 @@ public final class IngestModule implements LakeModule {
                         "ingest",
                         problem.isEmpty() ? Status.UP : Status.DEGRADED,
                         problem.orElse(ready),
-                        metrics.measures()));
+                        StageMetrics.measures(metrics, liveMetrics)));
     }
 }

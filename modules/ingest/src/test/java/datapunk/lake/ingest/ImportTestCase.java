@@ -12,6 +12,7 @@ import datapunk.lake.bus.store.StoreWriteApi.Append;
 import datapunk.lake.formats.FormatReaders;
 import datapunk.lake.ingest.job.ImportLimits;
 import datapunk.lake.ingest.job.RetryPolicy;
+import datapunk.lake.ingest.source.WalkFunction;
 import datapunk.lake.model.Locality;
 import datapunk.lake.model.Owner;
 import datapunk.lake.objects.originals.FileStores;
@@ -69,6 +70,10 @@ abstract class ImportTestCase {
     }
 
     IngestModule module(Vertx itsVertx, Bus itsBus, ImportLimits limits) {
+        return module(itsVertx, itsBus, limits, walker);
+    }
+
+    IngestModule module(Vertx itsVertx, Bus itsBus, ImportLimits limits, WalkFunction walk) {
         var config = new IngestConfig(
                 limits,
                 SHORT_PAUSES,
@@ -79,7 +84,7 @@ abstract class ImportTestCase {
                 Clock.systemUTC(),
                 true);
         return new IngestModule(
-                itsVertx, itsBus, config, walker, () -> cell -> new Locality("", "", "", "", "", "town" + cell % 7));
+                itsVertx, itsBus, config, walk, () -> cell -> new Locality("", "", "", "", "", "town" + cell % 7));
     }
 
     <Q extends BusMessage, A extends BusMessage> A ask(Call<Q, A> call, Q question) throws Exception {

@@ -8,6 +8,7 @@ import datapunk.lake.pg.Writes;
 import datapunk.lake.store.change.ChangeLog;
 import datapunk.lake.store.change.ChangeLogVerticle;
 import datapunk.lake.store.change.PgHintSubscriber;
+import datapunk.lake.store.consumer.IndexVerticle;
 import datapunk.lake.store.event.EventVerticle;
 import datapunk.lake.store.feed.FeedVerticle;
 import datapunk.lake.store.live.DeviceRows;
@@ -19,6 +20,7 @@ import datapunk.lake.store.live.TailVerticle;
 import datapunk.lake.store.originals.Places;
 import datapunk.lake.store.schema.Schema;
 import datapunk.lake.store.throttle.BackgroundThrottle;
+import datapunk.lake.store.throttle.SqlThreads;
 import datapunk.lake.store.write.StoreWriteVerticle;
 import datapunk.lake.store.write.StoreWriter;
 import io.vertx.core.Future;
@@ -52,6 +54,7 @@ public final class StoreModule implements LakeModule {
     private final Database database;
     private final StoreWriter writer;
     private final BackgroundThrottle throttle = new BackgroundThrottle(System::nanoTime);
+    private final SqlThreads threads;
     private final List<String> deployments = new ArrayList<>();
 
     /** A store on this bus. */
@@ -61,6 +64,7 @@ public final class StoreModule implements LakeModule {
         this.config = config;
         this.unchecked = Database.at(config.databaseUrl());
         this.database = Schema.detectingRewinds(unchecked);
+        this.threads = new SqlThreads(vertx, database.gate(), throttle);
         this.writer = new StoreWriter(
                 database.writers(WRITERS),
                 config.hints(),
@@ -109,7 +113,11 @@ public final class StoreModule implements LakeModule {
                 .onSuccess(deployments::add)
                 .compose(id -> vertx.deployVerticle(new EventVerticle(bus, eventPool, writes)))
                 .onSuccess(deployments::add)
-                .compose(id -> vertx.deployVerticle(new StoreWriteVerticle(bus, writer, throttle, changes::publish)))
+                .compose(id ->
+                        vertx.deployVerticle(new IndexVerticle(bus, threads, writer::updateIndex, changes::publish)))
+                .onSuccess(deployments::add)
+                .compose(id ->
+                        vertx.deployVerticle(new StoreWriteVerticle(bus, writer, threads, throttle, changes::publish)))
                 .onSuccess(deployments::add)
                 .compose(id -> vertx.deployVerticle(new TailVerticle(bus, tail, journals)))
                 .onSuccess(deployments::add)
@@ -121,7 +129,10 @@ public final class StoreModule implements LakeModule {
     @Override
     public Future<?> stop() {
         return Future.join(deployments.reversed().stream().map(vertx::undeploy).toList())
-                .onComplete(done -> writer.close())
+                .onComplete(done -> {
+                    threads.close();
+                    writer.close();
+                })
                 .eventually(database::close)
                 .eventually(unchecked::close);
     }

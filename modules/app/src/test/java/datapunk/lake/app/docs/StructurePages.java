@@ -8,9 +8,11 @@ import datapunk.lake.app.MarkdownText;
 import datapunk.lake.app.ModulePoms;
 import datapunk.lake.app.ModulePoms.ModulePom;
 import datapunk.lake.ingest.pipeline.Pipeline;
+import datapunk.lake.ingest.pipeline.RecordStages;
 import datapunk.lake.ingest.pipeline.Stage;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -105,17 +107,19 @@ final class StructurePages {
         return classes.isEmpty() ? "none" : "`" + String.join("`, `", classes).replace('$', '.') + "`";
     }
 
-    /** In {@link Pipeline}, a stage and its call are named on the same line. */
+    /** In {@link Pipeline} and {@link RecordStages}, a stage and its call are named on the same line. */
     static String pipeline(JavaClasses classes) {
         Map<String, Endpoint> calls =
                 BusEndpoints.of(classes).stream().collect(Collectors.toMap(Endpoint::constant, e -> e));
-        Set<JavaFieldAccess> accesses = classes.get(Pipeline.class).getFieldAccessesFromSelf();
+        Set<JavaFieldAccess> accesses = new HashSet<>(classes.get(Pipeline.class).getFieldAccessesFromSelf());
+        accesses.addAll(classes.get(RecordStages.class).getFieldAccessesFromSelf());
         Map<Stage, Endpoint> stages = new EnumMap<>(Stage.class);
         for (JavaFieldAccess stage : accesses) {
             for (JavaFieldAccess call : accesses) {
                 Endpoint endpoint = calls.get(call.getTargetOwner().getSimpleName() + "." + call.getName());
                 if (endpoint != null
                         && stage.getTargetOwner().isEquivalentTo(Stage.class)
+                        && stage.getOriginOwner().equals(call.getOriginOwner())
                         && stage.getLineNumber() == call.getLineNumber()) {
                     stages.put(Stage.valueOf(stage.getName()), endpoint);
                 }
@@ -126,7 +130,8 @@ final class StructurePages {
 
                 The stages of an import, named as in metrics, with the class that runs each stage and the message it
                 receives. The [architecture](architecture.md#import-pipeline) explains what they do. Live messages
-                pass through the same validation, transformation and enrichment, without the bus.
+                pass through the same validation, transformation and enrichment, without the bus. The
+                [Pipeline page](monitoring.md) shows the rate, queue, latency and rejects of each stage.
 
                 ```mermaid
                 flowchart TD

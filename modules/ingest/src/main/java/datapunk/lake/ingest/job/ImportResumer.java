@@ -152,13 +152,11 @@ public final class ImportResumer {
     private void catchUp(Owner owner) {
         long begun = System.nanoTime();
         if (begun - restUntil.getOrDefault(owner, begun) >= 0 && catchingUp.add(owner)) {
-            context.bus()
-                    .ask(StoreWriteApi.UPDATE_INDEX, new StoreWriteApi.UpdateIndex(owner, true))
-                    .onComplete(_ -> {
-                        long now = System.nanoTime();
-                        restUntil.put(owner, now + Math.min(REST_FACTOR * (now - begun), LONGEST_REST.toNanos()));
-                        catchingUp.remove(owner);
-                    });
+            context.pipeline().catchUp(owner).onComplete(_ -> {
+                long now = System.nanoTime();
+                restUntil.put(owner, now + Math.min(REST_FACTOR * (now - begun), LONGEST_REST.toNanos()));
+                catchingUp.remove(owner);
+            });
         }
     }
 

@@ -39,22 +39,25 @@ final class PipelineInput {
         this.sorter = sorter;
         this.window = window;
         this.cancellation = cancellation;
+        stageProgress.resumeReading();
     }
 
     /** Sends a batch. @throws RuntimeException if an earlier batch failed */
     void push(RawBatch batch) {
         cancellation.throwIfRequested();
+        long readNanos = stageProgress.readingNanos();
         Retrier.await(rest);
         window.acquire();
         if (failure.get() != null) {
             window.release();
             rethrow();
         }
-        pipeline.submit(batch, stageProgress).onComplete(_ -> window.release(), error -> {
+        pipeline.submit(batch, readNanos, stageProgress).onComplete(_ -> window.release(), error -> {
             failure.compareAndSet(null, error);
             window.release();
         });
         rest = pipeline.rest();
+        stageProgress.resumeReading();
     }
 
     /** Ends a chunk and starts to commit it. At the end of the content it waits until all is committed. */
@@ -74,6 +77,7 @@ final class PipelineInput {
             committer.awaitCommitted();
             sorter.ifPresent(ItemSorter::close);
         }
+        stageProgress.resumeReading();
     }
 
     private void commit(Append chunk) {

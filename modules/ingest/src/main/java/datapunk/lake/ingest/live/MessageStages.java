@@ -11,6 +11,7 @@ import datapunk.lake.ingest.batch.BatchOrigin;
 import datapunk.lake.ingest.batch.EnrichedBatch;
 import datapunk.lake.ingest.batch.RawBatch;
 import datapunk.lake.ingest.enrich.Enricher;
+import datapunk.lake.ingest.pipeline.RecordStages;
 import datapunk.lake.ingest.pipeline.Stage;
 import datapunk.lake.ingest.pipeline.StageMetrics;
 import datapunk.lake.ingest.transform.Transformer;
@@ -19,6 +20,7 @@ import datapunk.lake.model.Feed;
 import datapunk.lake.model.Locality;
 import datapunk.lake.model.SourceRecord;
 import datapunk.lake.model.live.Message;
+import io.vertx.core.Future;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -32,11 +34,12 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Takes a message through the stages of an import: read, validate, transform, enrich. They are called directly, because
- * for a single point the way over the bus costs more than all of them. Not thread-safe.
+ * Reads a message and takes its records through {@link RecordStages}. They are called directly, because for a single
+ * point the bus costs more than all of them. Not thread-safe.
  */
 public final class MessageStages {
     private static final int CELL_CACHE_BITS = 12;
@@ -47,16 +50,16 @@ public final class MessageStages {
     private static final UUID NO_IMPORT = new UUID(0, 0);
 
     private final MessageReader reader = new MessageReader();
-    private final Transformer transformer;
-    private final Validator validator;
-    private final Enricher enricher;
+    private final RecordStages.Workers workers;
     private final StageMetrics metrics;
+
+    /** For messages from the quarantine, which were counted when they arrived. */
+    private final StageMetrics unreported = new StageMetrics();
 
     /** The stages with this gazetteer. @param clock tells which records lie in the future */
     public MessageStages(Clock clock, LongFunction<Locality> gazetteer, StageMetrics metrics, boolean maskSecrets) {
-        this.transformer = new Transformer(maskSecrets);
-        this.validator = new Validator(clock);
-        this.enricher = new Enricher(gazetteer, CELL_CACHE_BITS);
+        this.workers = new RecordStages.Workers(
+                new Validator(clock), new Transformer(maskSecrets), new Enricher(gazetteer, CELL_CACHE_BITS));
         this.metrics = metrics;
     }
 
@@ -83,10 +86,10 @@ public final class MessageStages {
     /** Reads a message. @param afterEach runs for each record and reject */
     Read read(Incoming incoming, Runnable afterEach) {
         var records = new MessageRecords(incoming.message().received(), incoming.wanted(), afterEach);
-        return new Read(
-                incoming,
-                reader.read(incoming.message(), incoming.device().profile().settings(), records::of),
-                records);
+        var settings = incoming.device().profile().settings();
+        Understood understood =
+                metrics(incoming).runNow(Stage.READ, () -> reader.read(incoming.message(), settings, records::of));
+        return new Read(incoming, understood, records);
     }
 
     /**
@@ -105,12 +108,12 @@ public final class MessageStages {
             if (other == null) {
                 own.addAll(attributed(records, device, sender));
             } else {
-                EnrichedBatch batch = run(other, attributed(records, other, ""), List.of());
+                EnrichedBatch batch = run(incoming, other, attributed(records, other, ""), List.of());
                 rejects.addAll(batch.batch().rejects());
                 deliveries.add(delivery(incoming, other, batch, Optional.empty(), OptionalLong.empty()));
             }
         });
-        EnrichedBatch batch = run(device, own, read.records().rejects());
+        EnrichedBatch batch = run(incoming, device, own, read.records().rejects());
         rejects.addAll(batch.batch().rejects());
         rejects.sort(Comparator.comparingLong(RejectedRecord::position));
         rejects.subList(Math.min(MOST_FRAGMENTS, rejects.size()), rejects.size())
@@ -129,26 +132,26 @@ public final class MessageStages {
                                 read.records().tells(),
                                 device.profile().forwards() ? read.records().senders() : Set.of())),
                 incoming.earlier().map(kept -> OptionalLong.of(kept.number())).orElse(OptionalLong.empty())));
-        if (incoming.earlier().isEmpty()) {
-            count(deliveries, read.records().rejects().size(), rejects.size());
-        }
         return new Staged(read.understood(), elements, deliveries, rejects);
     }
 
-    private EnrichedBatch run(Device device, List<SourceRecord> records, List<RejectedRecord> rejects) {
+    private EnrichedBatch run(
+            Incoming incoming, Device device, List<SourceRecord> records, List<RejectedRecord> rejects) {
         var origin = new BatchOrigin(device.owner(), NO_IMPORT, NO_IMPORT, 0, NO_IMPORT);
-        return enricher.enrich(transformer.transform(validator.validate(new RawBatch(origin, 0, records, rejects))));
+        return RecordStages.directly(workers, metrics(incoming), new RawBatch(origin, 0, records, rejects));
     }
 
-    private void count(List<Delivery> deliveries, int unreadable, int rejected) {
-        long records = rejected;
-        for (Delivery delivery : deliveries) {
-            records += delivery.observations().size();
-        }
-        metrics.count(Stage.READ, records, unreadable);
-        metrics.count(Stage.VALIDATE, records, rejected - unreadable);
-        metrics.count(Stage.TRANSFORM, records, 0);
-        metrics.count(Stage.ENRICH, records, 0);
+    private StageMetrics metrics(Incoming incoming) {
+        return incoming.earlier().isEmpty() ? metrics : unreported;
+    }
+
+    /** Measures the commit of a message, including its wait for a group. Thread-safe. */
+    <T> Future<T> persist(Staged staged, Supplier<Future<T>> commit) {
+        long records = staged.rejects().size()
+                + staged.deliveries().stream()
+                        .mapToLong(delivery -> delivery.observations().size())
+                        .sum();
+        return metrics.run(Stage.PERSIST, commit).onSuccess(_ -> metrics.count(Stage.PERSIST, records, 0));
     }
 
     private static Delivery delivery(

@@ -55,7 +55,8 @@ final class Receiver {
                         UUID.nameUUIDFromBytes((device.id() + "/" + key).getBytes(StandardCharsets.UTF_8)),
                         content(message)));
         return stage(new MessageStages.Incoming(device, message, day, Optional.empty()))
-                .compose(staged -> commits.commit(new AppendTail(device.owner(), staged.deliveries(), once))
+                .compose(staged -> onLoop.persist(
+                                staged, () -> commits.commit(new AppendTail(device.owner(), staged.deliveries(), once)))
                         .compose(replayed -> friends.reply(device, message, staged.understood())
                                 .map(reply -> new Receipt(reply, staged.elements(), staged.rejects(), replayed))));
     }

@@ -11,44 +11,34 @@ import datapunk.lake.bus.store.StoreWriteApi.UpdateIndex;
 import datapunk.lake.ingest.batch.BatchOrigin;
 import datapunk.lake.ingest.batch.CloseChunk;
 import datapunk.lake.ingest.batch.RawBatch;
-import datapunk.lake.ingest.enrich.EnrichVerticle;
 import datapunk.lake.ingest.gather.GatherVerticle;
-import datapunk.lake.ingest.transform.TransformVerticle;
-import datapunk.lake.ingest.validate.ValidateVerticle;
 import datapunk.lake.model.Owner;
 import io.vertx.core.Future;
 
-/**
- * The order of the stages, defined here only. The answer of one stage is the question to the next, so another order
- * does not compile. Thread-safe.
- */
+/** The stages of an import: {@link RecordStages} over the bus, then gathering, committing and indexing. Thread-safe. */
 public final class Pipeline {
     private final Bus bus;
     private final StageMetrics metrics;
+    private final StageMetrics liveMetrics;
 
     /** A pipeline over this bus. */
-    public Pipeline(Bus bus, StageMetrics metrics) {
+    public Pipeline(Bus bus, StageMetrics metrics, StageMetrics liveMetrics) {
         this.bus = bus;
         this.metrics = metrics;
+        this.liveMetrics = liveMetrics;
     }
 
-    /** Sends a batch through validation, transformation and enrichment to the gatherer. */
-    public Future<Done> submit(RawBatch batch, StageProgress stageProgress) {
+    /**
+     * Sends a batch through the record stages to the gatherer.
+     *
+     * @param readNanos how long its reader took
+     */
+    public Future<Done> submit(RawBatch batch, long readNanos, StageProgress stageProgress) {
         long n = batch.to() - batch.from();
-        metrics.count(Stage.READ, n, batch.rejects().size());
-        stageProgress.add(Stage.READ, n);
-        return askStage(Stage.VALIDATE, ValidateVerticle.VALIDATE, batch)
-                .onSuccess(v -> count(
-                        stageProgress,
-                        Stage.VALIDATE,
-                        n,
-                        v.rejects().size() - batch.rejects().size()))
-                .compose(valid -> askStage(Stage.TRANSFORM, TransformVerticle.TRANSFORM, valid))
-                .onSuccess(_ -> count(stageProgress, Stage.TRANSFORM, n, 0))
-                .compose(observations -> askStage(Stage.ENRICH, EnrichVerticle.ENRICH, observations))
-                .onSuccess(_ -> count(stageProgress, Stage.ENRICH, n, 0))
+        metrics.completed(Stage.READ, readNanos);
+        return RecordStages.overBus(bus, metrics, batch, stage -> stageProgress.add(stage, n))
                 .compose(enriched -> askStage(Stage.CACHE, GatherVerticle.GATHER, enriched))
-                .onSuccess(_ -> count(stageProgress, Stage.CACHE, n, 0));
+                .onSuccess(_ -> count(stageProgress, Stage.CACHE, n));
     }
 
     /** Completes when the next batch may be sent: at once, unless people wait for answers. Never fails. */
@@ -69,7 +59,7 @@ public final class Pipeline {
     /** Tries once to commit a chunk. Committing it twice is harmless. */
     public Future<Appended> commit(Append chunk, StageProgress stageProgress) {
         return askStage(Stage.PERSIST, StoreWriteApi.APPEND, chunk)
-                .onSuccess(_ -> count(stageProgress, Stage.PERSIST, chunk.records(), 0));
+                .onSuccess(_ -> count(stageProgress, Stage.PERSIST, chunk.records()));
     }
 
     /** Tries once to work out what the person did. */
@@ -86,14 +76,18 @@ public final class Pipeline {
                 });
     }
 
-    private void count(StageProgress stageProgress, Stage stage, long records, long rejects) {
-        metrics.count(stage, records, rejects);
+    /** Derives what was committed outside a running import, which is mostly live data. */
+    public Future<Done> catchUp(Owner owner) {
+        var update = new UpdateIndex(owner, true);
+        return liveMetrics.run(Stage.INDEX, () -> bus.ask(StoreWriteApi.UPDATE_INDEX, update));
+    }
+
+    private void count(StageProgress stageProgress, Stage stage, long records) {
+        metrics.count(stage, records, 0);
         stageProgress.add(stage, records);
     }
 
     private <Q extends BusMessage, A extends BusMessage> Future<A> askStage(Stage stage, Call<Q, A> call, Q question) {
-        long startNanos = System.nanoTime();
-        metrics.begin(stage);
-        return bus.ask(call, question).onComplete(_ -> metrics.end(stage, System.nanoTime() - startNanos));
+        return metrics.run(stage, () -> bus.ask(call, question));
     }
 }

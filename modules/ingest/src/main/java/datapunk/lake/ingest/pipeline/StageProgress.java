@@ -7,6 +7,19 @@ import java.util.concurrent.atomic.AtomicLongArray;
 public final class StageProgress {
     private final AtomicLongArray records = new AtomicLongArray(Stage.values().length);
 
+    /** When the reader last continued; used by its thread only. */
+    private long readingSince = System.nanoTime();
+
+    /** Notes that the reader continues after a wait. */
+    public void resumeReading() {
+        readingSince = System.nanoTime();
+    }
+
+    /** Nanoseconds since {@link #resumeReading}. */
+    public long readingNanos() {
+        return System.nanoTime() - readingSince;
+    }
+
     /** Adds records to a stage. */
     public void add(Stage stage, long count) {
         records.addAndGet(stage.ordinal(), count);

@@ -15,18 +15,14 @@ import datapunk.lake.bus.store.originals.OriginalsApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction;
-import datapunk.lake.model.work.BackgroundWork;
-import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.store.originals.OriginalRows;
 import datapunk.lake.store.throttle.BackgroundThrottle;
+import datapunk.lake.store.throttle.SqlThreads;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Function;
 
 /** Answers the calls of {@link StoreWriteApi} and publishes what a commit changed. */
@@ -35,10 +31,7 @@ public final class StoreWriteVerticle extends VerticleBase {
     private final StoreWriter writer;
     private final BackgroundThrottle throttle;
     private final Function<Change, Future<Void>> publish;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    /** Threads of the system, which share the processors: questions must not wait until virtual ones have computed. */
-    private final ExecutorService background = Executors.newThreadPerTaskExecutor(
-            Thread.ofPlatform().daemon().name("background-", 0).factory());
+    private final SqlThreads threads;
 
     /**
      * Answers with this writer.
@@ -47,8 +40,13 @@ public final class StoreWriteVerticle extends VerticleBase {
      * @param publish publishes a change to all subscribers; completes when that is done
      */
     public StoreWriteVerticle(
-            Bus bus, StoreWriter writer, BackgroundThrottle throttle, Function<Change, Future<Void>> publish) {
+            Bus bus,
+            StoreWriter writer,
+            SqlThreads threads,
+            BackgroundThrottle throttle,
+            Function<Change, Future<Void>> publish) {
         this.bus = bus;
+        this.threads = threads;
         this.throttle = throttle;
         this.publish = publish;
         this.writer = writer;
@@ -64,25 +62,21 @@ public final class StoreWriteVerticle extends VerticleBase {
         answer(StoreWriteApi.OPEN_FILE, writer::open);
         bus.answer(
                 StoreWriteApi.APPEND,
-                append -> inBackground(() -> writer.append(append))
+                append -> threads.writeInBackground(() -> writer.append(append))
                         .compose(done -> afterPublishing(done.change(), done)));
         bus.answer(
                 StoreWriteApi.CLOSE_IMPORT,
-                close -> blocking(() -> writer.close(close))
+                close -> threads.write(() -> writer.close(close))
                         .compose(done ->
                                 bus.ask(StoreApi.READ_IMPORT, new StoreApi.ReadImport(close.owner(), close.id()))));
         bus.answer(
-                StoreWriteApi.UPDATE_INDEX,
-                update -> inBackground(() -> writer.updateIndex(update))
-                        .compose(change -> afterPublishing(change, Done.DONE)));
-        bus.answer(
                 StoreWriteApi.REST,
-                rest -> throttle.restNanos() == 0 ? Future.succeededFuture(Done.DONE) : on(threads, this::rest));
+                rest -> throttle.restNanos() == 0 ? Future.succeededFuture(Done.DONE) : threads.read(this::rest));
         answer(StoreApi.REBUILD, writer::rebuild);
         bus.answer(StoreApi.CORRECT, this::correct);
         bus.answer(
                 StoreApi.TAKE_BACK,
-                takeBack -> blocking(() -> writer.takeBack(takeBack))
+                takeBack -> threads.write(() -> writer.takeBack(takeBack))
                         .compose(done -> afterPublishing(done.change(), Done.DONE)));
         answerDeletions(writer.deletions());
         WatchedFolders folders = writer.folders();
@@ -96,25 +90,18 @@ public final class StoreWriteVerticle extends VerticleBase {
         answerOriginals(writer.originals());
         bus.answer(
                 StoreWriteApi.UNDO,
-                undo -> blocking(() -> writer.undo(undo))
+                undo -> threads.write(() -> writer.undo(undo))
                         .compose(done -> afterPublishing(done.change(), new StoreWriteApi.Undone(done.removed()))));
         bus.answer(
                 StoreWriteApi.REMOVE_KINDS,
                 remove -> clearHeld(remove.owner(), remove.id().isEmpty() ? remove.kinds() : Set.of())
-                        .compose(_ -> blocking(() -> writer.removeKinds(remove)))
+                        .compose(_ -> threads.write(() -> writer.removeKinds(remove)))
                         .compose(done -> afterPublishing(done.change(), done.removed())));
         return Future.succeededFuture();
     }
 
-    @Override
-    public Future<?> stop() {
-        threads.shutdown();
-        background.shutdown();
-        return Future.succeededFuture();
-    }
-
     private void answerOriginals(OriginalRows originals) {
-        bus.answer(OriginalsApi.HOLD, held -> blocking(() -> originals.hold(held)));
+        bus.answer(OriginalsApi.HOLD, held -> threads.write(() -> originals.hold(held)));
         answer(OriginalsApi.END_HOLD, originals::endHold);
         answer(OriginalsApi.LIST_RELEASED, _ -> originals.released());
         answer(OriginalsApi.FORGET, originals::forget);
@@ -128,8 +115,8 @@ public final class StoreWriteVerticle extends VerticleBase {
         bus.answer(DeletionApi.FIND_ZONE, asked -> afterFolding(asked.owner(), () -> queries.zone(asked)));
     }
 
-    private <A> Future<A> afterFolding(Owner owner, Task<A> task) {
-        return bus.ask(TailApi.FOLD, new TailApi.FoldTail(owner)).compose(_ -> blocking(task));
+    private <A> Future<A> afterFolding(Owner owner, SqlThreads.Task<A> task) {
+        return bus.ask(TailApi.FOLD, new TailApi.FoldTail(owner)).compose(_ -> threads.write(task));
     }
 
     /** A correction has to find all that devices have sent so far. */
@@ -153,50 +140,17 @@ public final class StoreWriteVerticle extends VerticleBase {
         A of(Q question) throws SQLException;
     }
 
-    private interface Task<A> {
-        A run() throws SQLException;
-    }
-
-    /** Does work for which nobody waits. */
-    private <A> Future<A> inBackground(Task<A> task) {
-        return writer.gate().guard(() -> on(background, () -> BackgroundWork.run(throttle::rest, task::run)));
-    }
-
     private Done rest() {
         throttle.rest();
         return Done.DONE;
     }
 
     private <Q extends BusMessage, A extends BusMessage> void answer(Call<Q, A> call, Work<Q, A> work) {
-        bus.answer(call, question -> blocking(() -> work.of(question)));
+        bus.answer(call, question -> threads.write(() -> work.of(question)));
     }
 
     /** For work that only reads, which continues while writes are refused. */
     private <Q extends BusMessage, A extends BusMessage> void answerRead(Call<Q, A> call, Work<Q, A> work) {
-        bus.answer(call, question -> on(threads, () -> work.of(question)));
-    }
-
-    private <A> Future<A> blocking(Task<A> task) {
-        return writer.gate().guard(() -> on(threads, task));
-    }
-
-    private <A> Future<A> on(ExecutorService executor, Task<A> task) {
-        var context = vertx.getOrCreateContext();
-        Promise<A> promise = Promise.promise();
-        executor.execute(() -> {
-            Future<A> result = done(task);
-            context.runOnContext(ignored -> result.onComplete(promise));
-        });
-        return promise.future();
-    }
-
-    private static <A> Future<A> done(Task<A> task) {
-        try {
-            return Future.succeededFuture(task.run());
-        } catch (SQLException | RuntimeException e) {
-            return Future.failedFuture(SqlFaults.of(e));
-        } catch (Error e) {
-            return Future.failedFuture(e);
-        }
+        bus.answer(call, question -> threads.read(() -> work.of(question)));
     }
 }

@@ -27,7 +27,6 @@ import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.Correction.Delete;
 import datapunk.lake.pg.WriteConnections;
-import datapunk.lake.pg.WriteGate;
 import datapunk.lake.store.consumer.Consumers;
 import datapunk.lake.store.consumer.MapConsumer;
 import datapunk.lake.store.day.ChangeBuilder;
@@ -76,10 +75,6 @@ public final class StoreWriter implements AutoCloseable {
                 new Consumers(writeConnections, this::log, List.of(new MapConsumer(), new RollupConsumer(), timeline));
         this.hint = hint;
         this.places = places;
-    }
-
-    WriteGate gate() {
-        return writeConnections.database().gate();
     }
 
     /** The folders that this data folder watches. */
