@@ -55,7 +55,7 @@ class ArchitectureTest {
             Map.entry("embedding", Set.of()),
             Map.entry("search", Set.of("embedding", "pg", "geo", "bus", "model")),
             Map.entry("indexes", Set.of("pg", "bus", "model")),
-            Map.entry("alerts", Set.of("pg", "bus", "model")),
+            Map.entry("alerts", Set.of("edge", "pg", "bus", "model")),
             Map.entry("mcp", Set.of("bus", "model")),
             Map.entry("web", Set.of("objects", "mcp", "edge", "bus", "model")),
             Map.entry("mqtt", Set.of("edge", "bus", "model")),

@@ -18,7 +18,9 @@ public enum Purpose {
     WRITES("lake-small-writes", 1000, 25),
     /** Checking the replication quorum and the schema. */
     WATCH("lake-watch", 1, 2),
-    /** Statistics for metrics and alerts. */
+    /** Reading and storing alerts. */
+    ALERTS("lake-alerts", 64, 10),
+    /** Statistics for metrics. */
     MONITORING("lake-monitoring", 64, 5),
     /** Leader locks. */
     LOCKS("lake-duty", 0, 2);

@@ -63,7 +63,7 @@ public final class TextFormat {
     }
 
     /** The text, wrapped between words. @param indent before each line, part of the width */
-    static List<String> wrap(String text, String indent, int width) {
+    public static List<String> wrap(String text, String indent, int width) {
         var lines = new ArrayList<String>();
         var line = new StringBuilder(indent);
         for (String word : text.replaceAll("\\p{Cntrl}", " ").split(" ")) {

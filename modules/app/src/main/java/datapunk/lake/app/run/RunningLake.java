@@ -1,6 +1,5 @@
 package datapunk.lake.app.run;
 
-import datapunk.lake.alerts.AlertsModule;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.config.ObjectsConfig;
 import datapunk.lake.app.config.ServerUrls;
@@ -116,7 +115,7 @@ public final class RunningLake implements AutoCloseable {
             modules.add(backups(vertx, bus, backedUp, config));
             modules.addAll(backends.modules(vertx, bus));
             modules.add(
-                    new AlertsModule(vertx, bus, config.monitoring().alerts(), backends.databaseUrl(), config.data()));
+                    AlertsWiring.module(vertx, bus, config, backends));
             startModules(modules, closeables, steps);
             Optional<String> token = OwnerAccount.createIfAbsent(bus);
             RunningProcess.forgetDead(config.data());
