@@ -103,7 +103,43 @@ public enum Setting {
     /** Server of Pub/Sub. */
     PUBSUB_ENDPOINT("lake.pubsub.endpoint", "https://pubsub.googleapis.com"),
     /** Log level: SEVERE, WARNING, INFO, FINE. */
-    LOG_LEVEL("lake.log.level", "INFO");
+    LOG_LEVEL("lake.log.level", "INFO"),
+    /** Format of log lines: text or json. */
+    LOG_FORMAT("lake.log.format", "text"),
+    /** Size at which a log file is rotated. */
+    LOG_FILE_BYTES("lake.log.file.bytes", "8m"),
+    /** Number of log files that are kept. */
+    LOG_FILES("lake.log.files", "4"),
+    /** Whether requests and imports are traced. */
+    TRACES("lake.traces", "true"),
+    /** Duration from which a trace is kept for the Traces page. */
+    TRACES_SLOW_MILLIS("lake.traces.slow.millis", "500"),
+    /** OTLP/HTTP endpoint that traces are exported to; empty for none. */
+    OTLP_URL("lake.traces.otlp.url", ""),
+    /** Value of the Authorization header for that endpoint. */
+    OTLP_SECRET("lake.traces.otlp.secret", ""),
+    /** Percentage of traces that are exported. */
+    OTLP_PERCENT("lake.traces.otlp.percent", "100"),
+    /** URL that receives alerts as JSON; empty for none. */
+    ALERTS_WEBHOOK_URL("lake.alerts.webhook.url", ""),
+    /** Secret that signs those requests. */
+    ALERTS_WEBHOOK_SECRET("lake.alerts.webhook.secret", ""),
+    /** URL of the ntfy topic that receives alerts; empty for none. */
+    ALERTS_NTFY_URL("lake.alerts.ntfy.url", ""),
+    /** Access token for that topic. */
+    ALERTS_NTFY_TOKEN("lake.alerts.ntfy.token", ""),
+    /** URL of the SMTP server that sends alerts; empty for none. */
+    ALERTS_EMAIL_SERVER("lake.alerts.email.server", ""),
+    /** User name for that server. */
+    ALERTS_EMAIL_USER("lake.alerts.email.user", ""),
+    /** Its password. */
+    ALERTS_EMAIL_PASSWORD("lake.alerts.email.password", ""),
+    /** Recipients of alerts. */
+    ALERTS_EMAIL_TO("lake.alerts.email.to", ""),
+    /** Sender of alerts; empty for the first recipient. */
+    ALERTS_EMAIL_FROM("lake.alerts.email.from", ""),
+    /** PEM file of an additional certificate authority for the receivers of alerts. */
+    ALERTS_CA("lake.alerts.ca", "");
 
     private final String key;
     private final String defaultValue;
