@@ -110,6 +110,8 @@ public enum Setting {
     LOG_FILE_BYTES("lake.log.file.bytes", "8m"),
     /** Number of log files that are kept. */
     LOG_FILES("lake.log.files", "4"),
+    /** Whether HTTP routes, pools, the JVM and event loops are measured. */
+    METRICS_DETAILED("lake.metrics.detailed", "true"),
     /** Whether requests and imports are traced. */
     TRACES("lake.traces", "true"),
     /** Duration from which a trace is kept for the Traces page. */
