@@ -11,6 +11,7 @@ import datapunk.lake.store.change.PgHintSubscriber;
 import datapunk.lake.store.consumer.IndexVerticle;
 import datapunk.lake.store.event.EventVerticle;
 import datapunk.lake.store.feed.FeedVerticle;
+import datapunk.lake.store.indexes.StoreIndexesVerticle;
 import datapunk.lake.store.live.DeviceRows;
 import datapunk.lake.store.live.DeviceVerticle;
 import datapunk.lake.store.live.JournalRows;
@@ -118,6 +119,9 @@ public final class StoreModule implements LakeModule {
                 .onSuccess(deployments::add)
                 .compose(id ->
                         vertx.deployVerticle(new StoreWriteVerticle(bus, writer, threads, throttle, changes::publish)))
+                .onSuccess(deployments::add)
+                .compose(id -> vertx.deployVerticle(
+                        new StoreIndexesVerticle(bus, database, config.hints(), throttle, changes::publish)))
                 .onSuccess(deployments::add)
                 .compose(id -> vertx.deployVerticle(new TailVerticle(bus, tail, journals)))
                 .onSuccess(deployments::add)

@@ -1,5 +1,6 @@
 package datapunk.lake.store.index;
 
+import datapunk.lake.geo.Gazetteer;
 import datapunk.lake.geo.ZOrder;
 import datapunk.lake.model.table.FixTable;
 import datapunk.lake.pg.CopyReader;
@@ -100,8 +101,9 @@ public final class IndexRebuild {
         }
     }
 
+    /** A cell that was still pending, or that a damaged index has lost, is looked up again. */
     private long localityOf(long cell) {
         int at = cells.indexOf(cell);
-        return at < 0 ? 0 : localities.get(at);
+        return at < 0 ? Gazetteer.load().localityOfCell(cell).id() : localities.get(at);
     }
 }

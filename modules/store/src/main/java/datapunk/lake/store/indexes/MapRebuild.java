@@ -1,0 +1,70 @@
+package datapunk.lake.store.indexes;
+
+import datapunk.lake.bus.Done;
+import datapunk.lake.bus.store.Change;
+import datapunk.lake.model.Owner;
+import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.WriteConnections;
+import datapunk.lake.store.consumer.MapConsumer;
+import datapunk.lake.store.day.Locks;
+import datapunk.lake.store.index.IndexRebuild;
+import datapunk.lake.store.index.IndexUpdate;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/** Recomputes the map index of one account. Its points first become pending, so queries stay complete. Blocks. */
+final class MapRebuild {
+    private static final String CONSUMER = new MapConsumer().name();
+
+    private final WriteConnections connections;
+    private final boolean hint;
+
+    /** @param hint whether other processes are notified */
+    MapRebuild(WriteConnections connections, boolean hint) {
+        this.connections = connections;
+        this.hint = hint;
+    }
+
+    /** Replaces the index with pending points, and returns the change that invalidates cached results. */
+    Optional<Change> reset(Owner owner) throws SQLException {
+        return connections.transaction(locked -> {
+            Locks.consumer(locked, owner.shard(), CONSUMER);
+            // A second transaction, whose snapshot is taken after the wait for the lock.
+            connections.transaction(connection -> {
+                useOneSnapshot(connection);
+                IndexRebuild.run(connection, owner.shard());
+                return true;
+            });
+            return invalidate(locked, owner);
+        });
+    }
+
+    /** Indexes the pending points. If this is interrupted, the map's consumer continues. */
+    Done catchUp(Owner owner) throws SQLException {
+        int rows;
+        do {
+            rows = connections.transaction(connection -> {
+                Locks.consumer(connection, owner.shard(), CONSUMER);
+                return IndexUpdate.run(connection, owner.shard());
+            });
+        } while (rows > 0);
+        return Done.DONE;
+    }
+
+    static void useOneSnapshot(Connection connection) throws SQLException {
+        try (var statement = connection.createStatement()) {
+            statement.execute("set transaction isolation level repeatable read");
+        }
+    }
+
+    private Optional<Change> invalidate(Connection connection, Owner owner) throws SQLException {
+        try (var statement = connection.prepareStatement(Sql.of(MapRebuild.class, "invalidate"))) {
+            statement.setInt(1, owner.shard());
+            statement.setBoolean(2, hint);
+            try (var rows = statement.executeQuery()) {
+                return rows.next() ? Optional.of(Change.everything(owner, rows.getLong(1))) : Optional.empty();
+            }
+        }
+    }
+}

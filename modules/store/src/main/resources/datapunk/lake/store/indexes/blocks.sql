@@ -1,0 +1,1 @@
+select stream, day, %s from block where shard_key = %d
