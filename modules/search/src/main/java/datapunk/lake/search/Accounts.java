@@ -63,13 +63,13 @@ final class Accounts {
         return Set.copyOf(accounts.keySet());
     }
 
-    /** Lists the accounts in the database, and deletes the indexes of others, which a restore may have left. Blocks. */
+    /** Lists the accounts in the database, and deletes the indexes that a restore or a rebuild has left. Blocks. */
     List<Owner> discover() throws IOException {
         // Listed first, so that the folder of an account that another process is just creating is not among them.
         List<Path> stale = new ArrayList<>();
         if (Files.isDirectory(folder)) {
             try (Stream<Path> folders = Files.list(folder)) {
-                folders.filter(path -> path.getFileName().toString().matches("-?\\d+"))
+                folders.filter(path -> path.getFileName().toString().matches("-?\\d+(\\.new)?"))
                         .forEach(stale::add);
             }
         }

@@ -72,6 +72,11 @@ final class IndexVerticle extends VerticleBase {
         queue.schedule(owner, Duration.ZERO);
     }
 
+    /** Runs a task between two updates, on their thread. */
+    <T> Future<T> betweenUpdates(Callable<T> task) {
+        return queue.call(task);
+    }
+
     private Duration run(Owner owner) throws IOException {
         AccountIndex index = accounts.of(owner).index();
         Head head = index.head();
@@ -105,7 +110,7 @@ final class IndexVerticle extends VerticleBase {
         return AFTER_FAILURE;
     }
 
-    private static String describe(Throwable failure) {
+    static String describe(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (String.valueOf(cause.getMessage()).matches("(?s).*(No space left|quota exceeded).*")) {
                 return "The search index cannot be updated because the disk is full. Free some space.";

@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.bus.search.SearchIndexesApi;
 import datapunk.lake.bus.search.SearchResults;
+import datapunk.lake.bus.store.indexes.StoreIndexesApi.ForAccount;
+import datapunk.lake.bus.store.indexes.StoreIndexesApi.Verdict;
 import datapunk.lake.search.index.Documents;
 import datapunk.lake.testkit.FileTree;
 import java.io.IOException;
@@ -119,6 +122,39 @@ class IndexRecoveryIT extends IndexTestCase {
         lake.load(owner, exports.contact("Ann", "tulips"));
         assertEquals(3, lake.settle(owner).words().indexed(), "deleted while running");
         assertEquals(2, lake.number("select last from embedding_state where shard_key = " + owner.shard()));
+    }
+
+    @Test
+    void anEmbeddingOfTheWrongSizeIsFoundAndComputedAgain() throws Exception {
+        loadBoth();
+        var account = new ForAccount(owner);
+        String ofAccount = " where shard_key = " + owner.shard();
+        assertEquals(Verdict.INTACT, lake.ask(SearchIndexesApi.CHECK_VECTORS, account));
+        lake.number("update embedding set vector = vector || vector" + ofAccount + " and number = 1 returning 1");
+        assertEquals(
+                "Embeddings that cannot be used: 1.",
+                lake.ask(SearchIndexesApi.CHECK_VECTORS, account).damage());
+        lake.ask(SearchIndexesApi.REBUILD_VECTORS, account);
+        assertEquals(2, lake.settle(owner).meaning().embedded());
+        assertEquals(Verdict.INTACT, lake.ask(SearchIndexesApi.CHECK_VECTORS, account));
+        assertEquals(3, lake.number("select last from embedding_state" + ofAccount), "the other one is kept");
+    }
+
+    @Test
+    void aRebuildRestoresLostDocumentsAndAnInterruptedOneLeavesNoText() throws Exception {
+        loadBoth();
+        lake.stopSearch();
+        try (var directory = FSDirectory.open(lake.index(owner));
+                var writer = new IndexWriter(directory, new IndexWriterConfig())) {
+            writer.deleteDocuments(new Term(Documents.WORDS, "zygomycosis"));
+        }
+        Path leftover = Files.createDirectory(Path.of(lake.index(owner) + ".new"));
+        lake.startSearch(true, "");
+        assertFalse(Files.exists(leftover));
+        assertEquals(1, lake.settle(owner).words().indexed());
+        lake.ask(SearchIndexesApi.REBUILD_TEXT, new ForAccount(owner));
+        assertEquals(2, lake.settle(owner).words().indexed());
+        assertTrue(isInFiles("zygomycosis"));
     }
 
     private static void damage(String how, Path file) throws IOException {

@@ -9,6 +9,7 @@ import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 
 /** Everything of one account that is indexed. Thread-safe. */
 public final class AccountIndex {
@@ -24,6 +25,7 @@ public final class AccountIndex {
     private final WordIndex words;
     private final DerivedIndex derived;
     private final Runnable requestUpdate;
+    private final LongAdder searches = new LongAdder();
     private volatile boolean wasFarBehind;
 
     /** An index in this folder. {@code requestUpdate} makes the indexing thread update it at once. */
@@ -53,6 +55,7 @@ public final class AccountIndex {
 
     /** A snapshot for a search, which has the latest commit unless indexing it takes long. */
     public IndexSnapshot forSearch() throws IOException {
+        searches.increment();
         Head head;
         try (View view = words.acquire()) {
             head = head(view);
@@ -82,6 +85,11 @@ public final class AccountIndex {
             Head head = head(view);
             return snapshot(view, head, isCurrent(view, head), true);
         }
+    }
+
+    /** The number of searches since this process started. */
+    public long searches() {
+        return searches.sum();
     }
 
     Feed feed() {

@@ -138,6 +138,40 @@ final class IndexFolder implements Closeable {
         }
     }
 
+    /** Commits a copy of the index in another folder, or deletes the index if there is none. Needs the lock. */
+    void replaceWith(Path source) throws IOException {
+        try (Directory other = FSDirectory.open(source)) {
+            boolean exists = DirectoryReader.indexExists(other);
+            if (reader == null || !exists) {
+                clear();
+            }
+            if (exists) {
+                try (IndexWriter writer = writer()) {
+                    writer.deleteAll();
+                    writer.addIndexes(other);
+                    writer.setLiveCommitData(
+                            SegmentInfos.readLatestCommit(other).getUserData().entrySet());
+                    writer.commit();
+                }
+            }
+        }
+    }
+
+    /** Reads all files of the index in a folder, and returns why they are damaged, or empty. Changes nothing. */
+    static String verify(Path path, boolean mustExist) {
+        if (!mustExist && !Files.exists(path)) {
+            return "";
+        }
+        try (var files = new IndexFolder(path)) {
+            files.open();
+            return files.reader == null && mustExist ? "The files are missing." : "";
+        } catch (IOException | RuntimeException | InternalError e) {
+            LOG.warning("event=search-index-damaged folder=" + path + " cause=" + e);
+            return "A file is unreadable or has a wrong checksum ("
+                    + e.getClass().getSimpleName() + ").";
+        }
+    }
+
     /** Opens a writer, which also deletes the files that a killed one has left. Needs the lock. */
     IndexWriter writer() throws IOException {
         var merges = new ConcurrentMergeScheduler();

@@ -189,6 +189,35 @@ public final class WordIndex implements Closeable {
         }
     }
 
+    /**
+     * Replaces the documents with those of the index in another folder, in one commit.
+     *
+     * @return false if another process is updating the index
+     */
+    boolean replaceWith(Path source) throws IOException {
+        if (folder == null) {
+            folder = new IndexFolder(path);
+        }
+        IndexFolder files = folder;
+        Files.createDirectories(path);
+        try (var _ = files.lock()) {
+            isWriting = true;
+            files.distrust();
+            refresh(files);
+            files.replaceWith(source);
+            refresh(files);
+            return true;
+        } catch (LockObtainFailedException e) {
+            return false;
+        } finally {
+            isWriting = false;
+        }
+    }
+
+    Path path() {
+        return path;
+    }
+
     private void refresh(IndexFolder files) throws IOException {
         if (files.refresh() || !isOpen()) {
             IndexReader reader = files.reader();

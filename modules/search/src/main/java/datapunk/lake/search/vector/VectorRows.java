@@ -36,6 +36,18 @@ public final class VectorRows {
         writes.list("switch", Row::size, shard, enabled).await();
     }
 
+    /** The number of embeddings that do not have this many dimensions, or that no process would load. */
+    public long unusable(int dimensions) {
+        return queries.list("unusable", row -> row.getLong(0), shard, model, dimensions)
+                .await()
+                .getFirst();
+    }
+
+    /** Deletes the embeddings of the wrong size, and makes all processes load the others again. */
+    public void repair(int dimensions) {
+        writes.list("repair", Row::size, shard, model, dimensions).await();
+    }
+
     State state() {
         return queries
                 .list("state", row -> new State(row.getBoolean(0), row.getLong(1), row.getLong(2)), shard)
