@@ -1,7 +1,10 @@
 package datapunk.lake.servers;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The settings of a private PostgreSQL as command line arguments, which take precedence over files in the data folder.
@@ -35,6 +38,23 @@ final class PostgresOptions {
         set(words, "synchronous_commit", durable);
         set(words, "full_page_writes", durable);
         return List.copyOf(words);
+    }
+
+    /**
+     * Arguments that load pg_stat_statements, if the installation has it. Utility statements such as COPY would keep their
+     * literals, so they are not tracked, and nothing is saved at shutdown.
+     */
+    static List<String> statementStatistics(Path bin) {
+        var words = new ArrayList<String>();
+        boolean isInstalled = Stream.of("../lib", "../lib/postgresql", "../lib64/pgsql")
+                .flatMap(folder -> Stream.of(".so", ".dylib").map(type -> folder + "/pg_stat_statements" + type))
+                .anyMatch(library -> Files.exists(bin.resolve(library)));
+        if (isInstalled) {
+            set(words, "shared_preload_libraries", "pg_stat_statements");
+            set(words, "pg_stat_statements.track_utility", "off");
+            set(words, "pg_stat_statements.save", "off");
+        }
+        return words;
     }
 
     private static void memory(List<String> words, long bytes) {

@@ -254,6 +254,7 @@ public final class PrivatePostgres implements AutoCloseable, SharedServer.Superv
         var words = account.command(
                 postgres.bin().resolve("postgres"), "-D", folder.data().toString());
         words.addAll(PostgresOptions.of(settings, port, Files.isDirectory(Path.of("/proc"))));
+        words.addAll(PostgresOptions.statementStatistics(postgres.bin()));
         folder.parameters().forEach(parameter -> words.addAll(List.of("-c", parameter)));
         return words;
     }
