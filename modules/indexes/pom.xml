@@ -17,6 +17,26 @@
     </dependency>
     <dependency>
       <groupId>datapunk.lake</groupId>
+      <artifactId>lake-store</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
+      <artifactId>lake-ingest</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
+      <artifactId>lake-search</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
+      <artifactId>lake-monitor</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
       <artifactId>lake-testkit</artifactId>
       <scope>test</scope>
     </dependency>

@@ -1,0 +1,70 @@
+package datapunk.lake.bus.indexes;
+
+import datapunk.lake.bus.BusMessage;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+
+/**
+ * A job at one moment.
+ *
+ * @param progress empty once it has ended
+ * @param error why it failed, or empty
+ */
+public record IndexJob(
+        String id, Action action, State state, Steps steps, Optional<Progress> progress, Result result, String error)
+        implements BusMessage {
+
+    /** What a job does. */
+    public enum Action {
+        CHECK,
+        ADVISE,
+        REBUILD,
+        ADD,
+        DROP
+    }
+
+    /** Whether and how a job has ended. */
+    public enum State {
+        RUNNING,
+        DONE,
+        FAILED,
+        CANCELLED
+    }
+
+    /** How many of its indexes a job has finished, and in what time. */
+    public record Steps(int done, int total, Duration elapsed) {}
+
+    /**
+     * The work on one index.
+     *
+     * @param phase as in {@code pg_stat_progress_create_index}, or empty
+     * @param share of this phase that is done, from 0 to 1
+     */
+    public record Progress(String index, String phase, OptionalDouble share) {}
+
+    /** What a job has found and changed so far. */
+    public record Result(List<Finding> findings, List<Resized> changes, List<StatementGroup> statements) {
+        public Result {
+            findings = List.copyOf(findings);
+            changes = List.copyOf(changes);
+            statements = List.copyOf(statements);
+        }
+    }
+
+    /** An index that was rebuilt, added or dropped. */
+    public record Resized(String index, long bytesBefore, long bytesAfter) {}
+
+    /**
+     * The statements of one command on the same tables. Their text is not passed on, because it can hold user data.
+     *
+     * @param queryId in {@code pg_stat_statements}, of the one that took most time
+     */
+    public record StatementGroup(
+            String command, List<String> tables, long calls, double millis, long pages, String queryId) {
+        public StatementGroup {
+            tables = List.copyOf(tables);
+        }
+    }
+}
