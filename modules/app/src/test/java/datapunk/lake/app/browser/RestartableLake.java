@@ -93,9 +93,14 @@ final class RestartableLake implements AutoCloseable {
 
     /** Leaves the lake as it is after an update: an earlier version of the readers has read everything. */
     void becomeUpdated() {
+        execute("update reading set reader_version = 0");
+    }
+
+    /** Runs SQL on its database. */
+    void execute(String sql) {
         try (var connection = database.connect();
                 var statement = connection.createStatement()) {
-            statement.executeUpdate("update reading set reader_version = 0");
+            statement.execute(sql);
         } catch (SQLException e) {
             throw new AssertionError(e);
         }
