@@ -84,6 +84,10 @@
     <!-- Only for the model files that its jars contain. -->
     <langchain4j-embeddings.version>1.19.0-beta29</langchain4j-embeddings.version>
     <awssdk.version>2.59.7</awssdk.version>
+    <micrometer.version>1.18.0</micrometer.version>
+    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <!-- Only for tests. Later versions need a newer Protobuf than Pub/Sub brings. -->
+    <opentelemetry-proto.version>1.8.0-alpha</opentelemetry-proto.version>
     <mcp.version>2.2.0</mcp.version>
     <caffeine-simulator.version>3.2.4</caffeine-simulator.version>
     <lake.test.args/>
@@ -101,6 +105,20 @@
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
         <version>${junit.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-bom</artifactId>
+        <version>${micrometer.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-bom</artifactId>
+        <version>${opentelemetry.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -1,5 +1,7 @@
 package datapunk.lake.bus;
 
+import datapunk.lake.bus.trace.TraceSpan;
+import datapunk.lake.bus.trace.Tracing;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
@@ -21,21 +23,36 @@ import java.util.logging.Logger;
 public final class Bus {
     private static final Logger LOG = Logger.getLogger(Bus.class.getName());
     private final EventBus wire;
-    private final List<CallListener> callListeners;
+    private final List<CallListener> callListeners = new CopyOnWriteArrayList<>();
     private final Map<MessageConsumer<?>, String> subscriptions = new ConcurrentHashMap<>();
 
-    private Bus(EventBus wire, List<CallListener> watches) {
+    private final Tracing tracing;
+
+    /** A question with the span of its call. */
+    private record Traced<Q>(Q question, TraceSpan span) implements BusMessage {}
+
+    private Bus(EventBus wire, Tracing tracing) {
         this.wire = wire;
-        this.callListeners = watches;
+        this.tracing = tracing;
     }
 
     /** The bus of this Vert.x; call once per Vert.x instance and share the result. */
     public static Bus of(Vertx vertx) {
+        return of(vertx, Tracing.OFF);
+    }
+
+    /** The same, with traces. */
+    public static Bus of(Vertx vertx, Tracing tracing) {
         EventBus wire = vertx.eventBus();
         wire.registerCodec(new ByReferenceCodec());
         wire.codecSelector(
                 body -> body instanceof BusMessage || body instanceof FaultException ? ByReferenceCodec.NAME : null);
-        return new Bus(wire, new CopyOnWriteArrayList<>());
+        return new Bus(wire, tracing);
+    }
+
+    /** Starts traces. Calls within a trace become its spans. */
+    public Tracing tracing() {
+        return tracing;
     }
 
     /** Receives the end of every call. */
@@ -59,11 +76,16 @@ public final class Bus {
         var options = new DeliveryOptions()
                 .setLocalOnly(true)
                 .setSendTimeout(call.deadline().toMillis());
-        return wire.<A>request(call.address(), question, options)
+        TraceSpan span = TraceSpan.current().start(call.address());
+        return wire.<A>request(call.address(), new Traced<>(question, span), options)
                 .map(Message::body)
                 .recover(error -> Future.failedFuture(fault(call.address(), error)))
                 .onComplete(result -> {
                     long nanos = System.nanoTime() - begun;
+                    if (result.cause() instanceof FaultException failure) {
+                        span.fail(failure.fault().code());
+                    }
+                    span.end();
                     for (CallListener w : callListeners) {
                         w.onCall(call.address(), nanos, result.failed());
                     }
@@ -93,19 +115,23 @@ public final class Bus {
      * what is not a {@link FaultException} is logged here, once.
      */
     public <Q extends BusMessage, A extends BusMessage> void answer(Call<Q, A> call, Function<Q, Future<A>> handler) {
-        MessageConsumer<Q> consumer = wire.localConsumer(call.address());
+        MessageConsumer<Traced<Q>> consumer = wire.localConsumer(call.address());
         consumer.handler(message -> reply(call.address(), message, handler));
     }
 
     private static <Q extends BusMessage, A extends BusMessage> void reply(
-            String address, Message<Q> message, Function<Q, Future<A>> handler) {
+            String address, Message<Traced<Q>> message, Function<Q, Future<A>> handler) {
+        TraceSpan span = message.body().span();
+        span.attach();
         Future<A> answer;
         try {
-            answer = handler.apply(message.body());
+            answer = handler.apply(message.body().question());
         } catch (Exception e) {
             answer = Future.failedFuture(e);
         }
-        answer.onComplete(body -> message.reply(body, LOCAL), error -> message.reply(logged(address, error), LOCAL));
+        answer.onComplete(
+                body -> message.reply(body, LOCAL),
+                error -> message.reply(span.enter(() -> logged(address, error)), LOCAL));
     }
 
     private static final DeliveryOptions LOCAL = new DeliveryOptions().setLocalOnly(true);

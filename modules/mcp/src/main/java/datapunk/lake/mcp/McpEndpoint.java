@@ -2,6 +2,7 @@ package datapunk.lake.mcp;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.mcp.tool.LakeView;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
@@ -56,7 +57,8 @@ public final class McpEndpoint {
         var view = new LakeView(bus, request.owner(), request.allowed());
         try {
             return CompletableFuture.supplyAsync(
-                    () -> protocol().handle(view, request.protocolVersion(), request.body()), threads);
+                    () -> protocol().handle(view, request.protocolVersion(), request.body()),
+                    TraceSpan.propagating(threads));
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(BUSY.exception());
         }

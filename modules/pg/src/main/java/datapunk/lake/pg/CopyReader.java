@@ -1,5 +1,6 @@
 package datapunk.lake.pg;
 
+import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.model.work.BackgroundWork;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
@@ -14,6 +15,7 @@ public final class CopyReader {
 
     /** Passes every row of the query to the consumer, which must read all columns in order. */
     public static void read(Connection connection, String query, Consumer<RowBytes> consumer) throws SQLException {
+        TraceSpan span = SqlTracer.start(TraceSpan.current(), "copy");
         CopyOut out = connection
                 .unwrap(PGConnection.class)
                 .getCopyAPI()
@@ -30,5 +32,6 @@ public final class CopyReader {
             }
             BackgroundWork.step();
         }
+        span.end();
     }
 }

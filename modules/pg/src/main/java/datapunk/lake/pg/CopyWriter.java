@@ -1,5 +1,6 @@
 package datapunk.lake.pg;
 
+import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.model.CleanJson;
 import datapunk.lake.model.work.BackgroundWork;
 import java.nio.charset.StandardCharsets;
@@ -24,12 +25,14 @@ public final class CopyWriter {
     private static final int UUIDS = 2950;
 
     private final CopyIn copy;
+    private final TraceSpan span;
     private byte[] buffer = new byte[FLUSH_BYTES + (1 << 16)];
     private int at;
     private long rows;
 
     /** Starts a {@code copy table(columns) from stdin (format binary)}. */
     public CopyWriter(Connection connection, String statement) throws SQLException {
+        span = SqlTracer.start(TraceSpan.current(), statement);
         copy = connection.unwrap(PGConnection.class).getCopyAPI().copyIn(statement);
         byte[] signature = "PGCOPY\n\377\r\n\0".getBytes(StandardCharsets.ISO_8859_1);
         System.arraycopy(signature, 0, buffer, 0, signature.length);
@@ -271,6 +274,7 @@ public final class CopyWriter {
         int2Raw(-1);
         copy.writeToCopy(buffer, 0, at);
         copy.endCopy();
+        span.set("lake.rows", rows).end();
         BackgroundWork.step();
         return rows;
     }

@@ -101,6 +101,7 @@ public final class Database {
     public Pool pool(Vertx vertx, Purpose purpose, int size) {
         Pool pool = PgBuilder.pool()
                 .with(new PoolOptions()
+                        .setName(purpose.name().toLowerCase(Locale.ROOT))
                         .setMaxSize(size)
                         .setConnectionTimeout(0)
                         .setMaxWaitQueueSize(purpose.queueSize()))
@@ -195,6 +196,7 @@ public final class Database {
         properties.setProperty("user", address.user());
         properties.setProperty("password", address.password());
         properties.setProperty("ApplicationName", "lake-writer");
+        properties.setProperty("logServerErrorDetail", "false"); // the detail quotes rows
         properties.setProperty("tcpKeepAlive", "true");
         properties.setProperty(
                 "connectTimeout", Integer.toString(address.options().connectSeconds()));

@@ -2,6 +2,7 @@ package datapunk.lake.pg;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.trace.ErrorText;
 import io.vertx.pgclient.PgException;
 import io.vertx.sqlclient.ClosedConnectionException;
 import java.io.IOException;
@@ -83,7 +84,7 @@ public final class SqlFaults {
                             "The query timed out. Request a smaller area or a shorter period.")
                     .exception();
         }
-        LOG.warning(() -> "event=database-error state=" + state + " why=\"" + error + "\"");
+        LOG.warning(() -> "event=database-error state=" + state + " why=\"" + ErrorText.of(error) + "\"");
         if (state.startsWith("53")) {
             return Fault.outside(
                             FULL,

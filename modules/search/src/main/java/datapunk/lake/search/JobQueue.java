@@ -1,5 +1,6 @@
 package datapunk.lake.search;
 
+import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.model.Owner;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -46,7 +47,7 @@ final class JobQueue {
     /** Runs a task on an executor. Damaged files can make Lucene throw anything, and truncated ones an error. */
     static <T> Future<T> submit(Executor executor, Callable<T> task) {
         Promise<T> result = Promise.promise();
-        executor.execute(() -> {
+        TraceSpan.propagating(executor).execute(() -> {
             try {
                 result.complete(task.call());
             } catch (Throwable e) {

@@ -5,6 +5,7 @@ import datapunk.lake.bus.cache.ServedAnswer;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.Question;
+import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.cache.coherence.Coherence;
 import datapunk.lake.cache.coherence.Freshness.Trust;
 import datapunk.lake.cache.memory.MemoryTier;
@@ -74,12 +75,14 @@ public final class ReadPath {
     /** Answers in memory are valid, because every known change has removed the answers it affects. */
     private Future<ServedAnswer> read(Question question, Optional<Instant> stale) {
         Optional<Answer> cached = memory.get(question);
+        TraceSpan.current().set("lake.cache.memory", cached.isPresent() ? "hit" : "miss");
         if (cached.isPresent()) {
             listener.fromHeap(question, cached.get());
             return Future.succeededFuture(
                     new ServedAnswer(cached.get(), validGeneration(question, cached.get()), stale));
         }
         if (singleFlight.contains(question)) {
+            TraceSpan.current().set("lake.cache.memory", "joined");
             listener.joined(question);
         }
         return singleFlight

@@ -2,6 +2,7 @@ package datapunk.lake.cache.read;
 
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Question;
+import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.cache.read.CacheTiers.Lease;
 import datapunk.lake.cache.redis.AnswerKey;
 import datapunk.lake.cache.redis.CachedAnswer;
@@ -52,23 +53,27 @@ final class RedisLoader {
     }
 
     private Future<Answer> attempt(Question question, long startNanos, long leaseMillis) {
-        return lookUp(question, leaseMillis).compose(lookup -> {
-            if (lookup.cached().isPresent()) {
-                return Future.succeededFuture(keep(question, lookup.cached().get()));
-            }
-            boolean isWaiting = lookup.leaseState() == LookupResult.LeaseState.HELD_BY_OTHER
-                    && System.nanoTime() - startNanos < TimeUnit.MILLISECONDS.toNanos(MAX_LEASES * leaseMillis);
-            if (isWaiting) {
-                long pause = ThreadLocalRandom.current().nextLong(MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
-                return vertx.timer(pause, TimeUnit.MILLISECONDS)
-                        .compose(rested -> attempt(question, startNanos, leaseMillis));
-            }
-            return storeLoader.load(
-                    question,
-                    lookup.leaseState() == LookupResult.LeaseState.ACQUIRED
-                            ? Optional.of(lookup.lease())
-                            : Optional.empty());
-        });
+        TraceSpan span = TraceSpan.current();
+        return lookUp(question, leaseMillis)
+                .compose(lookup -> span.enter(() -> {
+                    span.set("lake.cache.redis", lookup.cached().isPresent() ? "hit" : "miss");
+                    if (lookup.cached().isPresent()) {
+                        return Future.succeededFuture(
+                                keep(question, lookup.cached().get()));
+                    }
+                    boolean isWaiting = lookup.leaseState() == LookupResult.LeaseState.HELD_BY_OTHER
+                            && System.nanoTime() - startNanos < TimeUnit.MILLISECONDS.toNanos(MAX_LEASES * leaseMillis);
+                    if (isWaiting) {
+                        long pause = ThreadLocalRandom.current().nextLong(MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
+                        return vertx.timer(pause, TimeUnit.MILLISECONDS)
+                                .compose(rested -> attempt(question, startNanos, leaseMillis));
+                    }
+                    return storeLoader.load(
+                            question,
+                            lookup.leaseState() == LookupResult.LeaseState.ACQUIRED
+                                    ? Optional.of(lookup.lease())
+                                    : Optional.empty());
+                }));
     }
 
     private Answer keep(Question question, CachedAnswer cached) {
@@ -85,7 +90,10 @@ final class RedisLoader {
     /** Looks an answer up, and polls the change log if Redis knows a newer generation than this process. */
     private Future<Lookup> lookUp(Question question, long leaseMillis) {
         var lease = new Lease(AnswerKey.of(question, tiers.history().version(question)), nodeId + "." + ++tokens);
-        return redis.find(lease.key(), lease.token(), leaseMillis)
+        return TraceSpan.current()
+                .startRemote("redis find")
+                .set("db.system.name", "redis")
+                .until(() -> redis.find(lease.key(), lease.token(), leaseMillis))
                 .compose(result -> tiers.catchUpWithRedis(question.owner(), newest(result))
                         .map(known -> new Lookup(
                                 result.cached()

@@ -3,6 +3,7 @@ package datapunk.lake.cache.read;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Question;
+import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.cache.read.CacheTiers.Lease;
 import datapunk.lake.cache.redis.CachedAnswer;
 import io.vertx.core.Future;
@@ -45,9 +46,10 @@ final class StoreLoader {
 
     /** Loads an answer. @param lease released in any case */
     Future<Answer> load(Question question, Optional<Lease> lease) {
+        TraceSpan span = TraceSpan.current();
         return loadsByRegion
                 .bulkhead(question)
-                .submit(() -> loadTimed(question))
+                .submit(() -> span.enter(() -> loadTimed(question)))
                 .onSuccess(cached -> {
                     loadsByRegion.times(question).add(cached.costMillis());
                     listener.fromStore(question, cached.answer(), cached.costMillis());

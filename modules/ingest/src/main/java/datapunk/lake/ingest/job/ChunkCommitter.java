@@ -5,6 +5,7 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.StoreWriteApi.Append;
 import datapunk.lake.bus.store.StoreWriteApi.Appended;
+import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.ingest.pipeline.Pipeline;
 import datapunk.lake.ingest.pipeline.StageProgress;
 import datapunk.lake.model.Owner;
@@ -70,7 +71,9 @@ final class ChunkCommitter {
         awaitCommitted();
         lastCommit = CompletableFuture.supplyAsync(
                 () -> commit(chunk),
-                task -> Thread.ofVirtual().name("commit-" + chunk.id()).start(task));
+                task -> Thread.ofVirtual()
+                        .name("commit-" + chunk.id())
+                        .start(TraceSpan.current().wrap(task)));
     }
 
     /** Waits until the last chunk is committed. @throws RuntimeException if the commit failed */

@@ -5,6 +5,7 @@ import datapunk.lake.bus.ingest.IngestApi.ImportProgress;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreWriteApi.OpenImport;
+import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.model.Owner;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -119,6 +120,7 @@ public final class ImportJobs {
     }
 
     private void execute(ImportJob job) {
+        TraceSpan span = context.bus().tracing().ofImport(job.request().id());
         boolean permitted = false;
         try {
             while (!permitted && !job.isStopping()) {
@@ -128,11 +130,12 @@ public final class ImportJobs {
             Thread.ofPlatform()
                     .daemon()
                     .name("import-" + job.request().id())
-                    .start(job::run)
+                    .start(span.wrap(job::run))
                     .join();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
+            span.end();
             if (permitted) {
                 permits.release();
             }

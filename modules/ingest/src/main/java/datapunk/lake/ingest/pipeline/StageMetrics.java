@@ -1,7 +1,9 @@
 package datapunk.lake.ingest.pipeline;
 
 import datapunk.lake.bus.monitor.MonitorApi.Metric;
+import datapunk.lake.bus.trace.TraceSpan;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -20,8 +22,7 @@ public final class StageMetrics {
 
     private static final Set<Stage> LIVE = EnumSet.complementOf(EnumSet.of(Stage.CACHE, Stage.DAYS));
 
-    private final List<Meter> meters =
-            Stream.generate(Meter::new).limit(Stage.values().length).toList();
+    private final List<Meter> meters = Stream.of(Stage.values()).map(Meter::new).toList();
 
     private static final class Meter {
         final LongAdder records = new LongAdder();
@@ -29,6 +30,11 @@ public final class StageMetrics {
         final LongAdder batches = new LongAdder();
         final LongAdder nanos = new LongAdder();
         final LongAdder inFlight = new LongAdder();
+        final String spanName;
+
+        Meter(Stage stage) {
+            this.spanName = "stage " + stage.code();
+        }
     }
 
     @SuppressWarnings("EnumOrdinal")
@@ -40,10 +46,16 @@ public final class StageMetrics {
     public <T> Future<T> run(Stage stage, Supplier<Future<T>> work) {
         long startNanos = System.nanoTime();
         meter(stage).inFlight.increment();
-        return Future.succeededFuture().compose(_ -> work.get()).andThen(_ -> {
-            meter(stage).inFlight.decrement();
-            completed(stage, System.nanoTime() - startNanos);
-        });
+        TraceSpan parent = TraceSpan.current();
+        Promise<T> done = Promise.promise();
+        parent.start(meter(stage).spanName)
+                .until(() -> Future.succeededFuture().compose(_ -> work.get()))
+                .onComplete(result -> {
+                    meter(stage).inFlight.decrement();
+                    countBatch(stage, System.nanoTime() - startNanos);
+                    parent.wrap(() -> done.handle(result)).run(); // the next stage starts from here
+                });
+        return done.future();
     }
 
     /** The same for work on the calling thread. */
@@ -64,6 +76,11 @@ public final class StageMetrics {
 
     /** Counts a batch. A file's reader is measured this way, because it calls the pipeline and is not called by it. */
     void completed(Stage stage, long nanos) {
+        TraceSpan.current().add(meter(stage).spanName, nanos);
+        countBatch(stage, nanos);
+    }
+
+    private void countBatch(Stage stage, long nanos) {
         meter(stage).batches.increment();
         meter(stage).nanos.add(nanos);
     }

@@ -4,6 +4,7 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.EntryQuestions;
 import datapunk.lake.bus.store.Question;
+import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.store.query.entry.EntriesAnswer;
@@ -59,7 +60,7 @@ public final class QuestionHandler {
     public QuestionHandler(Pool pool) {
         this.pool = pool;
         var factory = Thread.ofVirtual().name("question-", 0).factory();
-        this.threads = task -> factory.newThread(task).start();
+        this.threads = TraceSpan.propagating(task -> factory.newThread(task).start());
     }
 
     private static <Q extends Question> Map.Entry<Class<?>, BiFunction<LakeSnapshot, Question, Answer>> entry(

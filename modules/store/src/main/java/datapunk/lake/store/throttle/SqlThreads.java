@@ -1,5 +1,6 @@
 package datapunk.lake.store.throttle;
 
+import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.model.work.BackgroundWork;
 import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.pg.WriteGate;
@@ -58,7 +59,7 @@ public final class SqlThreads implements AutoCloseable {
     private <A> Future<A> on(ExecutorService executor, Task<A> task) {
         var context = vertx.getOrCreateContext();
         Promise<A> promise = Promise.promise();
-        executor.execute(() -> {
+        TraceSpan.propagating(executor).execute(() -> {
             Future<A> result = resultOf(task);
             context.runOnContext(_ -> result.onComplete(promise));
         });
