@@ -60,6 +60,14 @@ use_seaweedfs() { # for the tests of object storage, which are skipped without i
   export LAKE_TEST_SEAWEEDFS="$home/target/seaweedfs/bin/weed"
 }
 
+use_prometheus() { # for the tests of the dashboard and the rules; unpacked, because installing it starts a service
+  [ -z "${LAKE_TEST_PROMETHEUS_BIN:-}" ] || return 0
+  have apt-get || { say "apt-get is missing, so the tests with Prometheus are skipped" && return 0; }
+  [ -x target/prometheus/usr/bin/promtool ] \
+    || (mkdir -p target/prometheus && cd target/prometheus && apt-get -q download prometheus >&2 && dpkg -x prometheus_*.deb .)
+  export LAKE_TEST_PROMETHEUS_BIN="$home/target/prometheus/usr/bin"
+}
+
 use_release() { # for the tests of the archive and of the Compose file, which are skipped without them
   LAKE_TEST_RELEASE=$(sh "$home/lake" release)
   export LAKE_TEST_RELEASE
@@ -157,7 +165,7 @@ if [ -n "$lint_only" ]; then
   exec sh tools/lint/lint.sh
 fi
 rm -rf modules/*/target/surefire-reports
-[ -z "$all" ] || { use_newer_postgres; use_seaweedfs; use_release; }
+[ -z "$all" ] || { use_newer_postgres; use_seaweedfs; use_prometheus; use_release; }
 [ -z "$coverage" ] || { use_jacoco; set -- "$@" "-Dlake.test.args=-javaagent:$jacoco/agent.jar=destfile=$jacoco/all.exec,includes=datapunk.*"; }
 
 folders=datapunk/lake

@@ -50,7 +50,7 @@ class ArchitectureTest {
             Map.entry("warming", Set.of()),
             Map.entry("cache", Set.of("warming", "bus", "model")),
             Map.entry("simulator", Set.of("cache", "warming", "bus", "geo", "model")),
-            Map.entry("monitor", Set.of("bus", "model")),
+            Map.entry("monitor", Set.of("pg", "bus", "model")),
             Map.entry("edge", Set.of("bus", "model")),
             Map.entry("embedding", Set.of()),
             Map.entry("search", Set.of("embedding", "pg", "geo", "bus", "model")),

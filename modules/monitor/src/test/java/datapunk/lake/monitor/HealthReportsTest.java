@@ -63,24 +63,4 @@ class HealthReportsTest {
         assertEquals(Status.DOWN, healthReports.health().status());
         assertTrue(healthReports.health().parts().getFirst().detail().contains("31 seconds"));
     }
-
-    @Test
-    void labelsAreEscapedInTheMetricsPage() {
-        report("postgres", Status.UP);
-        String page = PrometheusText.of(healthReports.metrics());
-        assertTrue(page.contains("lake_x{a=\"b\\\"c\"} 2.5\n"), page);
-        assertTrue(page.contains("# TYPE lake_part_up gauge\nlake_part_up{part=\"postgres\"} 1\n"), page);
-    }
-
-    @Test
-    void callsAreCountedByAddressInCumulativeBuckets() {
-        var calls = new CallMetrics();
-        calls.onCall("a.b.c", 2_000_000, false);
-        calls.onCall("a.b.c", 700_000_000, true);
-        String page = PrometheusText.of(calls.metrics());
-        assertTrue(page.contains("lake_call_seconds_bucket{door=\"a.b.c\",le=\"0.0025\"} 1\n"), page);
-        assertTrue(page.contains("lake_call_seconds_bucket{door=\"a.b.c\",le=\"+Inf\"} 2\n"), page);
-        assertTrue(page.contains("lake_call_failures_total{door=\"a.b.c\"} 1\n"), page);
-        assertTrue(page.contains("# TYPE lake_call_seconds histogram\n"), page);
-    }
 }

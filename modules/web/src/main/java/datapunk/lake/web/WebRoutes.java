@@ -20,6 +20,8 @@ import datapunk.lake.web.cache.CacheRoutes;
 import datapunk.lake.web.cluster.ClusterRoute;
 import datapunk.lake.web.devices.DeviceRoutes;
 import datapunk.lake.web.devices.PhoneAddress;
+import datapunk.lake.web.diagnostics.DiagnosticsRoutes;
+import datapunk.lake.web.diagnostics.RequestTracing;
 import datapunk.lake.web.events.EventRoute;
 import datapunk.lake.web.events.WebhookClient;
 import datapunk.lake.web.events.WebhookRoutes;
@@ -90,6 +92,7 @@ final class WebRoutes {
         ROUTER_LOG.setFilter(event -> event.getLevel().intValue() >= Level.FINE.intValue());
         Router router = Router.router(vertx);
         new FailureHandler().guard(router);
+        router.route().handler(new RequestTracing(bus.tracing()));
         router.route().handler(Client.behind(config.edge().proxies()));
         router.route().handler(connections::asked);
         router.route().handler(new UrlLimit());
@@ -151,6 +154,7 @@ final class WebRoutes {
         new StreetMapRoutes(vertx, config.maps(), uploads, WebConfig.OWNER).add(router);
         tileServer.add(router);
         new CacheRoutes(bus, WebConfig.OWNER).add(router);
+        new DiagnosticsRoutes(bus, WebConfig.OWNER).add(router);
         ClusterRoute.add(router, bus, WebConfig.OWNER);
         IndexRoutes.add(router, bus, WebConfig.OWNER);
         AlertRoutes.add(router, bus, WebConfig.OWNER);

@@ -33,7 +33,7 @@ tags:
   - name: session
     description: Authentication and sessions.
   - name: operation
-    description: Health, metrics and the cache.
+    description: Health, monitoring, indexes and the cache.
 paths:
   /health/live:
     get:
@@ -2107,6 +2107,110 @@ paths:
                         message: {type: string}
               example: {"clustered": false}
         default: {$ref: '#/components/responses/Problem'}
+  /api/pipeline:
+    get:
+      tags: [operation]
+      operationId: showPipeline
+      summary: Get the rate, queue, latency and rejects of every ingestion stage, with their history.
+      description: |
+        For the owner only. `recent` covers this process; `history` and `total` cover all processes that use its data
+        folder. It works while the database is unavailable, if the caller can be authenticated.
+      parameters:
+        - name: period
+          in: query
+          description: The last hour or day by the minute, or the last 30 days by the hour.
+          schema: {type: string, enum: [hour, day, month], default: hour}
+      responses:
+        '200':
+          description: The stages of imports, then those of live data, each in order.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Pipeline'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/traces:
+    get:
+      tags: [operation]
+      operationId: listTraces
+      summary: List the recent slow requests, failed requests and imports of this process. Owner only.
+      responses:
+        '200':
+          description: The kept traces, newest first.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [enabled, slow_millis, traces]
+                properties:
+                  enabled: {type: boolean}
+                  slow_millis: {type: integer, description: The duration from which a request is kept.}
+                  traces:
+                    type: array
+                    items: {$ref: '#/components/schemas/Trace'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/traces/{id}:
+    get:
+      tags: [operation]
+      operationId: showTrace
+      summary: Get a trace with its spans. Owner only.
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string}}
+      responses:
+        '200':
+          description: The trace.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Trace'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/log-level:
+    get:
+      tags: [operation]
+      operationId: showLogLevel
+      summary: Get the log level of this process. Owner only.
+      responses:
+        '200':
+          description: The level.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LogLevel'}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      tags: [operation]
+      operationId: setLogLevel
+      summary: Change the log level of this process until it restarts. Owner only.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/LogLevel'}
+      responses:
+        '200':
+          description: The new level.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LogLevel'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/profile:
+    post:
+      tags: [operation]
+      operationId: recordProfile
+      summary: Profile this process with Java Flight Recorder. Owner only.
+      description: The response starts when the recording ends. During a recording, another request gets 409.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [seconds]
+              properties:
+                seconds: {type: integer, minimum: 1, maximum: 600}
+      responses:
+        '200':
+          description: The recording, a JFR file.
+          content:
+            application/octet-stream:
+              schema: {type: string, format: binary}
+        default: {$ref: '#/components/responses/Problem'}
   /api/cache:
     get:
       tags: [operation]
@@ -2516,6 +2620,70 @@ components:
       headers: {Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}}
       description: The client's cached response is still valid.
   schemas:
+    Pipeline:
+      type: object
+      required: [window_seconds, from, to, step_seconds, problem, stages]
+      properties:
+        window_seconds: {type: integer, description: The time that `recent` covers.}
+        from: {type: string, format: date-time}
+        to: {type: string, format: date-time, description: The end of the current step.}
+        step_seconds: {type: integer}
+        problem: {type: [string, 'null'], description: Why the history cannot be saved.}
+        stages:
+          type: array
+          items:
+            type: object
+            required: [path, stage, recent, total, history]
+            properties:
+              path: {type: string, enum: [import, live]}
+              stage: {type: string, enum: [read, validate, transform, enrich, cache, persist, compact, index, days]}
+              recent: {$ref: '#/components/schemas/StageFigures'}
+              total: {$ref: '#/components/schemas/StageFigures'}
+              history:
+                type: array
+                description: Oldest first. Steps without activity are omitted.
+                items: {$ref: '#/components/schemas/StageFigures'}
+    StageFigures:
+      type: object
+      required: [records, rate, rejects, batches, latency_ms, queue]
+      properties:
+        start: {type: string, format: date-time, description: Only in `history`.}
+        records: {type: [integer, 'null'], description: Null if the stage does not count records.}
+        rate: {type: [number, 'null'], description: Records per second.}
+        rejects: {type: integer}
+        batches: {type: integer, description: Batches or messages completed.}
+        latency_ms: {type: [number, 'null'], description: 'Mean time per batch, including its wait.'}
+        queue: {type: integer, description: 'Batches waiting or in progress: now in `recent`, otherwise the most seen.'}
+    LogLevel:
+      type: object
+      required: [level]
+      properties:
+        level: {type: string, description: 'SEVERE, WARNING, INFO or FINE.'}
+    Trace:
+      type: object
+      required: [id, trace_id, name, reason, start, millis]
+      properties:
+        id: {type: string, description: The id of the root span. Several requests can share a trace id.}
+        trace_id: {type: string}
+        name: {type: string, description: 'The method and path template of a request, or import.'}
+        reason: {type: string, enum: [slow, failed, import]}
+        start: {type: string, format: date-time}
+        millis: {type: number}
+        omitted_spans: {type: integer, description: Spans beyond the first 200. Not in lists.}
+        spans:
+          type: array
+          description: 'The root first, then in the order in which they started. Not in lists.'
+          items:
+            type: object
+            required: [id, parent, name, offset_millis, millis, failed, attributes]
+            properties:
+              id: {type: string}
+              parent: {type: [string, 'null']}
+              name: {type: string}
+              offset_millis: {type: number}
+              millis: {type: [number, 'null'], description: Null if the span has not ended.}
+              failed: {type: boolean}
+              attributes: {type: object, additionalProperties: true}
     PushedRecord:
       type: object
       required: [time]

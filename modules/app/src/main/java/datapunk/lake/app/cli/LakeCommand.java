@@ -2,6 +2,8 @@ package datapunk.lake.app.cli;
 
 import datapunk.lake.app.cli.alerts.AlertsCommand;
 import datapunk.lake.app.cli.cluster.ClusterCommand;
+import datapunk.lake.app.cli.diagnostics.LogsCommand;
+import datapunk.lake.app.cli.diagnostics.ProfileCommand;
 import datapunk.lake.app.cli.edit.EditCommand;
 import datapunk.lake.app.cli.imports.ImportCommand;
 import datapunk.lake.app.cli.imports.ImportsCommand;
@@ -54,6 +56,8 @@ import picocli.CommandLine.ScopeType;
             CacheCommand.class,
             IndexCommand.class,
             AlertsCommand.class,
+            LogsCommand.class,
+            ProfileCommand.class,
             SettingsCommand.class,
             DbCommand.class,
             DoctorCommand.class

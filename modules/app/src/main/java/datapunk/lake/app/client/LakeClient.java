@@ -1,5 +1,6 @@
 package datapunk.lake.app.client;
 
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -266,6 +267,18 @@ public final class LakeClient implements AutoCloseable {
     }
 
     JsonObject send(String method, String path, @Nullable JsonObject body) {
+        return json(download(method, path, body));
+    }
+
+    private JsonObject json(byte[] body) {
+        try {
+            return body.length == 0 ? new JsonObject() : new JsonObject(Buffer.buffer(body));
+        } catch (DecodeException e) {
+            throw new LakeClientException("The server on port " + base.getPort() + " is not Datapunk Lake.", false);
+        }
+    }
+
+    byte[] download(String method, String path, @Nullable JsonObject body) {
         HttpRequest.Builder request = HttpRequest.newBuilder(base.resolve(path))
                 .timeout(Duration.ofMinutes(15))
                 .header("Authorization", "Bearer " + key)
@@ -275,18 +288,16 @@ public final class LakeClient implements AutoCloseable {
             request.header("Content-Type", "application/json");
         }
         try {
-            HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
-            JsonObject answer = response.body().isEmpty() ? new JsonObject() : new JsonObject(response.body());
+            HttpResponse<byte[]> response = http.send(request.build(), BodyHandlers.ofByteArray());
             if (response.statusCode() >= 400) {
                 throw new LakeClientException(
-                        answer.getString("detail", "The server responded with status " + response.statusCode()),
+                        json(response.body())
+                                .getString("detail", "The server responded with status " + response.statusCode()),
                         response.headers().firstValue("Retry-After").isPresent());
             }
-            return answer;
+            return response.body();
         } catch (IOException e) {
             throw new LakeClientException("No response on port " + base.getPort() + ". Is the lake running?", false);
-        } catch (DecodeException e) {
-            throw new LakeClientException("The server on port " + base.getPort() + " is not Datapunk Lake.", false);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new LakeClientException("Interrupted.", false);

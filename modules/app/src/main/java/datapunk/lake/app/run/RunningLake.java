@@ -1,6 +1,7 @@
 package datapunk.lake.app.run;
 
 import datapunk.lake.app.config.LakeConfig;
+import datapunk.lake.app.config.MonitoringConfig;
 import datapunk.lake.app.config.ObjectsConfig;
 import datapunk.lake.app.config.ServerUrls;
 import datapunk.lake.app.config.SystemLocale;
@@ -19,9 +20,11 @@ import datapunk.lake.edge.EdgeModule;
 import datapunk.lake.indexes.IndexesModule;
 import datapunk.lake.ingest.IngestModule;
 import datapunk.lake.monitor.MonitorModule;
+import datapunk.lake.monitor.Telemetry;
 import datapunk.lake.mqtt.MqttModule;
 import datapunk.lake.objects.originals.FileStores;
 import datapunk.lake.objects.originals.OriginalStore;
+import datapunk.lake.pg.Database;
 import datapunk.lake.pubsub.PubSubModule;
 import datapunk.lake.search.SearchModule;
 import datapunk.lake.servers.FolderLock;
@@ -29,6 +32,7 @@ import datapunk.lake.store.StoreConfig;
 import datapunk.lake.store.StoreModule;
 import datapunk.lake.web.WebConfig;
 import datapunk.lake.web.WebModule;
+import datapunk.lake.web.openapi.RouteNames;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;
@@ -40,6 +44,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -102,20 +107,23 @@ public final class RunningLake implements AutoCloseable {
             config.databaseUrl()
                     .flatMap(_ -> DumpCheck.programs(backedUp.database(), false))
                     .ifPresent(problem -> notice("Backups are unavailable. " + problem, steps));
-            Vertx vertx = Vertx.vertx(new VertxOptions().setPreferNativeTransport(true));
+            MonitoringConfig monitoring = config.monitoring();
+            var telemetry = new Telemetry(monitoring.detailedMetrics(), monitoring.traces(), version);
+            closeables.push(telemetry);
+            Vertx vertx = telemetry.vertx(new VertxOptions().setPreferNativeTransport(true), RouteNames::of);
             closeables.push(() -> Futures.await(vertx.close()));
-            Bus bus = Bus.of(vertx);
+            Bus bus = Bus.of(vertx, telemetry.tracing());
             var edge = new EdgeModule(vertx, bus, config.edge(), backends.redisUrl());
             var web = new WebModule(
                     vertx, bus, webConfig, edge, config.storage().objects().originals());
             CacheConfig cache = cache(config, backends, steps);
             var modules = new ArrayList<>(modules(config, backends, cache, vertx, bus, web));
+            modules.addFirst(new MonitorModule(vertx, bus, telemetry, monitored(config, backends)));
             modules.add(modules.indexOf(web), edge);
             modules.addAll(live(config, vertx, bus, edge));
             modules.add(backups(vertx, bus, backedUp, config));
             modules.addAll(backends.modules(vertx, bus));
-            modules.add(
-                    AlertsWiring.module(vertx, bus, config, backends));
+            modules.add(AlertsWiring.module(vertx, bus, config, backends));
             startModules(modules, closeables, steps);
             Optional<String> token = OwnerAccount.createIfAbsent(bus);
             RunningProcess.forgetDead(config.data());
@@ -176,13 +184,19 @@ public final class RunningLake implements AutoCloseable {
                 new StoreConfig.LocalFiles(
                         DataFolderId.of(config.data()), objects.originals().isPresent()));
         return List.of(
-                new MonitorModule(vertx, bus, config.data().resolve("monitor")),
                 new StoreModule(vertx, bus, store),
                 new CacheModule(vertx, bus, cache),
                 new IngestModule(vertx, bus, stores, backends::freeBytes, config.maskSecrets()),
                 new SearchModule(vertx, bus, backends.databaseUrl(), config.search()),
                 new IndexesModule(vertx, bus, backends.databaseUrl()),
                 web);
+    }
+
+    private static MonitorModule.Lake monitored(LakeConfig config, Backends backends) {
+        return new MonitorModule.Lake(
+                Database.at(backends.databaseUrl()),
+                Map.of("data", config.data(), "backups", config.backup().folder()),
+                config.data().resolve("monitor"));
     }
 
     /** The modules that are there only if they are configured. */

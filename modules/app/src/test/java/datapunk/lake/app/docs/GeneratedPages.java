@@ -33,6 +33,7 @@ final class GeneratedPages {
                 "docs/commands.md", ReferencePages.commands(),
                 "docs/configuration.md", ReferencePages.settings(),
                 "docs/formats.md", FormatsPage.draw(FormatReaders.standard().all(), readerSpeeds()),
+                "docs/metrics.md", MetricsPage.page(),
                 "docs/modules.md", StructurePages.modules(),
                 "docs/bus.md", StructurePages.bus(classes),
                 "docs/pipeline.md", StructurePages.pipeline(classes),

@@ -111,7 +111,8 @@ final class StructurePages {
     static String pipeline(JavaClasses classes) {
         Map<String, Endpoint> calls =
                 BusEndpoints.of(classes).stream().collect(Collectors.toMap(Endpoint::constant, e -> e));
-        Set<JavaFieldAccess> accesses = new HashSet<>(classes.get(Pipeline.class).getFieldAccessesFromSelf());
+        Set<JavaFieldAccess> accesses =
+                new HashSet<>(classes.get(Pipeline.class).getFieldAccessesFromSelf());
         accesses.addAll(classes.get(RecordStages.class).getFieldAccessesFromSelf());
         Map<Stage, Endpoint> stages = new EnumMap<>(Stage.class);
         for (JavaFieldAccess stage : accesses) {

@@ -86,9 +86,14 @@ final class LakeProgram implements AutoCloseable {
 
     /** Begins a command and does not wait for its end. */
     Process begin(String... words) {
+        return begin(ProcessBuilder.Redirect.DISCARD.file().toPath(), words);
+    }
+
+    /** The same, with its standard output in a file. */
+    Process begin(Path out, String... words) {
         try {
             Process process = builder(words)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectOutput(out.toFile())
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             started.add(process);

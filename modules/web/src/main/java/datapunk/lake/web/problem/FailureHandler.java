@@ -3,6 +3,7 @@ package datapunk.lake.web.problem;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.edge.LimitException;
+import datapunk.lake.web.openapi.RouteNames;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -143,7 +144,8 @@ public final class FailureHandler implements Handler<RoutingContext> {
         LOG.log(
                 Level.SEVERE,
                 failure,
-                () -> "event=request-failed method=" + ctx.request().method() + " path=" + pathWithoutKeys(ctx));
+                () -> "event=request-failed route=\""
+                        + RouteNames.of(ctx.request().method(), ctx.request().uri()) + "\"");
         return new Fault(Fault.Category.LAKE, "internal", "Internal server error. See the server log for details.");
     }
 }

@@ -1,0 +1,73 @@
+package datapunk.lake.monitor;
+
+import datapunk.lake.bus.trace.Tracing;
+import datapunk.lake.monitor.metrics.Metrics;
+import datapunk.lake.monitor.metrics.RuntimeMetrics;
+import datapunk.lake.monitor.traces.TraceConfig;
+import datapunk.lake.monitor.traces.TraceRecorder;
+import datapunk.lake.pg.SqlTracer;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxBuilder;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.micrometer.MicrometerMetricsFactory;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/** The metrics registry and the tracer of one process. They exist before Vert.x, which reports to them. */
+public final class Telemetry implements AutoCloseable {
+    private final Metrics metrics = new Metrics();
+    private final Optional<RuntimeMetrics> runtime;
+    private final TraceRecorder traces;
+    private final boolean tracesSql;
+
+    /**
+     * Telemetry for this version of the lake.
+     *
+     * @param detailed whether HTTP routes, pools, event loops and the JVM are measured
+     */
+    public Telemetry(boolean detailed, TraceConfig config, String version) {
+        this.runtime = detailed ? Optional.of(new RuntimeMetrics(metrics.registry())) : Optional.empty();
+        this.traces = new TraceRecorder(config, version);
+        this.tracesSql = config.enabled();
+    }
+
+    /**
+     * A Vert.x that is measured and traced.
+     *
+     * @param routes names the route of a method and URI, from a fixed set of names
+     */
+    public Vertx vertx(VertxOptions options, BiFunction<HttpMethod, String, String> routes) {
+        VertxBuilder builder = Vertx.builder();
+        if (runtime.isPresent()) {
+            options.setMetricsOptions(RuntimeMetrics.options(routes));
+            builder.withMetrics(new MicrometerMetricsFactory(metrics.registry()));
+        }
+        if (tracesSql) {
+            builder.withTracer(_ -> new SqlTracer());
+        }
+        Vertx vertx = builder.with(options).build();
+        runtime.ifPresent(measured -> measured.watchEventLoops(vertx));
+        return vertx;
+    }
+
+    /** Starts the traces of this process. */
+    public Tracing tracing() {
+        return traces.tracing();
+    }
+
+    Metrics metrics() {
+        return metrics;
+    }
+
+    TraceRecorder traces() {
+        return traces;
+    }
+
+    @Override
+    public void close() {
+        traces.close();
+        runtime.ifPresent(RuntimeMetrics::close);
+        metrics.close();
+    }
+}
