@@ -6,6 +6,7 @@
   import { clock, count, duration, fileName, recentDay, words } from '../logic/format'
   import { stages } from '../logic/metrics'
   import Rich from '../parts/Rich.svelte'
+  import SystemLinks from '../parts/SystemLinks.svelte'
   import { saveAs } from '../settings/saveFile'
   import { cache } from '../state/cache.svelte'
   import { health } from '../state/health.svelte'
@@ -57,6 +58,7 @@
   <p><a class="link" href="#/settings">{w.bar.settings}</a></p>
   <h1 class="large"><Rich text={title} /></h1>
   <p class="lead dim">{uptime ? s.running(version, duration(uptime)) : version && s.version(version)}</p>
+  {#if lake.isOwner}<nav class="actions" aria-label={w.settings.system}><SystemLinks /></nav>{/if}
   <div class="columns">
     <div class="sections">
       <section>
