@@ -2127,6 +2127,179 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Pipeline'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/indexes:
+    get:
+      tags: [operation]
+      operationId: listIndexes
+      summary: List all indexes with their purpose, size, use, bloat, status and backlog. Owner only.
+      responses:
+        '200':
+          description: The indexes, from the catalogue and the statistics. Nothing is verified.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [indexes, findings, statistics_since, running, job]
+                properties:
+                  indexes: {type: array, items: {$ref: '#/components/schemas/Index'}}
+                  findings:
+                    type: array
+                    description: What the catalogue shows now, and the unresolved findings of this process's checks and advice.
+                    items: {$ref: '#/components/schemas/IndexFinding'}
+                  statistics_since: {type: string, format: date-time, description: When PostgreSQL began to count scans.}
+                  running:
+                    description: The work of a job in any process.
+                    oneOf: [{$ref: '#/components/schemas/IndexProgress'}, {type: 'null'}]
+                  job:
+                    description: This process's latest job.
+                    oneOf: [{$ref: '#/components/schemas/IndexJob'}, {type: 'null'}]
+        default: {$ref: '#/components/responses/Problem'}
+  /api/indexes/jobs:
+    post:
+      tags: [operation]
+      operationId: startIndexJob
+      summary: Start a check, advice, or a rebuild, addition or removal of indexes. Owner only.
+      description: One job runs at a time across all processes. Another one gets 409, as does dropping a required index.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [action]
+              additionalProperties: false
+              properties:
+                action: {type: string, enum: [check, advise, rebuild, add, drop]}
+                indexes: {type: array, items: {type: string}, description: Their names. A check without names covers all; advice takes none.}
+                all: {type: boolean, description: Whether a rebuild covers all indexes.}
+      responses:
+        '202':
+          description: The job has started. Its URL is in the Location header.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/IndexJob'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/indexes/jobs/{id}:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: string}}
+    get:
+      tags: [operation]
+      operationId: showIndexJob
+      summary: Get one of this process's last 20 index jobs. Owner only.
+      responses:
+        '200':
+          description: The job.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/IndexJob'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [operation]
+      operationId: cancelIndexJob
+      summary: Ask an index job to stop. Owner only.
+      responses:
+        '200':
+          description: The job, which may still be running.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/IndexJob'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/alerts:
+    get:
+      tags: [operation]
+      operationId: listAlerts
+      summary: List active and recently resolved alerts, the rules and the receivers. Owner only.
+      responses:
+        '200':
+          description: The alerts. This also works while the database is down.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AlertOverview'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/alerts/check:
+    post:
+      tags: [operation]
+      operationId: checkAlerts
+      summary: Evaluate all rules now. Owner only.
+      responses:
+        '200':
+          description: The alerts afterwards.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AlertOverview'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/alerts/{id}/mute:
+    parameters:
+      - {name: id, in: path, required: true, description: The ID of an active alert., schema: {type: string, format: uuid}}
+    put:
+      tags: [operation]
+      operationId: muteAlert
+      summary: Silence an alert for some minutes, or without them, dismiss it until it resolves. Owner only.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                minutes: {type: integer, minimum: 1, maximum: 525600}
+      responses:
+        '200':
+          description: The alert.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Alert'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [operation]
+      operationId: unmuteAlert
+      summary: Undo the dismissal or silence of an alert. Owner only.
+      responses:
+        '200':
+          description: The alert.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Alert'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/alerts/rules/{rule}:
+    patch:
+      tags: [operation]
+      operationId: changeAlertRule
+      summary: Turn a rule on or off, or change its threshold. Owner only.
+      parameters:
+        - {name: rule, in: path, required: true, description: 'The rule, such as device-silent.', schema: {type: string}}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                enabled: {type: boolean}
+                threshold: {type: integer, description: In the rule's unit.}
+      responses:
+        '200':
+          description: The rule.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AlertRule'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/alerts/receivers/{name}/test:
+    post:
+      tags: [operation]
+      operationId: testAlertReceiver
+      summary: Send a test notification to a configured receiver. Owner only.
+      parameters:
+        - {name: name, in: path, required: true, description: The receiver., schema: {type: string, enum: [ntfy, email, webhook]}}
+      responses:
+        '200':
+          description: The receiver, with the result in `last`.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AlertReceiver'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/traces:
     get:
       tags: [operation]
@@ -2620,6 +2793,125 @@ components:
       headers: {Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}}
       description: The client's cached response is still valid.
   schemas:
+    AlertOverview:
+      type: object
+      required: [alerts, current, rules, receivers]
+      properties:
+        alerts: {type: array, items: {$ref: '#/components/schemas/Alert'}, description: Newest first.}
+        current: {type: boolean, description: 'False if the database could not be read, so that stored alerts and rules are as last seen.'}
+        rules: {type: array, items: {$ref: '#/components/schemas/AlertRule'}}
+        receivers: {type: array, items: {$ref: '#/components/schemas/AlertReceiver'}}
+    Alert:
+      type: object
+      required: [id, rule, severity, state, started, parameters, title, detail, advice]
+      properties:
+        id: {type: string, format: uuid}
+        rule: {type: string}
+        severity: {type: string, enum: [warning, critical]}
+        state: {type: string, enum: [firing, dismissed, silenced, resolved]}
+        started: {type: string, format: date-time}
+        resolved: {type: string, format: date-time}
+        silenced_until: {type: string, format: date-time}
+        parameters: {type: object, additionalProperties: {type: [string, integer]}, description: The facts; their names depend on the rule.}
+        title: {type: string}
+        detail: {type: string}
+        advice: {type: string, description: What to do.}
+    AlertRule:
+      type: object
+      required: [rule, enabled, threshold, unit, default, min, max, condition]
+      properties:
+        rule: {type: string}
+        enabled: {type: boolean}
+        threshold: {type: integer}
+        unit: {type: string, enum: [minutes, hours, days, percent, MB]}
+        default: {type: integer}
+        min: {type: integer}
+        max: {type: integer}
+        condition: {type: string, description: When the rule fires.}
+    AlertReceiver:
+      type: object
+      description: A receiver of the process that responds, with counts since that process started.
+      required: [name, target, delivered, failed, dropped, waiting]
+      properties:
+        name: {type: string, enum: [ntfy, email, webhook]}
+        target: {type: string, description: 'The scheme, host and port only.'}
+        delivered: {type: integer}
+        failed: {type: integer, description: Number of failed attempts.}
+        dropped: {type: integer, description: Number of notifications that were given up.}
+        waiting: {type: integer}
+        last:
+          type: object
+          required: [at, outcome, status]
+          properties:
+            at: {type: string, format: date-time}
+            outcome: {type: string, enum: [delivered, refused, redirected, login-failed, timeout, unreachable, host-unknown, tls-failed]}
+            status: {type: integer, description: 'The HTTP or SMTP status, or 0 without one.'}
+    Index:
+      type: object
+      properties:
+        name: {type: string}
+        table: {type: string}
+        type: {type: string, description: 'A PostgreSQL access method such as btree, gist or hash; or map, bitmap, text or vector.'}
+        role: {type: string, enum: [required, optional, custom]}
+        purpose: {type: string}
+        definition: {type: string}
+        status: {type: string, enum: [valid, available, building, inactive, missing, invalid, changed, leftover, corrupt]}
+        bytes: {type: integer}
+        scans: {type: [integer, 'null']}
+        bloat: {type: [number, 'null'], description: The estimated share of its size that is wasted.}
+        backlog: {type: integer, description: Committed records that it does not have yet.}
+    IndexFinding:
+      type: object
+      properties:
+        code:
+          type: string
+          enum: [missing, invalid, changed, leftover, corrupt, data_damaged, bloated, unused, slow_lookup, unverified, no_amcheck,
+                 no_pgstattuple, no_statements, young_statistics]
+        severity: {type: string, enum: [problem, advice, note]}
+        index: {type: string, description: Empty if it is not about one index.}
+        message: {type: string}
+        detail: {type: string}
+        fix: {type: [string, 'null'], enum: [rebuild, add, drop, null], description: The action that resolves it.}
+        figures: {type: object, additionalProperties: {type: integer}}
+    IndexProgress:
+      type: object
+      properties:
+        index: {type: string}
+        phase: {type: string, description: 'As in pg_stat_progress_create_index, or empty.'}
+        share: {type: [number, 'null'], description: How much of this phase is done.}
+    IndexJob:
+      type: object
+      properties:
+        id: {type: string}
+        action: {type: string, enum: [check, advise, rebuild, add, drop]}
+        state: {type: string, enum: [running, done, failed, cancelled]}
+        done: {type: integer, description: The indexes that it has finished.}
+        total: {type: integer}
+        seconds: {type: number}
+        progress:
+          oneOf: [{$ref: '#/components/schemas/IndexProgress'}, {type: 'null'}]
+        findings: {type: array, items: {$ref: '#/components/schemas/IndexFinding'}}
+        changes:
+          type: array
+          items:
+            type: object
+            properties:
+              index: {type: string}
+              bytes_before: {type: integer}
+              bytes_after: {type: integer}
+        statements:
+          type: array
+          description: For advice, the statements that took most time, grouped by command and tables.
+          items:
+            type: object
+            properties:
+              command: {type: string}
+              tables: {type: array, items: {type: string}}
+              calls: {type: integer}
+              millis: {type: number}
+              pages: {type: integer}
+              query_id: {type: string, description: The pg_stat_statements ID of the one that took most time.}
+        error: {type: [string, 'null']}
     Pipeline:
       type: object
       required: [window_seconds, from, to, step_seconds, problem, stages]
