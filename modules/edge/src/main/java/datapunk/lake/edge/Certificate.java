@@ -79,8 +79,8 @@ public final class Certificate {
     Report report(Instant now) {
         Instant end = own().getNotAfter().toInstant();
         Duration left = Duration.between(now, end);
-        Duration fifth = Duration.between(own().getNotBefore().toInstant(), end).dividedBy(5);
-        boolean due = left.compareTo(WARNING) < 0 && left.compareTo(fifth) < 0;
+        Duration lifetime = Duration.between(own().getNotBefore().toInstant(), end);
+        boolean due = left.compareTo(WARNING) < 0 && left.compareTo(lifetime.dividedBy(5)) < 0;
         String detail = (left.isNegative() ? "The certificate expired at " : "The certificate is valid until ")
                 + end
                 + (due ? "; renew " + files.certificate() + "." : ".");
@@ -88,6 +88,8 @@ public final class Certificate {
                 "tls",
                 due || trouble.isPresent() ? Status.DEGRADED : Status.UP,
                 trouble.orElse(detail),
-                List.of(Metric.of("lake_tls_seconds_left", (double) left.toSeconds())));
+                List.of(
+                        Metric.of("lake_tls_seconds_left", (double) left.toSeconds()),
+                        Metric.of("lake_tls_lifetime_seconds", (double) lifetime.toSeconds())));
     }
 }

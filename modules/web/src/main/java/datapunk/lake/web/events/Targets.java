@@ -40,11 +40,6 @@ final class Targets {
         }
     }
 
-    /** An address without user and password. */
-    static String shown(URI url) {
-        return url.toString().replaceFirst("^(https?://)[^/?#]*@", "$1");
-    }
-
     /** Whether the lake posts to an address. @param atHome whether for its owner, who alone may reach its machine and network */
     static boolean allows(InetAddress address, boolean atHome) {
         if (address.isLinkLocalAddress()

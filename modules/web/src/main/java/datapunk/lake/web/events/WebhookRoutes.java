@@ -8,6 +8,8 @@ import datapunk.lake.bus.store.live.WebhookApi.ListWebhooks;
 import datapunk.lake.bus.store.live.WebhookApi.WebhookId;
 import datapunk.lake.bus.store.live.WebhookApi.WebhookStatus;
 import datapunk.lake.bus.store.live.WebhookApi.WebhookTested;
+import datapunk.lake.edge.outbound.Poster;
+import datapunk.lake.edge.outbound.Signature;
 import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.Caller;
 import io.vertx.core.Future;
@@ -120,7 +122,7 @@ public final class WebhookRoutes {
         Webhook hook = status.webhook();
         var json = new JsonObject()
                 .put("id", hook.id().toString())
-                .put("url", Targets.shown(hook.url()))
+                .put("url", Poster.withoutCredentials(hook.url()))
                 .put("type", hook.filter().typeCodes())
                 .put("device", hook.filter().devices().stream().sorted().toList())
                 .put("bbox", hook.filter().edges())

@@ -5,11 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.live.Webhook;
+import datapunk.lake.edge.outbound.Poster;
+import datapunk.lake.edge.outbound.Signature;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.WebRig;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -63,9 +68,10 @@ class WebhookClientVerticleTest {
     }
 
     @Test
-    void eachWayToFailIsNamedAndNoRedirectIsFollowed() {
+    void eachWayToFailIsNamedAndNoRedirectIsFollowed() throws IOException {
         Vertx vertx = Vertx.vertx();
-        try {
+        try (var notListening = new Socket()) {
+            notListening.bind(new InetSocketAddress("127.0.0.1", 0));
             List<String> seen = new CopyOnWriteArrayList<>();
             int port = WebRig.await(vertx.createHttpServer()
                             .requestHandler(request -> {
@@ -85,7 +91,7 @@ class WebhookClientVerticleTest {
             assertEquals("redirected 303 7", post(client, OWNER, "http://" + at + 303));
             assertEquals("refused 429 7", post(client, OWNER, "http://" + at + 429));
             assertEquals("address-forbidden 0 0", post(client, new Owner(2), "http://" + at + 200));
-            assertEquals("unreachable 0 0", post(client, OWNER, "http://127.0.0.1:9"));
+            assertEquals("unreachable 0 0", post(client, OWNER, "http://127.0.0.1:" + notListening.getLocalPort()));
             assertEquals(List.of("/?s=204 Basic YTpiQA==", "/?s=303 null", "/?s=429 null"), seen);
         } finally {
             WebRig.await(vertx.close());
@@ -95,7 +101,7 @@ class WebhookClientVerticleTest {
     private static String post(WebhookClient client, Owner owner, String url) {
         var hook = new Webhook(
                 owner, UUID.randomUUID(), Targets.url(url), Signature.newSecret(), FilterParser.of(new JsonObject()));
-        WebhookClient.Posted posted = WebRig.await(client.post(hook, "1", new JsonObject()));
+        Poster.Posted posted = WebRig.await(client.post(hook, "1", new JsonObject()));
         return posted.result().outcome() + " " + posted.result().status() + " "
                 + posted.retryAfter().toSeconds();
     }
