@@ -10,6 +10,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Says how many backups there are, how large they are, and why there is no newer one. */
 final class BackupReport {
@@ -24,14 +25,15 @@ final class BackupReport {
      * @param backups newest first
      * @param plan a sentence that says when the next one is made
      * @param problem why the last one could not be made
+     * @param schedule the metrics of the nightly schedule
      */
-    static Report of(List<Entry> backups, String plan, Optional<String> problem, ZoneId zone) {
+    static Report of(List<Entry> backups, String plan, Optional<String> problem, List<Metric> schedule, ZoneId zone) {
         String state = backups.isEmpty() ? "No backups yet." : existing(backups, zone);
         return new Report(
                 "backups",
                 problem.isPresent() ? Status.DEGRADED : Status.UP,
                 state + " " + problem.orElse(plan),
-                metrics(backups));
+                Stream.concat(metrics(backups).stream(), schedule.stream()).toList());
     }
 
     private static String existing(List<Entry> backups, ZoneId zone) {

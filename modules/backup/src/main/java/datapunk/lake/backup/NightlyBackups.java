@@ -5,6 +5,7 @@ import datapunk.lake.backup.dump.DumpCheck;
 import datapunk.lake.backup.night.NightDuty;
 import datapunk.lake.backup.night.Nights;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.monitor.MonitorApi.Metric;
 import datapunk.lake.bus.monitor.MonitorApi.Report;
 import datapunk.lake.objects.StoreException;
 import datapunk.lake.pg.DatabaseTls;
@@ -17,6 +18,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -44,6 +46,9 @@ final class NightlyBackups implements Runnable {
     private Instant notBefore;
     /** Whether another process makes the nightly backups. */
     private boolean elsewhere;
+
+    /** Whether this process has tried to become the one that makes them. */
+    private boolean attempted;
 
     /** Why {@code pg_dump} would fail, and when that is checked again. */
     private Optional<String> programProblem = Optional.empty();
@@ -97,8 +102,21 @@ final class NightlyBackups implements Runnable {
             plan += obstacle.map(why -> " " + why).orElse("");
             obstacle = Optional.empty();
         }
-        reports.accept(
-                BackupReport.of(backups, plan, obstacle.isPresent() ? obstacle : problem, ZoneId.systemDefault()));
+        reports.accept(BackupReport.of(
+                backups, plan, obstacle.isPresent() ? obstacle : problem, schedule(), ZoneId.systemDefault()));
+    }
+
+    /** Only the process that makes the backups knows whether one was skipped because nothing had changed. */
+    private List<Metric> schedule() {
+        var metrics = new ArrayList<Metric>();
+        if (config.keep() > 0 && !elsewhere) {
+            Duration overdue = Nights.overdue(last(), Instant.now(), ZoneId.systemDefault());
+            metrics.add(Metric.of("lake_backup_overdue_seconds", (double) overdue.toSeconds()));
+        }
+        if (attempted) {
+            metrics.add(Metric.of("lake_backup_leader", elsewhere ? 0 : 1));
+        }
+        return metrics;
     }
 
     /** Only with certificates can {@code pg_dump} fail to connect where the lake succeeds, so only then it is run. */
@@ -147,6 +165,7 @@ final class NightlyBackups implements Runnable {
 
     private void write(Instant now) throws IOException, SQLException {
         Connection session = duty.take();
+        attempted = true;
         elsewhere = session == null;
         if (session == null) {
             notBefore = now.plus(config.quiet());

@@ -1,9 +1,11 @@
 package datapunk.lake.backup;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.backup.night.Nights;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -25,6 +27,12 @@ class NightsTest {
         assertFalse(due("2026-03-10T21:00", "2026-03-11T03:29"));
         assertTrue(due("2026-03-10T21:00", "2026-03-11T03:30"));
         assertFalse(due("2026-03-11T03:30", "2026-03-11T23:59"));
+    }
+
+    @Test
+    void aBackupIsOverdueFromTheFirstNightThatItMissed() {
+        assertEquals(Duration.ZERO, Nights.overdue(at("2026-03-10T21:00"), at("2026-03-11T03:00"), ZONE));
+        assertEquals(Duration.ofHours(30), Nights.overdue(at("2026-03-10T21:00"), at("2026-03-12T09:30"), ZONE));
     }
 
     @Test

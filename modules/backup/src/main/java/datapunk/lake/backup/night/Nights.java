@@ -1,5 +1,6 @@
 package datapunk.lake.backup.night;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -18,8 +19,16 @@ public final class Nights {
      * @param last when that was, or when the lake was created
      */
     public static boolean isDue(Instant last, Instant now, ZoneId zone) {
-        ZonedDateTime tonight = now.atZone(zone).with(TIME);
-        ZonedDateTime night = tonight.toInstant().isAfter(now) ? tonight.minusDays(1) : tonight;
-        return last.isBefore(night.toInstant());
+        return !now.isBefore(next(last, zone));
+    }
+
+    /** For how long a backup has been due; zero if it is not. */
+    public static Duration overdue(Instant last, Instant now, ZoneId zone) {
+        return isDue(last, now, zone) ? Duration.between(next(last, zone), now) : Duration.ZERO;
+    }
+
+    private static Instant next(Instant last, ZoneId zone) {
+        ZonedDateTime night = last.atZone(zone).with(TIME);
+        return (night.toInstant().isAfter(last) ? night : night.plusDays(1).with(TIME)).toInstant();
     }
 }
