@@ -56,7 +56,7 @@ public record LiveConfig(MqttConfig mqtt, Optional<PubSubConfig> pubSub) {
         return s.text(setting).isEmpty() ? OptionalInt.empty() : OptionalInt.of((int) s.number(setting, 1, 65_535));
     }
 
-    private static void needs(Settings s, Setting given, Setting needed) {
+    static void needs(Settings s, Setting given, Setting needed) {
         if (s.text(given).isPresent() && s.text(needed).isEmpty()) {
             throw new ConfigException(given.key() + " requires " + needed.key() + ". Set both.");
         }

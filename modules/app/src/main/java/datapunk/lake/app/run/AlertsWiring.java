@@ -1,15 +1,54 @@
 package datapunk.lake.app.run;
 
 import datapunk.lake.alerts.AlertsModule;
+import datapunk.lake.alerts.check.Checks;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.bus.Bus;
+import datapunk.lake.web.WebConfig;
 import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
 
 /** Tells the alerts which database and folders to watch. */
 final class AlertsWiring {
     private AlertsWiring() {}
 
     static AlertsModule module(Vertx vertx, Bus bus, LakeConfig config, Backends backends) {
-        return new AlertsModule(vertx, bus, config.monitoring().alerts(), backends.databaseUrl(), config.data());
+        Path data = config.data();
+        var lake = new AlertsModule.Lake(
+                backends.databaseUrl(),
+                WebConfig.OWNER,
+                new Checks.Host(DataFolderId.of(data), hostName(), folders(config)),
+                data.resolve("alerts.json"),
+                config.edge().url().map(url -> url.resolve("/#/alerts")));
+        return new AlertsModule(vertx, bus, config.monitoring().alerts(), lake);
+    }
+
+    private static Map<String, Path> folders(LakeConfig config) {
+        Map<String, Path> folders = new LinkedHashMap<>();
+        folders.put("data", config.data());
+        if (config.databaseUrl().isEmpty()) {
+            folders.put("database", config.data().resolve("postgres"));
+            config.storage().recovery().archive().ifPresent(archive -> folders.put("archive", archive));
+        } else if (config.storage().cluster().isPresent()) {
+            folders.put("database", config.data().resolveSibling("postgres"));
+        }
+        if (config.storage().objects().backups().isEmpty()) {
+            folders.put("backup", config.backup().folder());
+        }
+        return folders;
+    }
+
+    /** Java's own way to get it also resolves it, which may ask a DNS server. */
+    private static String hostName() {
+        try {
+            return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
+        } catch (IOException _) {
+            return Objects.requireNonNullElse(System.getenv("HOSTNAME"), "the server");
+        }
     }
 }

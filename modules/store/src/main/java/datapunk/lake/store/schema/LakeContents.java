@@ -19,9 +19,19 @@ import java.util.TreeMap;
  * @param tables number of rows of every table
  */
 public record LakeContents(List<String> migrations, List<Long> generations, long fixes, Map<String, Long> tables) {
-    /** Tables that say which lake it is and who may look. What is in all others is data. */
-    private static final Set<String> IDENTITY =
-            Set.of("account", "api_key", "event_log", "generation", "lake", "migration", "session", "sign_in_code");
+    /** Tables that say which lake it is, who may look and how it is doing. What is in all others is data. */
+    private static final Set<String> IDENTITY = Set.of(
+            "account",
+            "alert",
+            "alert_mute",
+            "alert_rule",
+            "api_key",
+            "event_log",
+            "generation",
+            "lake",
+            "migration",
+            "session",
+            "sign_in_code");
 
     public LakeContents {
         migrations = List.copyOf(migrations);

@@ -40,7 +40,8 @@ public final class Schema {
             "V025_search",
             "V026_api_keys",
             "V027_timeline",
-            "V028_originals");
+            "V028_originals",
+            "V029_alerts");
 
     private Schema() {}
 

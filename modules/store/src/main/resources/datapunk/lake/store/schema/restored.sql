@@ -16,3 +16,6 @@ update event_log l
 set last = greatest(event_id(l, last) + 1, extract(epoch from clock_timestamp()) * 1000000), jump_numbers = '{}', jump_ids = '{}';
 update event_log set dropped = last;
 update webhook w set mark = l.last, claim = null, due = now(), failures = 0 from event_log l where l.shard_key = w.shard_key;
+-- The alerts were about the lake as it was. Conditions that still hold fire again.
+delete from alert;
+delete from alert_mute;

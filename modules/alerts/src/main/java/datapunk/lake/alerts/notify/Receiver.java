@@ -1,0 +1,40 @@
+package datapunk.lake.alerts.notify;
+
+import datapunk.lake.bus.store.live.WebhookApi.PostResult;
+import datapunk.lake.edge.outbound.Poster;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.TrustOptions;
+import java.net.URI;
+import java.util.Optional;
+
+/** Where notifications go. */
+public interface Receiver {
+    /** {@code webhook}, {@code ntfy} or {@code email}. */
+    String name();
+
+    /** Its server, without anything secret. */
+    String target();
+
+    /** Makes one attempt, which ends within 30 seconds; never fails. */
+    Future<Attempt> send(Notification notification);
+
+    /** How an attempt went. @param retry whether another one may succeed */
+    record Attempt(PostResult result, boolean retry) {
+        static Attempt of(Poster.Posted posted) {
+            int status = posted.result().status();
+            return new Attempt(posted.result(), status == 0 || status == 408 || status == 429 || status >= 500);
+        }
+    }
+
+    /** The configuration of a receiver. Its {@code toString} shows no secret. */
+    interface Config {
+        /**
+         * Creates the receiver, which connects only to send.
+         *
+         * @param trust the certificate authorities; empty for those that Java trusts
+         * @param page the address of the Alerts page, if it is known
+         */
+        Receiver create(Vertx vertx, Optional<TrustOptions> trust, Optional<URI> page);
+    }
+}

@@ -1,0 +1,5 @@
+/** Stores alerts, and decides when they fire and resolve. */
+@NullMarked
+package datapunk.lake.alerts.state;
+
+import org.jspecify.annotations.NullMarked;

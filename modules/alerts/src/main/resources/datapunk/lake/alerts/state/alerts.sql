@@ -1,0 +1,1 @@
+select to_jsonb(a) from alert a order by started, id

@@ -1,0 +1,1 @@
+delete from alert_mute where rule = $1 and subject = $2

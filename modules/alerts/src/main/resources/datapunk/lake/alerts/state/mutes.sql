@@ -1,0 +1,1 @@
+select rule, subject, dismissed, until from alert_mute

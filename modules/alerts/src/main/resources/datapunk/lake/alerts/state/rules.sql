@@ -1,0 +1,1 @@
+select rule, enabled, threshold from alert_rule

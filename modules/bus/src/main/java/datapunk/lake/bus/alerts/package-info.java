@@ -1,0 +1,5 @@
+/** The calls of {@code alerts}. */
+@NullMarked
+package datapunk.lake.bus.alerts;
+
+import org.jspecify.annotations.NullMarked;
