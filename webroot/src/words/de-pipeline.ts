@@ -1,5 +1,47 @@
+import { count, plural } from '../logic/format'
 import type { pipeline as english } from './en-pipeline'
 
 export const pipeline: typeof english = {
   title: 'Pipeline',
+  loading: 'Pipeline wird geladen …',
+  forbidden: 'Nur der Eigentümer dieses Lakes kann die Pipeline einsehen.',
+  retrying: (why) => `${why} Der Abruf wird automatisch wiederholt.`,
+  asOf: (time, why) => `Stand ${time}. ${why}`,
+  states: { idle: '*Die Pipeline* ist im Leerlauf', import: '*Die Pipeline* importiert', live: '*Die Pipeline* empfängt Live-Daten', both: '*Die Pipeline* importiert und empfängt' },
+  lead: 'Jeder Datensatz durchläuft diese Stufen. Wähle eine aus, um ihren Verlauf zu sehen.',
+  notSaved: 'Der Verlauf kann nicht gespeichert werden. Die neuesten Werte gehen bei einem Neustart verloren. Prüfe den freien Speicherplatz und die Rechte des Datenordners.',
+  period: 'Zeitraum des Verlaufs',
+  periods: { hour: ['Stunde', 'Vor einer Stunde'], day: ['Tag', 'Vor 24 Stunden'], month: ['Monat', 'Vor 30 Tagen'] },
+  metric: 'Wert im Verlauf',
+  metrics: { rate: 'Durchsatz', queue: 'Wartend', latency_ms: 'Latenz', rejects: 'Abgelehnt' },
+  legend: 'Was die Werte bedeuten',
+  meanings: {
+    rate: 'Datensätze pro Sekunde, gemittelt über eine Minute, in der Monatsansicht über eine Stunde.',
+    queue: 'Batches oder Nachrichten, die warten oder verarbeitet werden. Eine dauerhaft lange Warteschlange zeigt die langsamste Stufe.',
+    latency_ms: 'Mittlere Zeit für einen Batch oder eine Nachricht, einschließlich der Wartezeit.',
+    rejects: 'Datensätze, die diese Stufe nicht angenommen hat. Die Gründe stehen im Importbericht oder auf der Seite des Geräts.',
+  },
+  scope: 'Die letzte Minute zeigt diesen Prozess. Der Verlauf umfasst alle Prozesse, die seinen Datenordner nutzen.',
+  paths: { import: ['Importe', 'Daten hinzufügen'], live: ['Live-Daten', 'Geräte'] },
+  stages: {
+    read: ['Lesen', 'Zerlegt Dateien und Nachrichten in Datensätze.'],
+    validate: ['Prüfen', 'Lehnt Datensätze mit unmöglichen Werten ab.'],
+    transform: ['Umwandeln', 'Rechnet Einheiten um und maskiert Geheimnisse.'],
+    enrich: ['Anreichern', 'Ermittelt den Ort jedes Punkts.'],
+    cache: ['Cache', 'Sammelt Batches für einen Commit.'],
+    persist: ['Speichern', 'Schreibt Datensätze in die Datenbank.'],
+    compact: ['Verdichten', 'Überträgt Live-Daten aus dem Staging-Log in die Tage.'],
+    index: ['Index', 'Aktualisiert die Karte und andere abgeleitete Daten.'],
+    days: ['Tage', 'Leitet nach einem Import Aufenthalte und Wege ab.'],
+  },
+  lastMinute: 'Letzte Minute',
+  trend: (metric) => `${metric} im Verlauf`,
+  historyOf: (stage) => `Verlauf der Stufe ${stage}`,
+  noActivity: 'Keine Aktivität in diesem Zeitraum.',
+  noRate: 'Diese Stufe zählt keine Datensätze.',
+  peak: (metric, value) => `${metric}: höchstens ${value}`,
+  now: 'Jetzt',
+  total: (summary) => `In diesem Zeitraum: ${summary}`,
+  summary: (records, rejects, batches, latency, queue) =>
+    `${records === null ? '' : `${plural(records, 'Datensatz', 'Datensätze')}, ${count(rejects)} abgelehnt, `}${plural(batches, 'Batch', 'Batches')}, Latenz ${latency}, längste Warteschlange ${count(queue)}`,
 }

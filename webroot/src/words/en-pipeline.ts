@@ -1,4 +1,47 @@
+import { count, plural } from '../logic/format'
+
 /** The Pipeline page. */
 export const pipeline = {
   title: 'Pipeline',
+  loading: 'Loading the pipeline…',
+  forbidden: 'Only the owner of this lake can view the pipeline.',
+  retrying: (why: string) => `${why} Retrying automatically.`,
+  asOf: (time: string, why: string) => `Last updated at ${time}. ${why}`,
+  states: { idle: '*The pipeline* is idle', import: '*The pipeline* is importing', live: '*The pipeline* is receiving live data', both: '*The pipeline* is importing and receiving' },
+  lead: 'Every record passes through these stages. Select one to see its history.',
+  notSaved: 'The history cannot be saved, so recent figures will be lost on a restart. Check the free space and permissions of the data folder.',
+  period: 'Period of the history',
+  periods: { hour: ['Hour', 'An hour ago'], day: ['Day', '24 hours ago'], month: ['Month', '30 days ago'] },
+  metric: 'Figure shown in the history',
+  metrics: { rate: 'Rate', queue: 'Queue', latency_ms: 'Latency', rejects: 'Rejects' },
+  legend: 'What the figures mean',
+  meanings: {
+    rate: 'Records per second, averaged over a minute, or over an hour in the month view.',
+    queue: 'Batches or messages waiting or in progress. A queue that stays long marks the slowest stage.',
+    latency_ms: 'Average time for one batch or message, including its wait in the queue.',
+    rejects: 'Records that this stage did not accept. The import report or the device’s page gives the reasons.',
+  },
+  scope: 'The last minute shows this process. The history includes every process that uses its data folder.',
+  paths: { import: ['Imports', 'Add data'], live: ['Live data', 'Devices'] },
+  stages: {
+    read: ['Read', 'Parses files and messages into records.'],
+    validate: ['Validate', 'Rejects records with impossible values.'],
+    transform: ['Transform', 'Converts units and masks secrets.'],
+    enrich: ['Enrich', 'Looks up the town of each point.'],
+    cache: ['Cache', 'Collects batches for one commit.'],
+    persist: ['Persist', 'Commits records to the database.'],
+    compact: ['Compact', 'Moves live data from the staging log into days.'],
+    index: ['Index', 'Updates the map and other derived data.'],
+    days: ['Days', 'Derives stays and moves after an import.'],
+  },
+  lastMinute: 'Last minute',
+  trend: (metric: string) => `${metric} over time`,
+  historyOf: (stage: string) => `History of the ${stage} stage`,
+  noActivity: 'No activity in this period.',
+  noRate: 'This stage does not count records.',
+  peak: (metric: string, value: string) => `${metric}: peak ${value}`,
+  now: 'Now',
+  total: (summary: string) => `In this period: ${summary}`,
+  summary: (records: number | null, rejects: number, batches: number, latency: string, queue: number) =>
+    `${records === null ? '' : `${plural(records, 'record')}, ${count(rejects)} rejected, `}${plural(batches, 'batch', 'batches')}, latency ${latency}, longest queue ${count(queue)}`,
 }
