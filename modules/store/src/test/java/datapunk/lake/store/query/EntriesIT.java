@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.EntryQuestions;
+import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
+import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.Item;
@@ -19,6 +21,7 @@ import datapunk.lake.model.Texts;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -175,6 +178,30 @@ class EntriesIT {
                 "Birthday",
                 lake.json(new EntryQuestions.Entry(OWNER, birthday.getString("id"), "Europe/Berlin"))
                         .getString("title"));
+    }
+
+    @Test
+    void anOccurrenceThatIsMovedFarAwayLeavesItsDayUntilThatIsUndone() throws SQLException {
+        long start = Instant.parse("2030-01-07T09:00:00Z").toEpochMilli();
+        long second = start + 7 * Fix.DAY;
+        long moved = start + 60 * Fix.DAY;
+        Item series = event(21, Span.at(start), "{\"UID\":\"c\",\"RRULE\":\"FREQ=WEEKLY;COUNT=3\"}");
+        lake.load(OWNER, "series.ics", List.of(), List.of(series, event(23, Span.TIMELESS, "{}")));
+        assertEquals(1, entries(second, second + 1).size());
+
+        Item override = event(25, Span.at(moved), "{\"UID\":\"c\",\"RECURRENCE-ID\":\"20300114T090000Z\"}");
+        UUID id = lake.load(OWNER, "moved.ics", List.of(), List.of(override));
+        assertEquals(0, entries(second, second + 1).size());
+        assertEquals(1, entries(moved, moved + 1).size());
+
+        lake.writer.close(new StoreWriteApi.CloseImport(OWNER, id, Ledger.Status.DONE, Optional.empty()));
+        lake.writer.undo(new StoreWriteApi.Undo(OWNER, id));
+        assertEquals(1, entries(second, second + 1).size());
+        assertEquals(0, entries(moved, moved + 1).size());
+    }
+
+    private static Item event(int id, Span span, String attributes) {
+        return item(id, "ics", ObservationKind.EVENT, span, Texts.of("Choir", ""), attributes);
     }
 
     @Test

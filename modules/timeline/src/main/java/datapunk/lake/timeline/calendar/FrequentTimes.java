@@ -22,16 +22,18 @@ final class FrequentTimes implements Iterator<LocalDateTime> {
     private final RuleDays days;
     private final LocalDateTime start;
     private final LocalDateTime earliest;
+    private final LocalDateTime latest;
     private final long step;
     private long number;
     private long left;
 
     /** See {@link Rule#times}. */
-    FrequentTimes(Recurrence rule, LocalDateTime start, LocalDateTime earliest) {
+    FrequentTimes(Recurrence rule, LocalDateTime start, LocalDateTime earliest, LocalDateTime latest) {
         this.rule = rule;
         this.days = new RuleDays(rule, start.toLocalDate());
         this.start = start;
         this.earliest = earliest;
+        this.latest = latest;
         long unit = rule.getFrequency() == Frequency.HOURLY ? 3600 : rule.getFrequency() == Frequency.MINUTELY ? 60 : 1;
         step = unit * Math.max(1, rule.getInterval() == null ? 1 : rule.getInterval());
         left = rule.getCount() == null ? Long.MAX_VALUE : rule.getCount();
@@ -54,7 +56,9 @@ final class FrequentTimes implements Iterator<LocalDateTime> {
     public boolean hasNext() {
         for (int steps = 0; left > 0 && steps < MOST_STEPS; steps++) {
             LocalDateTime time = time();
-            if (!days.contain(time.toLocalDate())) {
+            if (time.isAfter(latest)) {
+                break;
+            } else if (!days.contain(time.toLocalDate())) {
                 LocalDateTime midnight = time.truncatedTo(ChronoUnit.DAYS).plusDays(1);
                 number = Math.ceilDiv(Duration.between(start, midnight).getSeconds(), step);
             } else if (!isAtTime(time)) {

@@ -20,58 +20,97 @@ import java.util.stream.Stream;
 /**
  * The occurrences of a {@link Series}. The first one always takes place, also if the rules leave it out. A time that a
  * change of the clock skips is as much later as the clock was moved; of one that there is twice, the first one is meant.
- * A rule that nobody can follow gives nothing.
+ * A rule that nobody can follow gives nothing. Immutable.
  */
 public final class Occurrences {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss");
     private static final int DATE_LENGTH = 8;
 
     private final ZoneId zone;
-    private final Set<Long> exceptions = new HashSet<>();
-    private final Set<LocalDate> exceptionalDays = new HashSet<>();
+    private final LocalDateTime start;
+    private final long length;
+    private final boolean hasEnd;
+    private final List<LocalDateTime> dates;
+    private final List<Rule> rules;
+    private final Set<Long> exceptions;
+    private final Set<LocalDate> exceptionalDays;
 
-    private Occurrences(Series series) {
+    /** No occurrence begins before this, ends after that, or begins on another day; for {@link #mayOverlap}. */
+    private final long notBefore;
+
+    private final long notAfter;
+    private final long daySet;
+
+    /** Parses a series, whose first occurrence must have a start. */
+    public Occurrences(Series series) {
+        long first = series.first().start().orElseThrow();
         zone = series.zone();
+        start = Instant.ofEpochMilli(first).atZone(zone).toLocalDateTime();
+        length = series.first().end().orElse(first) - first;
+        hasEnd = series.first().end().isPresent();
+        dates = List.copyOf(dates(series.dates(), start));
+        rules = Stream.of(series.rules().split("\n"))
+                .flatMap(rule -> Rule.parse(rule, zone).stream())
+                .map(rule -> rule.withoutCount(start))
+                .toList();
+        var times = new HashSet<Long>();
+        var days = new HashSet<LocalDate>();
         for (String text : series.exceptions().split(",")) {
             if (text.length() == DATE_LENGTH) {
-                parse(text, zone).ifPresent(time -> exceptionalDays.add(time.toLocalDate()));
+                parse(text, zone).ifPresent(time -> days.add(time.toLocalDate()));
             } else {
-                parse(text, zone).ifPresent(time -> exceptions.add(millis(time)));
+                parse(text, zone).ifPresent(time -> times.add(millis(time)));
             }
         }
+        exceptions = Set.copyOf(times);
+        exceptionalDays = Set.copyOf(days);
+        LocalDateTime last = Stream.concat(dates.stream(), rules.stream().map(Rule::until))
+                .max(LocalDateTime::compareTo)
+                .orElseThrow();
+        notBefore = millis(dates.getFirst()) - Window.MAX_OFFSET;
+        notAfter = last.equals(LocalDateTime.MAX)
+                ? Long.MAX_VALUE
+                : millis(last) + Math.max(0, length) + Window.MAX_OFFSET;
+        daySet = length > Window.MAX_LENGTH || length < 0 ? DaySet.ALL : daySet();
+    }
+
+    private long daySet() {
+        long set = 0;
+        for (LocalDateTime date : dates) {
+            set |= DaySet.of(date.toLocalDate());
+        }
+        for (Rule rule : rules) {
+            set |= new RuleDays(rule.recurrence(), start.toLocalDate()).daySet();
+        }
+        return set;
+    }
+
+    /** A test of a few nanoseconds: false only if no occurrence overlaps the window. */
+    public boolean mayOverlap(Window window) {
+        return notBefore < window.to() && notAfter >= window.from() && window.hasDayOf(daySet);
     }
 
     /**
      * The occurrences that have not ended by {@code from} and begin before {@code to}, in the order of time. They are
      * computed one by one, when they are asked for. Both instants are UTC milliseconds.
      */
-    public static Stream<Span> between(Series series, long from, long to) {
-        return series.first().start().isEmpty()
-                ? Stream.empty()
-                : new Occurrences(series).find(series, series.first().start().getAsLong(), from, to);
-    }
-
-    private Stream<Span> find(Series series, long first, long from, long to) {
-        long length = series.first().end().orElse(first) - first;
-        LocalDateTime start = Instant.ofEpochMilli(first).atZone(zone).toLocalDateTime();
-        // A day earlier, so that no change of an offset matters.
-        LocalDateTime earliest = Instant.ofEpochMilli(from - length)
-                .atZone(zone)
-                .toLocalDateTime()
+    public Stream<Span> between(long from, long to) {
+        // A day earlier and later, so that no change of an offset matters.
+        LocalDateTime earliest = LocalDateTime.ofInstant(Instant.ofEpochMilli(from - length), zone)
                 .minusDays(1);
+        LocalDateTime latest =
+                LocalDateTime.ofInstant(Instant.ofEpochMilli(to), zone).plusDays(1);
         var times = new ArrayList<Iterator<LocalDateTime>>();
-        times.add(dates(series.dates(), start).iterator());
-        for (String rule : series.rules().split("\n")) {
-            times.add(Rule.parse(rule, zone)
-                    .map(parsed -> parsed.times(start, earliest))
-                    .orElseGet(List.<LocalDateTime>of()::iterator));
+        times.add(dates.iterator());
+        for (Rule rule : rules) {
+            times.add(rule.times(start, earliest, latest));
         }
         return InOrder.of(times)
                 .filter(time -> !exceptionalDays.contains(time.toLocalDate()))
                 .map(this::millis)
                 .takeWhile(time -> time < to)
                 .filter(time -> (length == 0 ? time >= from : time + length > from) && !exceptions.contains(time))
-                .map(time -> series.first().end().isPresent() ? Span.between(time, time + length) : Span.at(time));
+                .map(time -> hasEnd ? Span.between(time, time + length) : Span.at(time));
     }
 
     /** The first occurrence and those that are stated one by one. */
@@ -91,6 +130,9 @@ public final class Occurrences {
 
     /** The local time of {@code 20240229}, {@code 20240229T180000} or {@code 20240229T170000Z}. */
     private static Optional<LocalDateTime> parse(String text, ZoneId zone) {
+        if (text.isEmpty()) {
+            return Optional.empty();
+        }
         try {
             if (text.length() == DATE_LENGTH) {
                 return Optional.of(

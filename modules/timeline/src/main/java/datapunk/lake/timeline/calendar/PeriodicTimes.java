@@ -9,6 +9,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
@@ -21,7 +22,7 @@ import java.util.TreeSet;
  */
 final class PeriodicTimes implements Iterator<LocalDateTime> {
     /** So many periods without an occurrence end the search, as does the year 9999. */
-    private static final int MOST_EMPTY = 50_000;
+    private static final int MOST_EMPTY = 100_000;
 
     private static final int LAST_YEAR = 9999;
 
@@ -29,6 +30,7 @@ final class PeriodicTimes implements Iterator<LocalDateTime> {
     private final RuleDays days;
     private final LocalDateTime start;
     private final LocalDateTime earliest;
+    private final LocalDateTime latest;
     private final ChronoUnit unit;
     private final int interval;
     private final Collection<LocalTime> timesOfDay;
@@ -37,10 +39,11 @@ final class PeriodicTimes implements Iterator<LocalDateTime> {
     private long left;
 
     /** See {@link Rule#times}. */
-    PeriodicTimes(Recurrence rule, LocalDateTime start, LocalDateTime earliest) {
+    PeriodicTimes(Recurrence rule, LocalDateTime start, LocalDateTime earliest, LocalDateTime latest) {
         this.rule = rule;
         this.start = start;
         this.earliest = earliest;
+        this.latest = latest;
         LocalDate first = start.toLocalDate();
         days = new RuleDays(rule, first);
         interval = Math.max(1, rule.getInterval() == null ? 1 : rule.getInterval());
@@ -83,7 +86,11 @@ final class PeriodicTimes implements Iterator<LocalDateTime> {
     @Override
     public boolean hasNext() {
         for (int empty = 0;
-                found.isEmpty() && empty < MOST_EMPTY && left > 0 && period.getYear() <= LAST_YEAR;
+                found.isEmpty()
+                        && empty < MOST_EMPTY
+                        && left > 0
+                        && period.getYear() <= LAST_YEAR
+                        && !period.isAfter(latest.toLocalDate());
                 empty++) {
             find();
             period = period.plus(interval, unit);
@@ -103,7 +110,13 @@ final class PeriodicTimes implements Iterator<LocalDateTime> {
     private void find() {
         var times = new ArrayList<LocalDateTime>();
         LocalDate end = period.plus(1, unit);
-        for (LocalDate day = period; day.isBefore(end); day = day.plusDays(1)) {
+        LocalDate first = period;
+        // Positions and counts need the whole period.
+        if (rule.getBySetPos().isEmpty() && rule.getCount() == null) {
+            first = Collections.max(List.of(first, earliest.toLocalDate()));
+            end = Collections.min(List.of(end, latest.toLocalDate().plusDays(1)));
+        }
+        for (LocalDate day = first; day.isBefore(end); day = day.plusDays(1)) {
             if (days.contain(day)) {
                 for (LocalTime time : timesOfDay) {
                     times.add(day.atTime(time));
@@ -113,7 +126,7 @@ final class PeriodicTimes implements Iterator<LocalDateTime> {
         for (LocalDateTime time : chosen(times)) {
             if (!time.isBefore(start) && left > 0) {
                 left--;
-                if (!time.isBefore(earliest)) {
+                if (!time.isBefore(earliest) && !time.isAfter(latest)) {
                     found.add(time);
                 }
             }

@@ -15,13 +15,11 @@ import java.time.DateTimeException;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Spliterator;
-import java.util.Spliterators;
-import java.util.stream.StreamSupport;
 
 /**
  * One rule of recurrence (RFC 5545, or the older form of vCalendar). It works with local times, so that changes of the
@@ -34,6 +32,11 @@ record Rule(Recurrence recurrence, LocalDateTime until) {
     private static final int LONGEST = 2000;
     /** Most occurrences in one day, and longest interval; what is beyond is no rule for people. */
     private static final int MOST = 10_000;
+
+    /** A count up to this is replaced by the last time, if that is within so many years. */
+    private static final int MOST_COUNTED = 1000;
+
+    private static final int COUNTED_YEARS = 100;
 
     /** The rule that a text says, if it can be followed. @param zone of the appointment */
     static Optional<Rule> parse(String text, ZoneId zone) {
@@ -103,18 +106,30 @@ record Rule(Recurrence recurrence, LocalDateTime until) {
                 : time;
     }
 
+    /** The same times with an end instead of a small count, so that they need not be counted from the first one again. */
+    Rule withoutCount(LocalDateTime start) {
+        Integer count = recurrence.getCount();
+        if (count == null || count < 1 || count > MOST_COUNTED) {
+            return this;
+        }
+        List<LocalDateTime> all = new ArrayList<>();
+        times(start, start, start.plusYears(COUNTED_YEARS)).forEachRemaining(all::add);
+        return all.size() < count
+                ? this
+                : new Rule(new Recurrence.Builder(recurrence).count(null).build(), all.getLast());
+    }
+
     /**
      * Its times, one by one.
      *
      * @param start of the first occurrence, to which intervals and counts refer
      * @param earliest what is before this may be left out
+     * @param latest what is after this is left out
      */
-    Iterator<LocalDateTime> times(LocalDateTime start, LocalDateTime earliest) {
-        Iterator<LocalDateTime> times = recurrence.getFrequency().compareTo(Frequency.DAILY) < 0
-                ? new FrequentTimes(recurrence, start, earliest)
-                : new PeriodicTimes(recurrence, start, earliest);
-        return StreamSupport.stream(Spliterators.spliteratorUnknownSize(times, Spliterator.ORDERED), false)
-                .takeWhile(time -> !time.isAfter(until))
-                .iterator();
+    Iterator<LocalDateTime> times(LocalDateTime start, LocalDateTime earliest, LocalDateTime latest) {
+        LocalDateTime last = latest.isBefore(until) ? latest : until;
+        return recurrence.getFrequency().compareTo(Frequency.DAILY) < 0
+                ? new FrequentTimes(recurrence, start, earliest, last)
+                : new PeriodicTimes(recurrence, start, earliest, last);
     }
 }

@@ -44,6 +44,14 @@ final class RuleDays {
         return frequency == Frequency.MONTHLY || frequency == Frequency.YEARLY;
     }
 
+    /** A {@link DaySet} that contains at least its days. */
+    long daySet() {
+        List<Integer> numbers = weekdays.stream()
+                .map(by -> DayOfWeek.valueOf(by.getDay().name()).getValue())
+                .toList();
+        return DaySet.of(months, monthDays, numbers);
+    }
+
     /** The first day of the week of a day, as the rule counts weeks. */
     LocalDate startOfWeek(LocalDate day) {
         return day.minusDays(Math.floorMod(day.getDayOfWeek().getValue() - firstOfWeek.getValue(), 7));

@@ -10,6 +10,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class OccurrencesTest {
@@ -23,8 +24,14 @@ final class OccurrencesTest {
         return new Series(Span.at(millis(start)), zone, rules, "", "");
     }
 
+    /** As queries do it: the quick test first. */
+    private static Stream<Span> between(Series series, long from, long to) {
+        var occurrences = new Occurrences(series);
+        return occurrences.mayOverlap(new Window(from, to)) ? occurrences.between(from, to) : Stream.empty();
+    }
+
     private static List<String> starts(Series series, String from, String to) {
-        return Occurrences.between(series, millis(from), millis(to))
+        return between(series, millis(from), millis(to))
                 .map(span -> Instant.ofEpochMilli(span.start().getAsLong()).toString())
                 .toList();
     }
@@ -88,10 +95,7 @@ final class OccurrencesTest {
             List<String> expected = List.of(c[2].split(" "));
             assertEquals(
                     expected,
-                    Occurrences.between(
-                                    series(first, ZoneOffset.UTC, c[0]),
-                                    millis(first) + 1,
-                                    millis("2030-01-01T00:00:00Z"))
+                    between(series(first, ZoneOffset.UTC, c[0]), millis(first) + 1, millis("2030-01-01T00:00:00Z"))
                             .limit(expected.size())
                             .map(span -> Instant.ofEpochMilli(span.start().getAsLong())
                                     .toString()
@@ -174,7 +178,7 @@ final class OccurrencesTest {
         var shifts = new Series(night, ZoneOffset.UTC, "FREQ=DAILY", "", "");
         assertEquals(
                 List.of(Span.between(millis("2024-05-01T22:00:00Z"), millis("2024-05-02T06:00:00Z"))),
-                Occurrences.between(shifts, millis("2024-05-02T05:59:00Z"), millis("2024-05-02T22:00:00Z"))
+                between(shifts, millis("2024-05-02T05:59:00Z"), millis("2024-05-02T22:00:00Z"))
                         .toList());
         assertEquals(List.of(), starts(shifts, "2024-05-02T06:00:00Z", "2024-05-02T22:00:00Z"));
     }
@@ -186,10 +190,6 @@ final class OccurrencesTest {
                 1, starts(once, "2024-01-01T00:00:00Z", "2025-01-01T00:00:00Z").size());
         assertEquals(
                 0, starts(once, "2024-01-06T00:00:00Z", "2025-01-01T00:00:00Z").size());
-        assertEquals(
-                List.of(),
-                Occurrences.between(new Series(Span.TIMELESS, VIENNA, "", "", ""), 0, 1)
-                        .toList());
     }
 
     @Test
@@ -223,7 +223,7 @@ final class OccurrencesTest {
             Series old = series("1900-01-01T00:00:00Z", VIENNA, rule);
             assertTimeoutPreemptively(
                     Duration.ofSeconds(20),
-                    () -> Occurrences.between(old, millis("2024-01-01T00:00:00Z"), millis("2024-02-01T00:00:00Z"))
+                    () -> between(old, millis("2024-01-01T00:00:00Z"), millis("2024-02-01T00:00:00Z"))
                             .limit(10)
                             .count(),
                     rule);

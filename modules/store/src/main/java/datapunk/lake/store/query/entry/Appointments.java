@@ -4,20 +4,19 @@ import datapunk.lake.bus.store.Period;
 import datapunk.lake.geo.WallClock;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.Span;
+import datapunk.lake.store.query.entry.Calendar.Appointment;
 import datapunk.lake.store.query.scan.ItemScan;
 import datapunk.lake.store.query.scan.LakeSnapshot;
-import datapunk.lake.timeline.calendar.Occurrences;
-import datapunk.lake.timeline.calendar.Series;
-import io.vertx.core.json.JsonObject;
+import datapunk.lake.timeline.calendar.Window;
 import io.vertx.sqlclient.Row;
-import java.time.DateTimeException;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
 
 /** The appointments of a period, each occurrence of those that repeat. */
 final class Appointments {
@@ -27,8 +26,6 @@ final class Appointments {
     private final Period period;
     private final Whereabouts whereabouts;
     private final EntryBudget budget;
-    /** For each UID the occurrences that other items replace. */
-    private final Map<String, String> replaced = new HashMap<>();
 
     private Appointments(Period period, Whereabouts whereabouts, EntryBudget budget) {
         this.period = period;
@@ -36,78 +33,61 @@ final class Appointments {
         this.budget = budget;
     }
 
-    /** The appointments. */
+    /** The appointments. Only those that take place in the period are read from the database. */
     static List<Told> in(LakeSnapshot snapshot, Period period, Whereabouts whereabouts, EntryBudget budget) {
         var appointments = new Appointments(period, whereabouts, budget);
-        List<Row> rows = new ArrayList<>();
-        snapshot.rows("entry_events", ItemScan.time(period.from() - CONTEXT), ItemScan.time(period.to() + CONTEXT))
-                .forEach(rows::add);
-        List<JsonObject> stated = rows.stream().map(Appointments::attributes).toList();
-        stated.forEach(appointments::replace);
+        var exact = new Window(period.from(), period.to());
+        var wide = new Window(period.from() - CONTEXT, period.to() + CONTEXT);
+        Map<UUID, Appointment> found = new HashMap<>();
+        for (Appointment appointment : Calendar.of(snapshot)) {
+            if (appointment.occurrences().mayOverlap(isLocal(appointment) ? wide : exact)
+                    && appointments.spans(appointment).findAny().isPresent()) {
+                found.put(appointment.id(), appointment);
+            }
+        }
         List<Told> told = new ArrayList<>();
-        for (int i = 0; i < rows.size(); i++) {
-            appointments.add(told, rows.get(i), stated.get(i));
+        if (!found.isEmpty()) {
+            for (Row row : snapshot.rows("entry_events", (Object) found.keySet().toArray(UUID[]::new))) {
+                appointments.add(told, Told.of(row), Objects.requireNonNull(found.get(row.getUUID(ItemScan.ID))));
+            }
         }
         return told;
     }
 
-    private static JsonObject attributes(Row row) {
-        String json = row.getString(ItemScan.ATTRIBUTES);
-        return json == null ? new JsonObject() : new JsonObject(json);
+    private static boolean isLocal(Appointment appointment) {
+        return appointment.isWholeDay() || appointment.isWallClock();
     }
 
-    private void replace(JsonObject stated) {
-        String occurrence = text(stated, "RECURRENCE-ID");
-        if (!occurrence.isEmpty()) {
-            replaced.merge(text(stated, "UID"), occurrence, (a, b) -> a + "," + b);
-        }
+    /** The occurrences in the period, and of wall-clock times also those around it. A date is a day of the viewer. */
+    private Stream<Span> spans(Appointment appointment) {
+        long context = isLocal(appointment) ? CONTEXT : 0;
+        Stream<Span> spans = appointment.occurrences().between(period.from() - context, period.to() + context);
+        return appointment.isWholeDay() ? spans.map(this::forViewer).filter(this::isInPeriod) : spans;
     }
 
-    private static String text(JsonObject stated, String name) {
-        return stated.getValue(name) instanceof String text ? text : "";
+    private Span forViewer(Span days) {
+        long start = days.start().orElseThrow();
+        ZoneId viewer = whereabouts.viewer();
+        return Span.between(
+                WallClock.toInstant(start, viewer),
+                WallClock.toInstant(days.end().orElse(start), viewer));
     }
 
-    private void add(List<Told> told, Row row, JsonObject stated) {
-        boolean wholeDay = stated.containsKey("allDay");
-        boolean local = wholeDay || stated.containsKey("floating");
-        String exceptions = text(stated, "EXDATE");
-        if (text(stated, "RECURRENCE-ID").isEmpty()) {
-            exceptions += "," + replaced.getOrDefault(text(stated, "UID"), "");
-        }
-        OptionalLong end = row.getOffsetDateTime(ItemScan.END) == null
-                ? OptionalLong.empty()
-                : OptionalLong.of(ItemScan.millis(row, ItemScan.END));
-        var series = new Series(
-                new Span(OptionalLong.of(ItemScan.millis(row, ItemScan.START)), end),
-                local ? ZoneOffset.UTC : zone(text(stated, "timeZone")),
-                text(stated, "RRULE"),
-                text(stated, "RDATE"),
-                exceptions);
-        Told first = Told.of(row);
-        Occurrences.between(series, period.from() - CONTEXT, period.to() + CONTEXT)
-                .map(span -> occurrence(first, span, wholeDay))
+    private boolean isInPeriod(Span span) {
+        return Things.overlaps(span.start().orElseThrow(), span.end().orElseThrow(), period);
+    }
+
+    private void add(List<Told> told, Told first, Appointment appointment) {
+        spans(appointment)
+                .map(span -> {
+                    long start = span.start().orElseThrow();
+                    Told occurrence = first.at(start, span.end().orElse(start), appointment.isWholeDay());
+                    return appointment.isWholeDay() ? occurrence : occurrence.converted(whereabouts);
+                })
                 .filter(occurrence -> Things.overlaps(occurrence.entry(), period))
                 .forEach(occurrence -> {
                     budget.add(occurrence.length());
                     told.add(occurrence);
                 });
-    }
-
-    /** A date is a day of the viewer; a floating time is wall-clock time. */
-    private Told occurrence(Told first, Span span, boolean wholeDay) {
-        long start = span.start().orElseThrow();
-        long end = span.end().orElse(start);
-        ZoneId viewer = whereabouts.viewer();
-        return wholeDay
-                ? first.at(WallClock.toInstant(start, viewer), WallClock.toInstant(end, viewer), true)
-                : first.at(start, end, false).converted(whereabouts);
-    }
-
-    private static ZoneId zone(String name) {
-        try {
-            return name.isEmpty() ? ZoneOffset.UTC : ZoneId.of(name);
-        } catch (DateTimeException e) {
-            return ZoneOffset.UTC;
-        }
     }
 }

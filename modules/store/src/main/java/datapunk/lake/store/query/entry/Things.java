@@ -141,6 +141,10 @@ final class Things {
     }
 
     static boolean overlaps(Entry entry, Period period) {
-        return entry.start() < period.to() && (entry.start() >= period.from() || entry.end() > period.from());
+        return overlaps(entry.start(), entry.end(), period);
+    }
+
+    static boolean overlaps(long start, long end, Period period) {
+        return start < period.to() && (start >= period.from() || end > period.from());
     }
 }

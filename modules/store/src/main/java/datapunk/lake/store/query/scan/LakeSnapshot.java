@@ -80,6 +80,11 @@ public final class LakeSnapshot {
         }
     }
 
+    /** Whose lake it is. */
+    public Owner owner() {
+        return owner;
+    }
+
     /** Generation of the owner's lake. */
     public long generation() {
         awaitHead();
