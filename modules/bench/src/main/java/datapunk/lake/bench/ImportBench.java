@@ -40,11 +40,6 @@ abstract class ImportBench extends ServerBench {
         return new Cpu.Cost(median(costs, Cpu.Cost::wall), median(costs, Cpu.Cost::database), 0);
     }
 
-    private static double median(List<Cpu.Cost> costs, ToDoubleFunction<Cpu.Cost> value) {
-        double[] sorted = costs.stream().mapToDouble(value).sorted().toArray();
-        return sorted[sorted.length / 2];
-    }
-
     /** Seconds from when the last import was drawn until its days were worked out. */
     double daysSeconds() {
         return daysSeconds;
@@ -62,12 +57,11 @@ abstract class ImportBench extends ServerBench {
         double[] before = lake.days();
         var samples = new Cpu.Samples(postgres.pid(), lake.pid());
         StartedImport started = load.start();
-        JsonObject ledger = lake.ledger(started);
-        while (LakeProcess.isRunning(ledger)) {
+        while (isRunning(lake, started)) {
             lake.pause(LOOK_MILLIS);
             samples.take();
-            ledger = lake.ledger(started);
         }
+        JsonObject ledger = lake.ledger(started);
         if (!"done".equals(ledger.getString("status")) || ledger.getLong("read") != records) {
             throw new IOException("the import did not read " + records + " records: " + ledger.encode());
         }
@@ -89,6 +83,11 @@ abstract class ImportBench extends ServerBench {
                         ledger.getLong("superseded"),
                         ledger.getLong("rejected")));
         return cost;
+    }
+
+    /** Whether an import has not ended yet. */
+    boolean isRunning(LakeProcess lake, StartedImport started) throws IOException, InterruptedException {
+        return LakeProcess.isRunning(lake.ledger(started));
     }
 
     /** Writes a file. */

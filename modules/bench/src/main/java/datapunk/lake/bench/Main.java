@@ -18,6 +18,8 @@ import picocli.CommandLine.Command;
         subcommands = {
             IngestBench.class,
             RecordsBench.class,
+FilesBench.class,
+CalendarBench.class,
             SeriesBench.class,
             LiveBench.class,
             SoakBench.class,

@@ -1,5 +1,6 @@
 package datapunk.lake.bench;
 
+import java.util.function.ToDoubleFunction;
 import datapunk.lake.bench.process.LakeProcess;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.ServerSettings;
@@ -86,6 +87,12 @@ abstract class ServerBench implements Callable<Integer> {
         return start(folder, postgres.url(), "-Xmx" + heap);
     }
 
+    /** The same without embedding. The word index waits by itself while an import is running. */
+    final LakeProcess startWithoutEmbedding(Path folder, PrivatePostgres postgres) throws IOException, InterruptedException {
+        settings.put("LAKE_SEARCH_MEANING", "false");
+        return start(folder, postgres);
+    }
+
     /** Starts the lake on this database. Its heap is taken from the machine at once, not as far as it was needed. */
     final LakeProcess startWithWholeHeap(Path folder, String database) throws IOException, InterruptedException {
         return start(folder, database, "-Xmx" + heap, "-Xms" + heap, "-XX:+AlwaysPreTouch");
@@ -109,6 +116,11 @@ abstract class ServerBench implements Callable<Integer> {
                 .mapToDouble(line -> Double.parseDouble(line.substring(name.length() + 1)))
                 .findFirst()
                 .orElse(0);
+    }
+
+    static <T> double median(List<T> runs, ToDoubleFunction<T> value) {
+        double[] sorted = runs.stream().mapToDouble(value).sorted().toArray();
+        return sorted[sorted.length / 2];
     }
 
     static double rounded(double value) {
