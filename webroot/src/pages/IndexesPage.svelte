@@ -55,8 +55,10 @@
       {/if}
       <section>
         <h2>{s.all}</h2>
-        <IndexTable indexes={overview.indexes} busy={indexes.busy} onfix={fix} />
-        <p class="small dim">{s.since(date(overview.statistics_since))}</p>
+        <div>
+          <IndexTable indexes={overview.indexes} busy={indexes.busy} onfix={fix} />
+          <p class="small dim">{s.since(date(overview.statistics_since))}</p>
+        </div>
       </section>
     </div>
   {/if}

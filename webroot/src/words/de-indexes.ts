@@ -12,7 +12,7 @@ export const indexes: typeof english = {
   forbidden: 'Nur der Eigentümer dieses Lakes kann die Indizes einsehen.',
   retrying: (why) => `${why} Der Abruf wird automatisch wiederholt.`,
   asOf: (time, why) => `Stand ${time}. ${why}`,
-  problems: (n) => `*Indizes:* ${problemCount(n)} gefunden`,
+  problems: (n) => `*Indizes:* ${problemCount(n)}`,
   summary: (n, size) => `${indexCount(n)} belegen ${size}. Während einer Prüfung oder eines Neuaufbaus bleibt der Lake nutzbar.`,
   actions: { check: 'Alle prüfen', advise: 'Empfehlungen', rebuild: 'Neu aufbauen', add: 'Anlegen', drop: 'Entfernen' },
   dropTitle: 'Diesen Index entfernen?',
@@ -47,7 +47,7 @@ export const indexes: typeof english = {
     young_statistics: (f) => `PostgreSQL zählt die Zugriffe seit weniger als ${count(f['needed_days'] ?? 0)} Tagen. Das ist zu kurz, um einen Index ungenutzt zu nennen.`,
   },
 
-  statements: 'Wofür die Datenbank die meiste Zeit brauchte',
+  statements: 'Datenbankzeit',
   statementColumns: ['Anweisungen', 'Aufrufe', 'Mittel', 'Gesamt'],
 
   all: 'Alle Indizes',

@@ -10,7 +10,7 @@ export const indexes = {
   forbidden: 'Only the owner of this lake can view the indexes.',
   retrying: (why: string) => `${why} Retrying automatically.`,
   asOf: (time: string, why: string) => `Last updated at ${time}. ${why}`,
-  problems: (n: number) => `*Indexes:* ${plural(n, 'problem')} found`,
+  problems: (n: number) => `*Indexes:* ${plural(n, 'problem')}`,
   summary: (n: number, size: string) => `${indexCount(n)} take ${size}. The lake stays in use during checks and rebuilds.`,
   actions: { check: 'Check all', advise: 'Get advice', rebuild: 'Rebuild', add: 'Add', drop: 'Drop' },
   dropTitle: 'Drop this index?',
@@ -35,7 +35,7 @@ export const indexes = {
     slow_lookup: (f) => `Without this optional index, one lookup read ${count(f['rows'] ?? 0)} unneeded rows and took ${decimal((f['micros'] ?? 0) / 1000, 1)} ms.`,
   } as Partial<Record<string, (figures: Figures) => string>>,
 
-  statements: 'Where the database spent most time',
+  statements: 'Database time',
   statementColumns: ['Statements', 'Calls', 'Mean', 'Total'],
 
   all: 'All indexes',

@@ -1,11 +1,16 @@
 package datapunk.lake.servers;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class PostgresOptionsTest {
     @Test
@@ -39,6 +44,18 @@ class PostgresOptionsTest {
     void aWrongSettingNamesItsKey() {
         var wrong = assertThrows(IllegalArgumentException.class, () -> new ServerSettings(true, 1L << 30, 2, 256));
         assertTrue(wrong.getMessage().contains("lake.servers.connections"));
+    }
+
+    @Test
+    void statementStatisticsAreLoadedOnlyIfInstalledAndKeepNoLiterals(@TempDir Path installation) throws IOException {
+        Path bin = Files.createDirectory(installation.resolve("bin"));
+        assertEquals(List.of(), PostgresOptions.statementStatistics(bin));
+        Files.createFile(Files.createDirectory(installation.resolve("lib")).resolve("pg_stat_statements.so"));
+        assertTrue(PostgresOptions.statementStatistics(bin)
+                .containsAll(List.of(
+                        "shared_preload_libraries=pg_stat_statements",
+                        "pg_stat_statements.track_utility=off",
+                        "pg_stat_statements.save=off")));
     }
 
     private static List<String> of(long memory) {

@@ -87,7 +87,7 @@ public final class Advisor {
     }
 
     private Optional<Finding> absent(Entry entry) throws SQLException {
-        Optional<Lookup> lookup = Lookup.measure(session, entry);
+        Optional<Lookup> lookup = Lookup.measure(session, entry).filter(cost -> cost.discarded() > 0);
         if (entry.role() == Role.REQUIRED) {
             return entry.problem()
                     .map(missing -> lookup.map(
