@@ -13,6 +13,7 @@ import datapunk.lake.bus.monitor.MonitorApi;
 import datapunk.lake.bus.monitor.MonitorApi.Metric;
 import datapunk.lake.bus.monitor.MonitorApi.Report;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
+import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.Purpose;
 import datapunk.lake.pg.Queries;
@@ -145,7 +146,7 @@ final class AlertsVerticle extends VerticleBase {
     }
 
     private <T> Future<T> blocking(Supplier<T> work) {
-        return on(Thread::startVirtualThread, work);
+        return on(TraceSpan.propagating(Thread::startVirtualThread), work);
     }
 
     private <T> Future<T> on(Executor executor, Supplier<T> work) {

@@ -57,8 +57,7 @@ final class Evaluator {
         AlertStore.Snapshot snapshot = store.readOrLast(reports);
         Preferences preferences = snapshot.preferences();
         evaluate(true, store.folder, store.folder.read(), preferences, reports, now);
-        List<Alert> local = store.folder.read();
-        dispatcher.dispatch(store.folder, local, preferences, now);
+        dispatcher.dispatch(store.folder, store.folder.read(), preferences, now);
         if (!snapshot.current() || !reports.isWritable()) {
             tracker.reset(rule -> !rule.isLocal());
             return;
@@ -71,7 +70,7 @@ final class Evaluator {
                     stored.stream().filter(alert -> !alert.rule().isLocal()).toList(),
                     preferences,
                     now);
-            copy(local, stored, now);
+            copy(stored, now);
             store.database.prune(stored, now);
         } catch (FaultException e) {
             LOG.fine(() -> "event=alerts-not-stored code=" + e.fault().code());
@@ -101,7 +100,8 @@ final class Evaluator {
     }
 
     /** Copies this host's alerts to the database, and resolves copies whose original was deleted with its file. */
-    private void copy(List<Alert> local, List<Alert> stored, Instant now) {
+    private void copy(List<Alert> stored, Instant now) {
+        List<Alert> local = store.folder.read(); // after the copies were read, so that it has all their originals
         Set<UUID> ids = local.stream().map(Alert::id).collect(Collectors.toSet());
         stored.stream()
                 .filter(alert ->

@@ -1,5 +1,6 @@
 package datapunk.lake.alerts.state;
 
+import datapunk.lake.bus.trace.ErrorText;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import java.io.IOException;
@@ -87,7 +88,7 @@ public final class FolderLog implements AlertLog {
                 unsaved = false;
             } catch (IOException e) {
                 if (!unsaved) {
-                    LOG.warning(() -> "event=alerts-unsaved detail=\"" + e.getMessage() + "\"");
+                    LOG.warning(() -> "event=alerts-unsaved detail=\"" + ErrorText.of(e) + "\"");
                 }
                 unsaved = true;
                 alerts = applied ? alerts : change.apply(alerts);

@@ -35,7 +35,7 @@ final class AlertsWiring {
             folders.put("database", config.data().resolve("postgres"));
             config.storage().recovery().archive().ifPresent(archive -> folders.put("archive", archive));
         } else if (config.storage().cluster().isPresent()) {
-            folders.put("database", config.data().resolveSibling("postgres"));
+            folders.put("database", config.data().resolveSibling("postgres")); // as in the cluster's Layout
         }
         if (config.storage().objects().backups().isEmpty()) {
             folders.put("backup", config.backup().folder());

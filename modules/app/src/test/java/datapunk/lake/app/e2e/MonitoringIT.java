@@ -198,7 +198,8 @@ class MonitoringIT {
 
     @Test
     void anotherAccountIsRefused() throws SQLException {
-        lake.execute("insert into account (shard_key, name, token_hash) values (2, 'other', encode(sha256('the-token-of-somebody-else'), 'hex'))");
+        lake.execute(
+                "insert into account (shard_key, name, token_hash) values (2, 'other', encode(sha256('the-token-of-somebody-else'), 'hex'))");
         for (String route : List.of(
                 "GET /api/traces",
                 "GET /api/traces/1",
