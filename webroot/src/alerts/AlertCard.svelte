@@ -85,6 +85,16 @@
     padding-inline: var(--s8);
   }
 
+  @media (max-width: 700px) {
+    .tools {
+      margin-inline-start: -32px;
+    }
+
+    .silence {
+      gap: 0;
+    }
+  }
+
   @media (min-width: 701px) {
     .silence {
       margin-inline-start: auto;

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Alerts about a real small disk, real certificates and real nightly backups. */
@@ -110,6 +111,7 @@ class HostAlertsIT extends AlertTestCase {
     }
 
     @Test
+    @Tag("slow")
     void aBackupIsOverdueOnlyIfThereIsSomethingToSave() throws IOException {
         Path target = folder.resolve("usb/backups");
         try (var a = process("a").withIngest().withAlerts(inbox.webhook());

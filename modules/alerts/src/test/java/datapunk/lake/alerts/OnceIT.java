@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each notification is sent once, whatever processes run, restart or fail. */
@@ -98,6 +99,7 @@ class OnceIT extends AlertTestCase {
     }
 
     @Test
+    @Tag("slow")
     void aDatabaseOutageIsReportedOnceForADataFolderAndEndsUpInTheHistory() throws IOException {
         try (var proxy = new BreakingProxy(database.port())) {
             String url = database.url()

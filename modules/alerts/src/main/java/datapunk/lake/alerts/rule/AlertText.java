@@ -140,6 +140,7 @@ public final class AlertText {
         String text = facts.texts().getOrDefault(name, "");
         return switch (name) {
             case "lake" -> CommandName.withoutDirectories();
+            case "import" -> text.substring(0, text.indexOf('-'));
             case "last", "started" -> time(Instant.parse(text));
             default -> UNPRINTABLE.matcher(text).replaceAll(" ");
         };

@@ -13,10 +13,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Alerts page and its badge, with a real failed import. */
+@Tag("slow")
 class AlertsPageIT extends BrowserTestCase {
     AlertsPageIT() {
         super(data -> RestartableLake.withoutToken(data, 6));

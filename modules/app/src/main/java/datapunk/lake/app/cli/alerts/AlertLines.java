@@ -7,6 +7,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
@@ -24,8 +25,10 @@ final class AlertLines {
     /** @param all whether resolved alerts are included */
     static List<String> alerts(JsonObject overview, boolean all, int width) {
         var lines = new ArrayList<String>();
-        List<JsonObject> alerts =
-                EditClient.objects(overview.getJsonArray("alerts")).toList();
+        List<JsonObject> alerts = EditClient.objects(overview.getJsonArray("alerts"))
+                .sorted(Comparator.comparing(
+                        alert -> alert.containsKey("resolved") || !"critical".equals(alert.getString("severity"))))
+                .toList();
         for (JsonObject alert : alerts) {
             if (!alert.containsKey("resolved")) {
                 lines.add(heading(alert));
@@ -52,7 +55,7 @@ final class AlertLines {
                 receivers.isEmpty()
                         ? TextFormat.wrap(NO_RECEIVER, "", width)
                         : EditClient.objects(receivers)
-                                .map(AlertLines::receiver)
+                                .flatMap(one -> TextFormat.wrap(receiver(one), "", width).stream())
                                 .toList());
         return lines;
     }
@@ -71,7 +74,7 @@ final class AlertLines {
         long threshold = rule.getLong("threshold");
         var lines = new ArrayList<String>();
         lines.add(rule.getString("rule") + ": " + (rule.getBoolean("enabled") ? "on" : "off") + ", "
-                + rule.getString("unit") + " = " + threshold
+                + "threshold " + threshold
                 + (threshold == rule.getLong("default") ? "" : " (default " + rule.getLong("default") + ")"));
         lines.addAll(TextFormat.wrap(rule.getString("condition"), INDENT, width));
         return lines;
