@@ -10,6 +10,7 @@ import datapunk.lake.bus.store.QuestionRegion;
 import datapunk.lake.bus.store.SessionApi;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreApi.Generation;
+import datapunk.lake.bus.store.idle.IdleBackoff;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.pg.Writes;
@@ -99,7 +100,8 @@ final class StoreVerticle extends VerticleBase {
         bus.answer(KeyApi.LIST, keys::list);
         bus.answer(KeyApi.USE, keys::use);
         bus.answer(KeyApi.REVOKE, keys::revoke);
-        vertx.setPeriodic(REPORT_MILLIS, timer -> report());
+        IdleBackoff backoff = IdleBackoff.on(bus);
+        vertx.setPeriodic(REPORT_MILLIS, timer -> backoff.ifDue(this::report));
         vertx.setPeriodic(LOAD_MILLIS, timer -> bus.publish(StoreApi.LOAD_MEASURED, loadMeter.current()));
         vertx.setPeriodic(ASKED_MILLIS, timer -> noticeQuestionsElsewhere());
         return report();

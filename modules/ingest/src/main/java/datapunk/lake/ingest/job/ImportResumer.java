@@ -7,6 +7,7 @@ import datapunk.lake.bus.store.StoreWriteApi.ImportClaim;
 import datapunk.lake.bus.store.StoreWriteApi.OpenImport;
 import datapunk.lake.bus.store.StoreWriteApi.UnfinishedImport;
 import datapunk.lake.bus.store.StoreWriteApi.UnfinishedImports;
+import datapunk.lake.bus.store.idle.IdleBackoff;
 import datapunk.lake.ingest.originals.OriginalsCleaner;
 import datapunk.lake.model.Owner;
 import java.time.Duration;
@@ -51,6 +52,10 @@ public final class ImportResumer {
     private final Set<Owner> catchingUp = ConcurrentHashMap.newKeySet();
     private final Map<Owner, Long> restUntil = new ConcurrentHashMap<>();
     private final Set<UUID> toldPaused = new HashSet<>();
+    private final IdleBackoff backoff;
+    /** A process can die, and so release its imports, without a commit. */
+    private boolean hasUnfinished;
+
     private @Nullable UUID suspect;
     private @Nullable Thread thread;
 
@@ -61,6 +66,7 @@ public final class ImportResumer {
     public ImportResumer(ImportContext context, ImportJobs jobs, Duration pollInterval) {
         this.context = context;
         this.jobs = jobs;
+        this.backoff = IdleBackoff.on(context.bus());
         this.pollInterval = pollInterval;
         this.cleaner =
                 new OriginalsCleaner(context.bus(), context.source().stores().originals());
@@ -88,7 +94,9 @@ public final class ImportResumer {
     private void pollUntilStopped() {
         try {
             while (true) {
-                poll();
+                if (hasUnfinished || backoff.isDue()) {
+                    poll();
+                }
                 cancellation.pause(pollInterval);
             }
         } catch (Cancellation.CancelledException e) {
@@ -100,6 +108,7 @@ public final class ImportResumer {
         try {
             UnfinishedImports unfinishedImports =
                     Retrier.await(context.bus().ask(StoreWriteApi.LIST_UNFINISHED, new StoreWriteApi.ListUnfinished()));
+            hasUnfinished = unfinishedImports.imports().stream().anyMatch(one -> !one.paused());
             Map<UUID, Owner> remote = new HashMap<>();
             for (UnfinishedImport unfinished : unfinishedImports.imports()) {
                 cancellation.throwIfRequested();

@@ -6,6 +6,7 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.monitor.MonitorApi;
 import datapunk.lake.bus.monitor.MonitorApi.Metric;
 import datapunk.lake.bus.monitor.MonitorApi.Report;
+import datapunk.lake.bus.store.idle.IdleBackoff;
 import datapunk.lake.bus.store.live.Delivery;
 import datapunk.lake.bus.store.live.TailApi;
 import datapunk.lake.bus.store.live.TailApi.AppendTail;
@@ -64,7 +65,7 @@ public final class TailVerticle extends VerticleBase {
         bus.answer(TailApi.CLEAR_HELD, asked -> queue(asked.owner()).now().compose(_ -> writer.clearHeld(asked)));
         vertx.setPeriodic(
                 FOLD_MILLIS, RETRY_MILLIS, _ -> tail.forgetOldKeys().compose(_ -> forEachBacklog(this::foldHeld)));
-        tick();
+        tick(IdleBackoff.on(bus));
         // What an earlier run has acknowledged is folded before the first question comes.
         return forEachBacklog(owner -> queue(owner).now())
                 .timeout(10, TimeUnit.SECONDS)
@@ -97,7 +98,11 @@ public final class TailVerticle extends VerticleBase {
     }
 
     /** The database knows also what a process has left that died. */
-    private void tick() {
+    private void tick(IdleBackoff backoff) {
+        if (unfolded.isEmpty() && full.isEmpty() && !backoff.isDue()) {
+            vertx.setTimer(FOLD_MILLIS, _ -> tick(backoff));
+            return;
+        }
         tail.backlogs()
                 .onSuccess(backlogs -> {
                     Set<Owner> owners = new HashSet<>(unfolded.keySet());
@@ -107,7 +112,7 @@ public final class TailVerticle extends VerticleBase {
                     owners.forEach(owner -> queue(owner).ifRested());
                     bus.ask(MonitorApi.REPORT, report(backlogs));
                 })
-                .onComplete(_ -> vertx.setTimer(FOLD_MILLIS, _ -> tick()));
+                .onComplete(_ -> vertx.setTimer(FOLD_MILLIS, _ -> tick(backoff)));
     }
 
     private FoldQueue queue(Owner owner) {

@@ -1,6 +1,7 @@
 package datapunk.lake.web.events;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.store.idle.IdleBackoff;
 import datapunk.lake.bus.store.live.WebhookApi;
 import datapunk.lake.bus.store.live.WebhookApi.ClaimWebhooks;
 import datapunk.lake.model.Owner;
@@ -32,7 +33,8 @@ public final class WebhookVerticle extends VerticleBase {
     @Override
     public Future<?> start() {
         var client = new WebhookClient(vertx, lakeOwner);
-        vertx.setPeriodic(LOOK_MILLIS, _ -> look(client));
+        IdleBackoff backoff = IdleBackoff.on(bus);
+        vertx.setPeriodic(LOOK_MILLIS, _ -> backoff.ifDue(() -> look(client)));
         return Future.succeededFuture();
     }
 
