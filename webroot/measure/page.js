@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
-import { chromium } from 'playwright-core'
+import { launch } from './chromium.js'
 
 /** Measures the page of the lake at an address in a real browser and prints the values as one line of JSON. */
 
@@ -150,10 +150,7 @@ async function accessibility(browser, life) {
   return { axe_serious: serious }
 }
 
-const browser = await chromium.launch({
-  executablePath: process.env.LAKE_CHROMIUM ?? '/usr/bin/chromium',
-  args: ['--no-sandbox', '--disable-quic', '--disable-background-networking', '--disable-gpu', '--enable-unsafe-swiftshader'],
-})
+const browser = await launch()
 try {
   const { life } = await (await fetch(`${lake}/api/life`)).json()
   const values = {}

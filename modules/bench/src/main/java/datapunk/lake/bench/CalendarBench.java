@@ -1,22 +1,22 @@
 package datapunk.lake.bench;
 
-import java.util.ArrayList;
-import java.time.format.DateTimeFormatter;
-import java.time.Duration;
-import java.io.IOException;
-import java.time.Instant;
-import java.util.List;
-import java.time.LocalDate;
-import datapunk.lake.servers.PrivatePostgres;
-import datapunk.lake.bench.search.SearchClient;
-import java.util.SplittableRandom;
-import java.time.ZoneId;
 import datapunk.lake.bench.process.LakeProcess;
 import datapunk.lake.bench.process.LakeProcess.StartedImport;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import datapunk.lake.bench.search.SearchClient;
+import datapunk.lake.servers.PrivatePostgres;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Compares the CPU time of a day's entries with and without a large calendar of recurring events. */
 @Command(
@@ -87,7 +87,8 @@ final class CalendarBench extends ServerBench {
                         .plusSeconds(run)
                         .plusMillis(i / 1825);
                 String path = "/api/entries?zone=Europe/Berlin&from=" + from + "&to=" + from.plus(Duration.ofDays(1));
-                entries[0] += lake.json(path, lake.key()).getJsonArray("entries").size();
+                entries[0] +=
+                        lake.json(path, lake.key()).getJsonArray("entries").size();
             }
         });
         return new Run(1000 * cost.cpu() / count, (double) entries[0] / count);

@@ -1,24 +1,24 @@
 package datapunk.lake.bench;
 
-import java.util.ArrayList;
-import java.sql.Connection;
-import java.time.Duration;
-import java.io.IOException;
-import java.time.Instant;
-import java.util.List;
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import datapunk.lake.servers.PrivatePostgres;
-import java.sql.SQLException;
-import java.util.Set;
-import java.util.SplittableRandom;
 import datapunk.lake.bench.process.LakeProcess;
 import datapunk.lake.bench.process.LakeProcess.StartedImport;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import datapunk.lake.servers.PrivatePostgres;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Compares the import of many small GPX files with that of the same tracks in one file. */
 @Command(
@@ -54,7 +54,8 @@ final class FilesBench extends ImportBench {
         }
         List<Cpu.Cost> ofOne = new ArrayList<>();
         List<Cpu.Cost> ofMany = new ArrayList<>();
-        try (var lake = startWithoutEmbedding(folder, postgres); Connection connection = ReferenceTable.ofPoints(postgres).connect()) {
+        try (var lake = startWithoutEmbedding(folder, postgres);
+                Connection connection = ReferenceTable.ofPoints(postgres).connect()) {
             database = connection;
             for (int run = 0; run <= Math.max(1, runs); run++) {
                 ofOne.add(importAndUndo("one file", lake, postgres, one));
@@ -74,7 +75,8 @@ final class FilesBench extends ImportBench {
     /** Asks the database, because the report of an import with thousands of files is expensive. */
     @Override
     boolean isRunning(LakeProcess lake, StartedImport started) {
-        try (var statement = Objects.requireNonNull(database).prepareStatement("select status from import where id = ?::uuid")) {
+        try (var statement =
+                Objects.requireNonNull(database).prepareStatement("select status from import where id = ?::uuid")) {
             statement.setString(1, started.id());
             try (var rows = statement.executeQuery()) {
                 return rows.next() && Set.of("queued", "running", "waiting").contains(rows.getString(1));

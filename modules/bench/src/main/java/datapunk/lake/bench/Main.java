@@ -5,6 +5,7 @@ import datapunk.lake.bench.cluster.ClusterBench;
 import datapunk.lake.bench.formats.FormatsBench;
 import datapunk.lake.bench.timeline.ModesBench;
 import datapunk.lake.bench.timeline.TimelineBench;
+import datapunk.lake.bench.web.WarmingBench;
 import datapunk.lake.bench.web.WebBench;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -18,8 +19,8 @@ import picocli.CommandLine.Command;
         subcommands = {
             IngestBench.class,
             RecordsBench.class,
-FilesBench.class,
-CalendarBench.class,
+            FilesBench.class,
+            CalendarBench.class,
             SeriesBench.class,
             LiveBench.class,
             SoakBench.class,
@@ -30,6 +31,8 @@ CalendarBench.class,
             CacheBench.class,
             ClusterBench.class,
             SearchBench.class,
+            WarmingBench.class,
+            ObserveBench.class,
             WebBench.class
         })
 public final class Main {

@@ -1,6 +1,5 @@
 package datapunk.lake.bench;
 
-import java.util.function.ToDoubleFunction;
 import datapunk.lake.bench.process.LakeProcess;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.ServerSettings;
@@ -15,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
@@ -88,7 +88,8 @@ abstract class ServerBench implements Callable<Integer> {
     }
 
     /** The same without embedding. The word index waits by itself while an import is running. */
-    final LakeProcess startWithoutEmbedding(Path folder, PrivatePostgres postgres) throws IOException, InterruptedException {
+    final LakeProcess startWithoutEmbedding(Path folder, PrivatePostgres postgres)
+            throws IOException, InterruptedException {
         settings.put("LAKE_SEARCH_MEANING", "false");
         return start(folder, postgres);
     }

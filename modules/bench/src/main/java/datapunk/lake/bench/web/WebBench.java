@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -70,20 +72,27 @@ public final class WebBench implements Callable<Integer> {
         System.err.println("importing " + name);
         Path file = Files.createDirectories(folder).resolve("takeout.zip");
         content.to(file);
-        try (var lake = LakeProcess.start(
-                Path.of(System.getProperty("lake.jar")),
-                List.of(System.getProperty("lake.flags", "").split(" ")),
-                folder.resolve("data"),
-                Map.of("LAKE_OPEN", "true", "LAKE_BACKUP_KEEP", "0", "LAKE_CACHE_WARMING", "false"))) {
+        try (var lake = start(folder.resolve("data"), Map.of("LAKE_CACHE_WARMING", "false"))) {
             JsonObject life = fill(lake, file);
-            JsonObject values = new ServerPart(lake).measure(life).mergeIn(inBrowser(lake.url()));
+            JsonObject values = new ServerPart(lake).measure(life).mergeIn(inBrowser("page.js", lake.url()));
             System.out.println(Goal.table(name, values));
             return values;
         }
     }
 
+    /** Starts a lake with its own servers that needs no token. */
+    static LakeProcess start(Path data, Map<String, String> settings) throws IOException, InterruptedException {
+        Map<String, String> all = new HashMap<>(Map.of("LAKE_OPEN", "true", "LAKE_BACKUP_KEEP", "0"));
+        all.putAll(settings);
+        return LakeProcess.start(
+                Path.of(System.getProperty("lake.jar")),
+                List.of(System.getProperty("lake.flags", "").split(" ")),
+                data,
+                all);
+    }
+
     /** Imports the file and waits until everything is worked out. @return the answer of {@code /api/life} */
-    private static JsonObject fill(LakeProcess lake, Path file) throws IOException, InterruptedException {
+    static JsonObject fill(LakeProcess lake, Path file) throws IOException, InterruptedException {
         JsonObject ledger = lake.awaitEnd(lake.importFile(file));
         if (!"done".equals(ledger.getString("status"))) {
             throw new IOException("the import failed: " + ledger.encode());
@@ -97,9 +106,12 @@ public final class WebBench implements Callable<Integer> {
     }
 
     /** Runs the script that drives the browser; its last words are the values. */
-    private static JsonObject inBrowser(String url) throws IOException, InterruptedException {
-        Path script = Path.of(System.getProperty("lake.webroot"), "measure", "page.js");
-        Process node = new ProcessBuilder("node", script.toString(), url)
+    static JsonObject inBrowser(String script, String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(
+                "node",
+                Path.of(System.getProperty("lake.webroot"), "measure", script).toString()));
+        command.addAll(List.of(arguments));
+        Process node = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         String said = new String(node.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
