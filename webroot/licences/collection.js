@@ -11,7 +11,6 @@ const NAMES = [
   [/mozilla public.*1\.1/i, 'MPL-1.1'],
   [/\(LGPL-3\.0\)/, 'LGPL-3.0-only'],
   [/\(GPL-3\.0\)/, 'GPL-3.0-only'],
-  [/creative commons cc0/i, 'CC0-1.0'],
   [/bsd.?3|bsd new/i, 'BSD-3-Clause'],
   [/bsd.?2|freebsd/i, 'BSD-2-Clause'],
   [/\bmit\b|bouncy castle/i, 'MIT'],

@@ -60,6 +60,7 @@
 </header>
 <nav class="tabs" aria-label={w.bar.main}>
   {@render sample()}
+  {#if lake.isOwner}<AlertBadge strip />{/if}
   {#each tabs as { page, name, href, icon: Icon } (page)}
     <a {href} aria-current={current(tab === page)}><Icon size={22} strokeWidth={1.75} aria-hidden="true" />{name}</a>
   {/each}

@@ -10,7 +10,7 @@ export const system: typeof import('./en-system').system = {
     running: (version, time) => `Version ${version}, läuft seit ${time}.`,
     version: (version) => `Version ${version}.`,
     parts: {
-      backups: ['Sicherungen', 'Sicherungen'], cache: ['Cache', 'Cache'], cluster: ['Cluster', 'Cluster'], archive: ['Archiv', 'Archiv'], derived: ['Orte und Reisen', 'Orte und Reisen'], ingest: ['Importe', 'Importe'],
+      alerts: ['Warnungen', 'Warnungen'], backups: ['Sicherungen', 'Sicherungen'], cache: ['Cache', 'Cache'], cluster: ['Cluster', 'Cluster'], archive: ['Archiv', 'Archiv'], derived: ['Orte und Reisen', 'Orte und Reisen'], ingest: ['Importe', 'Importe'],
       postgres: ['Datenbank', 'Datenbank'], redis: ['Redis', 'Redis'], monitor: ['Überwachung', 'Überwachung'], search: ['Suche', 'Suche'],
       limits: ['Ratenbegrenzung', 'Ratenbegrenzung'], live: ['Live-Tracking', 'Live-Tracking'], mqtt: ['MQTT-Broker', 'MQTT-Broker'], 'mqtt-link': ['MQTT-Client', 'MQTT-Client'], pubsub: ['Pub/Sub', 'Pub/Sub'], tls: ['TLS-Zertifikat', 'TLS-Zertifikat'],
     },

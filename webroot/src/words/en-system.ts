@@ -11,7 +11,7 @@ export const system = {
     running: (version: string, time: string) => `Version ${version}, running for ${time}.`,
     version: (version: string) => `Version ${version}.`,
     parts: {
-      backups: ['Backups', 'backups'], cache: ['Cache', 'cache'], cluster: ['Cluster', 'cluster'], archive: ['Archive', 'archive'], derived: ['Places and trips', 'places and trips'], ingest: ['Imports', 'imports'],
+      alerts: ['Alerts', 'alerts'], backups: ['Backups', 'backups'], cache: ['Cache', 'cache'], cluster: ['Cluster', 'cluster'], archive: ['Archive', 'archive'], derived: ['Places and trips', 'places and trips'], ingest: ['Imports', 'imports'],
       postgres: ['Database', 'database'], redis: ['Redis', 'Redis'], monitor: ['Monitoring', 'monitoring'], search: ['Search', 'search'],
       limits: ['Rate limits', 'rate limits'], live: ['Live tracking', 'live tracking'], mqtt: ['MQTT broker', 'MQTT broker'], 'mqtt-link': ['MQTT client', 'MQTT client'], pubsub: ['Pub/Sub', 'Pub/Sub'], tls: ['TLS certificate', 'TLS certificate'],
     } as Record<string, [name: string, inSentence: string]>,
