@@ -60,6 +60,13 @@ use_seaweedfs() { # for the tests of object storage, which are skipped without i
   export LAKE_TEST_SEAWEEDFS="$home/target/seaweedfs/bin/weed"
 }
 
+use_ntfy() { # for the test of alerts by ntfy, which is skipped without it
+  [ -z "${LAKE_TEST_NTFY:-}" ] || return 0
+  have micromamba || { say "micromamba is missing, so the test with ntfy is skipped" && return 0; }
+  [ -x target/ntfy/bin/ntfy ] || micromamba create -q -y -p "$home/target/ntfy" -c conda-forge ntfy >&2
+  export LAKE_TEST_NTFY="$home/target/ntfy/bin/ntfy"
+}
+
 use_prometheus() { # for the tests of the dashboard and the rules; unpacked, because installing it starts a service
   [ -z "${LAKE_TEST_PROMETHEUS_BIN:-}" ] || return 0
   have apt-get || { say "apt-get is missing, so the tests with Prometheus are skipped" && return 0; }
@@ -152,6 +159,7 @@ if [ -z "$fast$lint_only" ]; then
   have strace || ! can_install || want strace
   have mosquitto_pub || want mosquitto-clients
   have pgbouncer || [ -x /usr/sbin/pgbouncer ] || want pgbouncer
+  /usr/bin/python3 -c 'import aiosmtpd' 2>/dev/null || ! can_install || want python3-aiosmtpd
   if can_install; then # without these, the tests of failover and recovery are skipped
     want_cluster
     have pgbackrest || want pgbackrest
@@ -165,7 +173,7 @@ if [ -n "$lint_only" ]; then
   exec sh tools/lint/lint.sh
 fi
 rm -rf modules/*/target/surefire-reports
-[ -z "$all" ] || { use_newer_postgres; use_seaweedfs; use_prometheus; use_release; }
+[ -z "$all" ] || { use_newer_postgres; use_seaweedfs; use_ntfy; use_prometheus; use_release; }
 [ -z "$coverage" ] || { use_jacoco; set -- "$@" "-Dlake.test.args=-javaagent:$jacoco/agent.jar=destfile=$jacoco/all.exec,includes=datapunk.*"; }
 
 folders=datapunk/lake
