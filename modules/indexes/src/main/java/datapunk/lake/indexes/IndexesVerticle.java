@@ -3,8 +3,8 @@ package datapunk.lake.indexes;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.indexes.IndexesApi;
-import datapunk.lake.indexes.job.Jobs;
 import datapunk.lake.bus.trace.TraceSpan;
+import datapunk.lake.indexes.job.Jobs;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.SqlFaults;
 import io.vertx.core.Future;
@@ -44,7 +44,8 @@ final class IndexesVerticle extends VerticleBase {
     }
 
     private <T> Future<T> submit(Task<T> task) {
-        return Future.fromCompletionStage(CompletableFuture.supplyAsync(() -> attempt(task), TraceSpan.propagating(threads)), context)
+        return Future.fromCompletionStage(
+                        CompletableFuture.supplyAsync(() -> attempt(task), TraceSpan.propagating(threads)), context)
                 .compose(result -> result);
     }
 

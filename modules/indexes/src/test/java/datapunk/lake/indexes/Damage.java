@@ -14,6 +14,8 @@ record Damage(TestDatabase superuser) {
 
     /** Overwrites a page in the file of a B-tree. A new B-tree is not in the shared buffers, so the file is read. */
     void overwritePage(String index, int page) {
+        String table = IndexLake.sql(superuser, "select tablename from pg_indexes where indexname = '" + index + "'");
+        IndexLake.sql(superuser, "alter table " + table + " set (autovacuum_enabled = off)");
         String path =
                 IndexLake.sql(superuser, "reindex index " + index, "select pg_relation_filepath('" + index + "')");
         String damaged = IndexLake.sql(

@@ -107,9 +107,12 @@ class RepairIT {
 
     @Test
     void aDamagedFirstPageIsNotBlamedOnTheOtherIndexesOfItsTable() {
-        damage.overwritePage("item_start", 0);
-        assertEquals(List.of("CORRUPT item_start", "UNVERIFIED item_geom"), lake.check("item_start", "item_geom"));
-        assertFoundAndRepaired("CORRUPT", "item_start");
-        assertEquals(List.of(), lake.check("item_geom"));
+        lake.sql("create index by_field on quarantine using hash (field)");
+        damage.overwritePage("quarantine_pkey", 0);
+        assertEquals(
+                List.of("CORRUPT quarantine_pkey", "UNVERIFIED by_field"), lake.check("quarantine_pkey", "by_field"));
+        assertFoundAndRepaired("CORRUPT", "quarantine_pkey");
+        assertEquals(List.of(), lake.check("by_field"));
+        lake.run(Action.DROP, "by_field");
     }
 }

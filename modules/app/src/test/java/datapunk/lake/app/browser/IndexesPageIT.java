@@ -2,9 +2,11 @@ package datapunk.lake.app.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The Indexes page, on a real lake. */
+@Tag("slow")
 class IndexesPageIT extends BrowserTestCase {
     IndexesPageIT() {
         super(data -> RestartableLake.withoutToken(data, 6));
