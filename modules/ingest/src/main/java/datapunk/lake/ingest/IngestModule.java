@@ -17,6 +17,7 @@ import datapunk.lake.ingest.live.LiveVerticle;
 import datapunk.lake.ingest.live.MessageStages;
 import datapunk.lake.ingest.originals.OriginalsMover;
 import datapunk.lake.ingest.pipeline.Pipeline;
+import datapunk.lake.ingest.pipeline.RecordStages;
 import datapunk.lake.ingest.pipeline.StageMetrics;
 import datapunk.lake.ingest.reread.RereadableFinder;
 import datapunk.lake.ingest.source.InputSource;
@@ -49,6 +50,9 @@ public final class IngestModule implements LakeModule {
     private static final int PARALLEL_IMPORTS = 2;
     /** Capacity of the locality cache in level-16 cells, as a power of two. */
     private static final int CELL_CACHE_BITS = 17;
+
+    /** The same for the small files of one import. */
+    private static final int SMALL_CELL_CACHE_BITS = 14;
 
     private static final long REPORT_MILLIS = 3_000;
     /** How often each process asks which folders are to be watched. */
@@ -123,7 +127,14 @@ public final class IngestModule implements LakeModule {
         var source = new InputSource(config.stores());
         var context = new ImportContext(
                 bus,
-                new Pipeline(bus, metrics, liveMetrics),
+                new Pipeline(
+                        bus,
+                        metrics,
+                        liveMetrics,
+                        () -> new RecordStages.Workers(
+                                validator,
+                                new Transformer(config.maskSecrets()),
+                                new Enricher(localityOfCell, SMALL_CELL_CACHE_BITS))),
                 walkFunction,
                 config.readers(),
                 config.maskSecrets(),

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class ImportTestCase {
     static final Owner OWNER = new Owner(7);
     static final int RECORDS = 2500;
-    static final ImportLimits SMALL = new ImportLimits(100, 3, 500, 1_000_000);
+    static final ImportLimits SMALL = new ImportLimits(100, 3, 500, 1_000_000, Integer.MAX_VALUE);
     private static final RetryPolicy SHORT_PAUSES = new RetryPolicy(Duration.ofMillis(1), Duration.ofMillis(5));
 
     @TempDir

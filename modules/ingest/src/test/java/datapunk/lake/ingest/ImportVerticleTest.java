@@ -80,8 +80,12 @@ class ImportVerticleTest extends ImportTestCase {
 
         assertEquals(
                 expected,
-                importUndisturbed(
-                        new ImportLimits(batch, window, SMALL.recordsPerChunk(), SMALL.recordsPerIndexUpdate())));
+                importUndisturbed(new ImportLimits(
+                        batch,
+                        window,
+                        SMALL.recordsPerChunk(),
+                        SMALL.recordsPerIndexUpdate(),
+                        SMALL.linesBeforeGroups())));
     }
 
     @ParameterizedTest

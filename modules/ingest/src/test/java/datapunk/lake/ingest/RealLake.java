@@ -40,7 +40,7 @@ final class RealLake implements AutoCloseable {
 
     static final Owner OWNER = new Owner(1);
     static final Path TEMPORARY_FILES = Path.of("target", "lake-tmp");
-    private static final ImportLimits SMALL = new ImportLimits(250, 4, 2000, 5000);
+    private static final ImportLimits SMALL = new ImportLimits(250, 4, 2000, 5000, 1);
     private static final List<String> TABLES = List.of(
             "block",
             "support",
@@ -77,6 +77,15 @@ final class RealLake implements AutoCloseable {
     /** The same with secret masking on or off. */
     RealLake(TestDatabase database, FormatReaders readers, Clock clock, WalkFunction walkFunction, boolean mask)
             throws Exception {
+        this(database, config(SMALL, readers, clock, mask), walkFunction);
+    }
+
+    /** A lake with other limits. */
+    RealLake(TestDatabase database, ImportLimits limits, WalkFunction walkFunction) throws Exception {
+        this(database, config(limits, FormatReaders.standard(), Clock.systemUTC(), true), walkFunction);
+    }
+
+    private RealLake(TestDatabase database, IngestConfig config, WalkFunction walkFunction) throws Exception {
         bus.subscribe(IngestApi.FINISHED, finished::add);
         bus.answer(MonitorApi.REPORT, report -> {
             reports.add(report);
@@ -84,8 +93,13 @@ final class RealLake implements AutoCloseable {
         });
         store = new StoreModule(vertx, bus, new StoreConfig(database.url(), 4, false, StoreConfig.LocalFiles.NONE));
         store.start().await(GUARD_SECONDS, TimeUnit.SECONDS);
-        var config = new IngestConfig(
-                SMALL,
+        ingest = new IngestModule(vertx, bus, config, walkFunction, () -> Gazetteer.load()::localityOfCell);
+        ingest.start().await(GUARD_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private static IngestConfig config(ImportLimits limits, FormatReaders readers, Clock clock, boolean mask) {
+        return new IngestConfig(
+                limits,
                 RetryPolicy.DEFAULT,
                 FileStores.temporary(TEMPORARY_FILES),
                 () -> Long.MAX_VALUE,
@@ -93,8 +107,6 @@ final class RealLake implements AutoCloseable {
                 readers,
                 clock,
                 mask);
-        ingest = new IngestModule(vertx, bus, config, walkFunction, () -> Gazetteer.load()::localityOfCell);
-        ingest.start().await(GUARD_SECONDS, TimeUnit.SECONDS);
     }
 
     <Q extends BusMessage, A extends BusMessage> A ask(Call<Q, A> call, Q question) throws Exception {

@@ -155,13 +155,17 @@ final class ContentSink implements Sink {
         return partial;
     }
 
-    /** Sends the rest and the end of the content, and waits until all of it is committed. */
+    /** Sends the rest and the end of the content, and waits until all of it is committed or in a group. */
     void end(Ledger.Status status, boolean damaged, Optional<String> message, long bytes) {
-        flush();
         Optional<String> all =
                 Stream.concat(message.stream(), assumptions.stream()).reduce((a, b) -> a + " " + b);
-        pipelineInput.closeChunk(
-                origin, Math.max(ordinal, origin.firstOrdinal()), Optional.of(fileEnd(status, damaged, all, bytes)));
+        FileEnd end = fileEnd(status, damaged, all, bytes);
+        if (batchFrom == 0 && ordinal > 0) {
+            pipelineInput.pushWhole(new RawBatch(origin, 0, records, rejects), end, weight);
+        } else {
+            flush();
+            pipelineInput.closeChunk(origin, Math.max(ordinal, origin.firstOrdinal()), Optional.of(end), weight);
+        }
     }
 
     /** Gives the content up: what is not committed yet is dropped. @param message by the number of committed records */
@@ -206,7 +210,7 @@ final class ContentSink implements Sink {
     private void flushIfFull() {
         if (weight >= limits.recordsPerChunk()) {
             flush();
-            pipelineInput.closeChunk(origin, ordinal, Optional.empty());
+            pipelineInput.closeChunk(origin, ordinal, Optional.empty(), weight);
             weight = 0;
         } else if (records.size() + rejects.size() >= limits.recordsPerBatch()) {
             flush();

@@ -1,18 +1,32 @@
 package datapunk.lake.ingest.job;
 
 import datapunk.lake.bus.store.Ledger.Status;
+import java.util.Collections;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** Counts the files of an import that could not be read, from which follows how it ends. */
 final class FailedFiles {
-    private int failed;
+    private final SortedMap<Integer, String> failed = Collections.synchronizedSortedMap(new TreeMap<>());
+    private int current;
     private boolean driveFailed;
-    private Optional<String> last = Optional.empty();
 
-    /** Counts an input file that could not be read. */
+    /** Moves on to the next input file. */
+    void nextFile() {
+        current++;
+    }
+
+    /** Counts the current input file as failed. */
     void add(String why) {
-        failed++;
-        last = Optional.of(why);
+        ofCurrentFile().accept(why);
+    }
+
+    /** Counts the file that is current now as failed, when it is called later from any thread. */
+    Consumer<String> ofCurrentFile() {
+        int file = current;
+        return why -> failed.put(file, why);
     }
 
     /** Notes that a drive or a network share failed, so that the import has to be repeated. */
@@ -22,11 +36,17 @@ final class FailedFiles {
 
     /** The final status of an import with this number of files. */
     Status status(int files) {
-        return driveFailed || failed > 0 && failed == files ? Status.FAILED : Status.DONE;
+        return driveFailed || !failed.isEmpty() && failed.size() == files ? Status.FAILED : Status.DONE;
     }
 
     /** The message for an import with this number of files. */
     Optional<String> message(int files) {
-        return files == 1 || failed == 0 ? last : Optional.of(failed + " of " + files + " files could not be read.");
+        if (failed.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                files == 1
+                        ? failed.lastEntry().getValue()
+                        : failed.size() + " of " + files + " files could not be read.");
     }
 }

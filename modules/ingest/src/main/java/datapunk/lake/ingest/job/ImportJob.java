@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -33,12 +32,6 @@ import java.util.stream.Stream;
  */
 final class ImportJob {
     private static final Logger LOG = Logger.getLogger(ImportJob.class.getName());
-    /**
-     * Faults that leave the import unfinished for a later start or another process: this lake is shutting down, or
-     * another process has claimed the import.
-     */
-    private static final Set<String> SUSPENDING_FAULTS = Set.of("not-running", StoreWriteApi.CLAIM_LOST);
-
     private static final String CANCELLED = "Cancelled. Records imported so far are kept.";
 
     private final ImportContext context;
@@ -67,13 +60,7 @@ final class ImportJob {
                 .mapToLong(g -> new InputFile(g, context.walkFunction()).size())
                 .sum());
         this.retrier = new Retrier(context.retryPolicy(), cancellation, this::onWait);
-        this.committer = new ChunkCommitter(
-                        context.pipeline(),
-                        request.owner(),
-                        stageProgress,
-                        retrier,
-                        context.limits().recordsPerIndexUpdate())
-                .startingFrom(before);
+        this.committer = new ChunkCommitter(context, request, stageProgress, retrier, failedFiles).startingFrom(before);
         this.inputs = new JobInputs(context, request.inputs(), retrier, cancellation);
         this.lines = new LineOpener(context, request, retrier, committer, cancellation);
         this.folders = new FolderContents(lines, request.inputs());
@@ -176,6 +163,7 @@ final class ImportJob {
     }
 
     private void importFile(InputPath input, List<ContentInfo> documents) {
+        failedFiles.nextFile();
         InputFile file = inputs.file(input);
         var visitor = new ImportVisitor(file, lines, estimator, folders);
         try (var copy = inputs.fetch(input, estimator)) {
@@ -206,7 +194,7 @@ final class ImportJob {
     }
 
     private void suspendIfNotOurs(FaultException e) {
-        if (SUSPENDING_FAULTS.contains(e.fault().code())) {
+        if (RetryPolicy.suspends(e.fault())) {
             suspension.request();
             throw new Cancellation.CancelledException();
         }
@@ -261,6 +249,7 @@ final class ImportJob {
         if (suspension.isRequested()) {
             if (paused) {
                 folders.drop();
+                committer.awaitEnded();
             }
             LOG.info(() -> "event=import-paused import=" + request.id());
             return;

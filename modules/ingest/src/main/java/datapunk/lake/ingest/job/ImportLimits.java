@@ -7,8 +7,14 @@ package datapunk.lake.ingest.job;
  * @param batchesInFlight most batches of an import in flight
  * @param recordsPerChunk records after which a chunk is committed; a long item counts as several
  * @param recordsPerIndexUpdate records after which the index is updated while an import still runs
+ * @param linesBeforeGroups lines of the report after which small files are committed in groups
  */
-public record ImportLimits(int recordsPerBatch, int batchesInFlight, int recordsPerChunk, long recordsPerIndexUpdate) {
+public record ImportLimits(
+        int recordsPerBatch,
+        int batchesInFlight,
+        int recordsPerChunk,
+        long recordsPerIndexUpdate,
+        int linesBeforeGroups) {
     private static final int CHARACTERS_PER_RECORD = 100;
 
     /** About how much text is committed at once when records were sorted before. */
@@ -17,7 +23,7 @@ public record ImportLimits(int recordsPerBatch, int batchesInFlight, int records
     }
 
     /** Suits a small machine. */
-    public static final ImportLimits DEFAULT = new ImportLimits(1000, 8, 131_072, 1_000_000);
+    public static final ImportLimits DEFAULT = new ImportLimits(1000, 8, 131_072, 1_000_000, 16);
 
     public ImportLimits {
         check(recordsPerBatch >= 1 && recordsPerBatch <= 1000, "recordsPerBatch must be 1 to 1000");

@@ -3,7 +3,6 @@ package datapunk.lake.ingest.job;
 import datapunk.lake.bus.store.RereadApi.FileState;
 import datapunk.lake.bus.store.RereadApi.ReadSettings;
 import datapunk.lake.bus.store.StoreApi;
-import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.StoreWriteApi.OpenFile;
 import datapunk.lake.bus.store.StoreWriteApi.OpenImport;
 import datapunk.lake.bus.store.StoreWriteApi.ReaderVersion;
@@ -76,7 +75,7 @@ final class LineOpener implements ImportVisitor.LedgerLines {
                 info.bytes(),
                 info.head().map(head -> head.latin1(HEAD_BYTES)).orElse(""),
                 settings(info));
-        FileState state = retrier.ask(() -> context.bus().ask(StoreWriteApi.OPEN_FILE, question));
+        FileState state = committer.open(question, !ImportVisitor.isArchive(info) && !info.isWholeFolder());
         ReadOptions applied = ReadOptions.parse(state.options());
         options.compute(info.path(), (_, _) -> applied.equals(ReadOptions.NONE) ? null : applied);
         if (state.entries() > 0) {

@@ -14,6 +14,7 @@ import datapunk.lake.ingest.sort.ItemSorter;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -60,29 +61,42 @@ final class PipelineInput {
         stageProgress.resumeReading();
     }
 
-    /** Ends a chunk and starts to commit it. At the end of the content it waits until all is committed. */
-    void closeChunk(BatchOrigin origin, long to, Optional<FileEnd> end) {
+    /**
+     * Ends a chunk and starts to commit it. At the end of the content it waits until all is committed, unless
+     * the content joins a group of small files.
+     *
+     * @param weight its size in records, of which a long one counts as several
+     */
+    void closeChunk(BatchOrigin origin, long to, Optional<FileEnd> end, long weight) {
         window.awaitEmpty();
         rethrow();
         cancellation.throwIfRequested();
-        Append chunk = Retrier.await(pipeline.closeChunk(new CloseChunk(origin, to, end)));
+        commit(Retrier.await(pipeline.closeChunk(new CloseChunk(origin, to, end))), weight);
+    }
+
+    /** The same for a content that has only this batch. */
+    void pushWhole(RawBatch batch, FileEnd end, long weight) {
+        cancellation.throwIfRequested();
+        commit(pipeline.process(batch, end, stageProgress.readingNanos(), stageProgress), weight);
+    }
+
+    private void commit(Append chunk, long weight) {
+        Optional<FileEnd> end = chunk.end();
+        Consumer<Append> commit = part -> {
+            cancellation.throwIfRequested();
+            committer.commit(part, weight);
+        };
         if (sorter.isEmpty()) {
-            commit(chunk);
+            commit.accept(chunk);
         } else if (end.isEmpty()) {
-            sorter.get().add(chunk, this::commit);
+            sorter.get().add(chunk, commit);
         } else {
-            sorter.get().finish(chunk, this::commit);
+            sorter.get().finish(chunk, commit);
         }
         if (end.isPresent()) {
-            committer.awaitCommitted();
             sorter.ifPresent(ItemSorter::close);
         }
         stageProgress.resumeReading();
-    }
-
-    private void commit(Append chunk) {
-        cancellation.throwIfRequested();
-        committer.commitAsync(chunk);
     }
 
     /** Counts skipped records, which are committed already. */
@@ -106,8 +120,7 @@ final class PipelineInput {
         long begin = sorter.map(ItemSorter::committed).orElse(origin.firstOrdinal());
         long to = committer.checkpoint(origin.contentId(), begin);
         var rest = new BatchOrigin(origin.owner(), origin.importId(), origin.contentId(), to);
-        committer.commitAsync(Retrier.await(pipeline.closeChunk(new CloseChunk(rest, to, Optional.of(end.apply(to))))));
-        committer.awaitCommitted();
+        committer.commit(Retrier.await(pipeline.closeChunk(new CloseChunk(rest, to, Optional.of(end.apply(to))))), 0);
     }
 
     private void rethrow() {

@@ -1,6 +1,7 @@
 package datapunk.lake.ingest.job;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.ingest.source.InputSource;
 import java.time.Duration;
 import java.util.Set;
@@ -34,5 +35,13 @@ public record RetryPolicy(Duration firstPause, Duration maxPause) {
     Duration pauseAfter(int faults) {
         Duration doubled = firstPause.multipliedBy(1L << Math.min(faults - 1, 20));
         return doubled.compareTo(maxPause) < 0 ? doubled : maxPause;
+    }
+
+    /**
+     * Whether a fault leaves the import unfinished for a later start or another process: this lake is shutting down, or
+     * another process has claimed the import.
+     */
+    static boolean suspends(Fault fault) {
+        return fault.code().equals("not-running") || fault.code().equals(StoreWriteApi.CLAIM_LOST);
     }
 }

@@ -138,7 +138,7 @@ public final class MessageStages {
     private EnrichedBatch run(
             Incoming incoming, Device device, List<SourceRecord> records, List<RejectedRecord> rejects) {
         var origin = new BatchOrigin(device.owner(), NO_IMPORT, NO_IMPORT, 0, NO_IMPORT);
-        return RecordStages.directly(workers, metrics(incoming), new RawBatch(origin, 0, records, rejects));
+        return RecordStages.directly(workers, metrics(incoming), new RawBatch(origin, 0, records, rejects), _ -> {});
     }
 
     private StageMetrics metrics(Incoming incoming) {

@@ -7,13 +7,20 @@ import datapunk.lake.bus.Done;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.StoreWriteApi.Append;
 import datapunk.lake.bus.store.StoreWriteApi.Appended;
+import datapunk.lake.bus.store.StoreWriteApi.FileEnd;
 import datapunk.lake.bus.store.StoreWriteApi.UpdateIndex;
+import datapunk.lake.bus.store.group.FileGroupApi;
+import datapunk.lake.bus.store.group.FileGroupApi.FileGroup;
 import datapunk.lake.ingest.batch.BatchOrigin;
 import datapunk.lake.ingest.batch.CloseChunk;
+import datapunk.lake.ingest.batch.EnrichedBatch;
 import datapunk.lake.ingest.batch.RawBatch;
+import datapunk.lake.ingest.gather.BatchGatherer;
 import datapunk.lake.ingest.gather.GatherVerticle;
 import datapunk.lake.model.Owner;
 import io.vertx.core.Future;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The stages of an import: {@link RecordStages} over the bus, then gathering, committing and indexing. Thread-safe. */
 public final class Pipeline {
@@ -21,8 +28,13 @@ public final class Pipeline {
     private final StageMetrics metrics;
     private final StageMetrics liveMetrics;
 
+    /** For small files. An import reads on a thread of its own, with which they are released. */
+    @SuppressWarnings("ThreadLocalUsage")
+    private final ThreadLocal<RecordStages.Workers> workers;
+
     /** A pipeline over this bus. */
-    public Pipeline(Bus bus, StageMetrics metrics, StageMetrics liveMetrics) {
+    public Pipeline(Bus bus, StageMetrics metrics, StageMetrics liveMetrics, Supplier<RecordStages.Workers> workers) {
+        this.workers = ThreadLocal.withInitial(workers);
         this.bus = bus;
         this.metrics = metrics;
         this.liveMetrics = liveMetrics;
@@ -39,6 +51,21 @@ public final class Pipeline {
         return RecordStages.overBus(bus, metrics, batch, stage -> stageProgress.add(stage, n))
                 .compose(enriched -> askStage(Stage.CACHE, GatherVerticle.GATHER, enriched))
                 .onSuccess(_ -> count(stageProgress, Stage.CACHE, n));
+    }
+
+    /** Turns the only batch of a content into its chunk on the calling thread, which costs less than five calls. */
+    public Append process(RawBatch batch, FileEnd end, long readNanos, StageProgress stageProgress) {
+        long n = batch.to() - batch.from();
+        metrics.completed(Stage.READ, readNanos);
+        EnrichedBatch enriched =
+                RecordStages.directly(workers.get(), metrics, batch, stage -> stageProgress.add(stage, n));
+        Append chunk = metrics.runNow(Stage.CACHE, () -> {
+            var gatherer = new BatchGatherer();
+            gatherer.add(enriched);
+            return gatherer.closeChunk(new CloseChunk(batch.origin(), batch.to(), Optional.of(end)));
+        });
+        count(stageProgress, Stage.CACHE, n);
+        return chunk;
     }
 
     /** Completes when the next batch may be sent: at once, unless people wait for answers. Never fails. */
@@ -60,6 +87,14 @@ public final class Pipeline {
     public Future<Appended> commit(Append chunk, StageProgress stageProgress) {
         return askStage(Stage.PERSIST, StoreWriteApi.APPEND, chunk)
                 .onSuccess(_ -> count(stageProgress, Stage.PERSIST, chunk.records()));
+    }
+
+    /** Tries once to commit small files together. Committing them twice is harmless. */
+    public Future<Appended> commit(FileGroup group, StageProgress stageProgress) {
+        return metrics.run(
+                Stage.PERSIST,
+                () -> bus.ask(FileGroupApi.COMMIT, group)
+                        .onSuccess(_ -> count(stageProgress, Stage.PERSIST, group.records())));
     }
 
     /** Tries once to work out what the person did. */

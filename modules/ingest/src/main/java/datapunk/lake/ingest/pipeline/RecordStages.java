@@ -58,14 +58,15 @@ public final class RecordStages {
     }
 
     /** Runs the stages on the calling thread, which is cheaper for a few records. */
-    public static EnrichedBatch directly(Workers workers, StageMetrics metrics, RawBatch batch) {
+    public static EnrichedBatch directly(
+            Workers workers, StageMetrics metrics, RawBatch batch, Consumer<Stage> passed) {
         var transport = new Transport() {
             @Override
             public <I extends BusMessage, O extends BusMessage> Future<O> send(Step<I, O> step, I input) {
                 return Future.succeededFuture(step.method().apply(workers).apply(input));
             }
         };
-        return StageMetrics.resultOf(new Run(transport, metrics, batch, _ -> {}).all());
+        return StageMetrics.resultOf(new Run(transport, metrics, batch, passed).all());
     }
 
     private record Run(Transport transport, StageMetrics metrics, RawBatch batch, Consumer<Stage> passed) {

@@ -19,6 +19,15 @@ class FailedFilesTest {
     }
 
     @Test
+    void aLateFailureCountsForTheFileThatItBelongsTo() {
+        var first = failedFiles.ofCurrentFile();
+        failedFiles.add("It ends too early.");
+        failedFiles.nextFile();
+        first.accept("It cannot be stored.");
+        assertEquals(Optional.of("1 of 2 files could not be read."), failedFiles.message(2));
+    }
+
+    @Test
     void anImportWithoutFailuresHasNothingToSay() {
         assertEquals(Status.DONE, failedFiles.status(2));
         assertEquals(Optional.empty(), failedFiles.message(2));

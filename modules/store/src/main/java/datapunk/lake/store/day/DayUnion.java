@@ -20,7 +20,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds the observations that a reading states to the days of one stream: the set union of the observations and of their
+ * Adds the observations that readings state to the days of one stream: the set union of the observations and of their
  * support. Runs within a transaction that holds the stream's lock.
  */
 public final class DayUnion<T extends DayTable<T>> {
@@ -39,8 +39,12 @@ public final class DayUnion<T extends DayTable<T>> {
         this.supports = supports;
     }
 
-    /** A day as the reading states it. @param offsets where its records begin @param known what is stored of it */
-    private record Incoming<T extends DayTable<T>>(DaySlice<T> slice, Offsets offsets, byte[] hash, Known known) {
+    /** One day of a contribution. @param index of the contribution @param offsets where its records begin */
+    private record Reported<T extends DayTable<T>>(int index, DaySlice<T> slice, Offsets offsets) {}
+
+    /** The same with its hash and what is stored of the day. */
+    private record Incoming<T extends DayTable<T>>(
+            int index, DaySlice<T> slice, Offsets offsets, byte[] hash, Known known) {
         boolean existed() {
             return known.n() > 0;
         }
@@ -65,36 +69,57 @@ public final class DayUnion<T extends DayTable<T>> {
     }
 
     /**
-     * Adds the observations.
-     *
-     * @param reading the reading that states them
-     * @param earlier earlier readings of the same content: what only they state does not count as another statement
-     * @return what became of them
+     * Adds the contributions as if one after the other, and returns what became of each. Days are independent of each other,
+     * so they are written in rounds: the n-th round has the n-th contribution to every day.
      */
-    public Counts add(T observations, UUID reading, Set<UUID> earlier) throws SQLException {
-        T table = observations.normalized();
-        List<DaySlice<T>> slices = days(table);
-        Map<Integer, Known> known =
-                stored.known(slices.stream().map(DaySlice::day).toList());
-        Map<Integer, Offsets> offsets = offsets(observations);
-        Counts counts = new Counts(observations.size(), 0, observations.size() - table.size(), 0, 0);
+    public List<Counts> add(List<Contribution<T>> contributions) throws SQLException {
+        List<Counts> counts = new ArrayList<>();
+        List<Map<Integer, Reported<T>>> rounds = new ArrayList<>();
+        Map<Integer, Integer> roundsOfDay = new HashMap<>();
+        for (Contribution<T> contribution : contributions) {
+            T observations = contribution.observations();
+            T table = observations.normalized();
+            Map<Integer, Offsets> offsets = offsets(observations);
+            for (DaySlice<T> slice : days(table)) {
+                int round = roundsOfDay.merge(slice.day(), 1, Integer::sum) - 1;
+                if (round == rounds.size()) {
+                    rounds.add(new TreeMap<>());
+                }
+                rounds.get(round)
+                        .put(
+                                slice.day(),
+                                new Reported<>(counts.size(), slice, offsets.getOrDefault(slice.day(), new Offsets())));
+            }
+            counts.add(new Counts(observations.size(), 0, observations.size() - table.size(), 0, 0));
+        }
+        for (Map<Integer, Reported<T>> round : rounds) {
+            addRound(round, contributions, counts);
+        }
+        return counts;
+    }
+
+    private void addRound(Map<Integer, Reported<T>> round, List<Contribution<T>> contributions, List<Counts> counts)
+            throws SQLException {
+        Map<Integer, Known> known = stored.known(round.keySet());
         List<Incoming<T>> days = new ArrayList<>();
         long weight = 0;
-        for (DaySlice<T> slice : slices) {
+        for (Reported<T> reported : round.values()) {
+            DaySlice<T> slice = reported.slice();
             var day = new Incoming<>(
+                    reported.index(),
                     slice,
-                    offsets.getOrDefault(slice.day(), new Offsets()),
+                    reported.offsets(),
                     stored.hash(slice),
                     known.getOrDefault(slice.day(), Known.NOTHING));
             if (!days.isEmpty() && weight + day.weight() > OBSERVATIONS_AT_ONCE) {
-                counts = counts.plus(add(days, reading, earlier));
+                write(days, contributions, counts);
                 days.clear();
                 weight = 0;
             }
             days.add(day);
             weight += day.weight();
         }
-        return counts.plus(add(days, reading, earlier));
+        write(days, contributions, counts);
     }
 
     /** Byte offsets of the first and last record of a day. */
@@ -127,7 +152,8 @@ public final class DayUnion<T extends DayTable<T>> {
         return days;
     }
 
-    private Counts add(List<Incoming<T>> days, UUID reading, Set<UUID> earlier) throws SQLException {
+    private void write(List<Incoming<T>> days, List<Contribution<T>> contributions, List<Counts> counts)
+            throws SQLException {
         Map<Integer, DaySlice<T>> contents = stored.contents(days.stream()
                 .filter(Incoming::differs)
                 .map(day -> day.slice().day())
@@ -135,18 +161,19 @@ public final class DayUnion<T extends DayTable<T>> {
         Map<Integer, Map<UUID, Support>> before = supports(days);
         Map<Integer, Merged<T>> changed = new TreeMap<>();
         Map<Integer, Map<UUID, Support>> supported = new TreeMap<>();
-        Counts counts = Counts.ZERO;
         for (Incoming<T> incoming : days) {
+            Contribution<T> contribution = contributions.get(incoming.index());
             int day = incoming.slice().day();
             Map<UUID, Support> old = before.getOrDefault(day, Map.of());
-            SupportBitmap others = union(incoming.known().n(), old, earlier);
+            SupportBitmap others = union(incoming.known().n(), old, contribution.earlier());
             Merged<T> merged = incoming.merge(contents.get(day), others, stored);
             DayMerge<T> merge = merged.merge();
-            counts = counts.plus(new Counts(0, merge.stored(), merge.duplicate(), merge.superseded(), 0));
+            var added = new Counts(0, merge.stored(), merge.duplicate(), merge.superseded(), 0);
+            counts.set(incoming.index(), counts.get(incoming.index()).plus(added));
             if (merge.changed()) {
                 changed.put(day, merged);
             }
-            Map<UUID, Support> now = supports(merge, incoming.offsets(), old, reading);
+            Map<UUID, Support> now = supports(merge, incoming.offsets(), old, contribution.reading());
             if (!now.equals(old)) {
                 supported.put(day, now);
             }
@@ -154,7 +181,6 @@ public final class DayUnion<T extends DayTable<T>> {
         stored.write(changed);
         supports.remove(supported.keySet().stream().filter(before::containsKey).toList());
         supports.insert(supported);
-        return counts;
     }
 
     private Map<Integer, Map<UUID, Support>> supports(List<Incoming<T>> days) throws SQLException {

@@ -83,7 +83,8 @@ public final class ItemRedaction {
         });
         new DayRemoval(days, supports).remove(remaining);
         for (var reading : replacements.entrySet()) {
-            new DayUnion<>(days, supports).add(reading.getValue(), reading.getKey(), Set.of());
+            new DayUnion<>(days, supports)
+                    .add(List.of(new Contribution<>(reading.getValue(), reading.getKey(), Set.of())));
         }
         return new Result(redacted.keySet().stream().map(Version::id).distinct().count(), replacements.keySet());
     }

@@ -9,6 +9,7 @@ import datapunk.lake.model.Locality;
 import datapunk.lake.pg.CopyReader;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.SqlFaults;
+import datapunk.lake.store.day.Contribution;
 import datapunk.lake.store.index.PendingFixes;
 import datapunk.lake.store.live.TailFormat.Packed;
 import datapunk.lake.store.write.DeletedTimes;
@@ -208,7 +209,8 @@ final class Fold {
             cells.keySet().retainAll(Unwanted.cellsOf(kept));
         }
         var fixes = new PendingFixes(cells);
-        Counts counts = writer.add(kept, fixes, journal.id(), Set.of());
+        Counts counts = writer.add(List.of(new Contribution<>(kept, journal.id(), Set.of())), fixes)
+                .getFirst();
         if (!kept.isEmpty()) {
             for (var seen : news.sightings(kept, cells, deliveries.getLast().received())) {
                 change.events().located(seen.device(), journal.day(), seen.position(), seen.battery());

@@ -10,28 +10,38 @@ import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.StoreWriteApi.Append;
 import datapunk.lake.bus.store.StoreWriteApi.Appended;
 import datapunk.lake.bus.store.StoreWriteApi.FileEnd;
+import datapunk.lake.bus.store.StoreWriteApi.OpenFile;
 import datapunk.lake.bus.store.StoreWriteApi.RejectedRecord;
+import datapunk.lake.bus.store.group.FileGroupApi.FileGroup;
+import datapunk.lake.bus.store.group.FileGroupApi.WholeFile;
+import datapunk.lake.model.Locality;
+import datapunk.lake.model.Owner;
 import datapunk.lake.pg.CopyWriter;
 import datapunk.lake.pg.Sql;
+import datapunk.lake.store.day.Contribution;
 import datapunk.lake.store.index.PendingFixes;
 import datapunk.lake.store.write.LedgerWriter.Running;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
- * Commits a chunk of one content in one transaction: observations, support, quarantine, ledger and checkpoint change
- * together. A chunk that was committed before is answered again and not counted twice.
+ * Commits a chunk of one content, or several small contents, in one transaction: observations, support, quarantine,
+ * ledger and checkpoint change together. A chunk that was committed before is answered again and not counted twice.
  */
 final class ChunkCommit {
     private final Connection connection;
     private final Statements statements;
-    private final Append append;
+    private final Owner owner;
     private final int shard;
     private final Running running;
     private final Readings readings;
@@ -39,25 +49,31 @@ final class ChunkCommit {
     private final ObservationWriter writer;
 
     /** @param running the import */
-    ChunkCommit(Connection connection, Append append, Running running, boolean hint) {
+    ChunkCommit(Connection connection, Owner owner, Running running, boolean hint) {
         this.running = running;
         this.connection = connection;
         this.statements = new Statements(connection);
-        this.append = append;
-        this.shard = append.owner().shard();
+        this.owner = owner;
+        this.shard = owner.shard();
         this.readings = new Readings(connection, shard);
-        this.change = new TransactionChange(statements, append.owner(), hint);
+        this.change = new TransactionChange(statements, owner, hint);
         this.writer = new ObservationWriter(connection, shard, change.builder());
     }
 
     private record Line(int ordinal, boolean running, long checkpoint, UUID reading) {}
 
-    /** Writes the chunk within the caller's transaction. */
-    Appended write() throws SQLException {
+    /** A chunk and where it belongs. @param earlier other readings of its content */
+    private record Part(Append append, int ordinal, UUID reading, Set<UUID> earlier) {}
+
+    /** What became of the records of a part. */
+    private record Stored(Part part, Counts counts, long deleted, long leftOut) {}
+
+    /** Writes a chunk within the caller's transaction. */
+    Appended write(Append append) throws SQLException {
         List<Reading> known = readings.of(append.file());
-        Line line = lockLine();
+        Line line = lockLine(append);
         if (append.to() <= line.checkpoint() && (append.end().isEmpty() || !line.running())) {
-            return alreadyCommitted();
+            return alreadyCommitted(List.of(append));
         }
         if (!line.running()) {
             throw importEnded();
@@ -73,62 +89,132 @@ final class ChunkCommit {
         List<Reading> earlier = known.stream()
                 .filter(reading -> !reading.id().equals(line.reading()) && !reading.running())
                 .toList();
-        if (append.end().isPresent() && !earlier.isEmpty()) {
+        boolean settles = append.end().isPresent() && !earlier.isEmpty();
+        if (settles) {
             readings.lock(known, ObservationWriter.streamIds(append.observations()));
         }
-        Set<UUID> earlierIds = Set.copyOf(Readings.ids(earlier));
-        var pending = new PendingFixes(append.localities());
+        var part = new Part(append, line.ordinal(), line.reading(), Set.copyOf(Readings.ids(earlier)));
+        Stored stored = store(List.of(part)).getFirst();
+        statements.update("line_advance", joined(progress(stored), key(part)).toArray());
+        if (append.end().isPresent()) {
+            statements.update("line_end", joined(end(part), key(part)).toArray());
+            endReadings(List.of(part));
+        }
+        if (settles) {
+            new Settlement(connection, shard, append.id(), running, change)
+                    .settle(append.file(), line.ordinal(), line.reading());
+        }
+        return new Appended(stored.counts(), change.log());
+    }
+
+    /** Opens and writes whole contents within the caller's transaction; see {@link FileGroupApi#COMMIT}. */
+    Appended write(FileGroup group) throws SQLException {
+        List<WholeFile> files = group.files();
+        if (statements.returnsRow(
+                "line_read", shard, group.id(), files.getFirst().open().ordinal())) {
+            return alreadyCommitted(files.stream().map(WholeFile::chunk).toList());
+        }
+        readings.openNew(files.stream().map(WholeFile::open).toList(), running.without());
+        List<Part> parts = files.stream()
+                .map(file -> new Part(
+                        file.chunk(), file.open().ordinal(), file.open().file(), Set.of()))
+                .toList();
+        List<Stored> stored = store(parts);
+        List<List<Object>> lines = new ArrayList<>();
+        for (int i = 0; i < files.size(); i++) {
+            OpenFile open = files.get(i).open();
+            List<Object> names =
+                    List.of(open.file(), open.file(), open.path(), open.reader().format());
+            lines.add(joined(joined(progress(stored.get(i)), end(parts.get(i))), joined(key(parts.get(i)), names)));
+        }
+        statements.updateEach("line_whole", lines);
+        statements.update("plan_each_time");
+        endReadings(parts);
+        return new Appended(stored.stream().map(Stored::counts).reduce(Counts.ZERO, Counts::plus), change.log());
+    }
+
+    private List<Stored> store(List<Part> parts) throws SQLException {
         DeletedTimes deletedTimes = DeletedTimes.read(connection, shard);
-        Observations observations = deletedTimes.without(append.observations());
-        deletedTimes.note(statements, shard, line.reading(), append.observations());
-        long deleted = append.observations().size() - observations.size();
+        Map<Long, Locality> localities = new HashMap<>();
+        Map<Long, String> devices = new TreeMap<>();
+        List<Contribution<Observations>> kept = new ArrayList<>();
+        for (Part part : parts) {
+            Append append = part.append();
+            localities.putAll(append.localities());
+            append.devices().forEach(devices::putIfAbsent);
+            kept.add(new Contribution<>(deletedTimes.without(append.observations()), part.reading(), part.earlier()));
+            deletedTimes.note(statements, shard, part.reading(), append.observations());
+        }
+        var pending = new PendingFixes(localities);
+        List<Counts> added = writer.add(kept, pending);
+        List<Stored> stored = new ArrayList<>();
+        for (int i = 0; i < parts.size(); i++) {
+            stored.add(withRejects(parts.get(i), kept.get(i).observations(), added.get(i)));
+        }
+        if (stored.stream().anyMatch(s -> s.counts().rejected() > s.deleted() + s.leftOut())) {
+            deletedTimes.clearRejects(statements, shard);
+        }
+        writer.writeLocalities(localities.values());
+        for (var device : devices.entrySet()) {
+            statements.update("device_known", shard, device.getKey(), device.getValue());
+        }
+        change.add(pending);
+        return stored;
+    }
+
+    /** Writes the rejects of a part and completes its counts. */
+    private Stored withRejects(Part part, Observations kept, Counts added) throws SQLException {
+        Append append = part.append();
+        long deleted = append.observations().size() - kept.size();
         List<RejectedRecord> rejects = append.rejects().stream()
                 .filter(reject -> !reject.reason().equals(StoreWriteApi.LEFT_OUT))
                 .toList();
         long leftOut = append.rejects().size() - rejects.size();
-        Counts counts = writer.add(observations, pending, line.reading(), earlierIds)
-                .plus(rejects(rejects, line.reading()))
+        Counts counts = added.plus(rejects(rejects, part.reading()))
                 .plus(new Counts(deleted + leftOut, 0, 0, 0, deleted + leftOut));
-        if (!rejects.isEmpty()) {
-            deletedTimes.clearRejects(statements, shard);
-        }
-        writeNames();
-        change.add(pending);
-        advance(line.ordinal(), counts, deleted, leftOut);
-        if (append.end().isPresent()) {
-            end(append.end().get(), line.ordinal());
-            if (!earlier.isEmpty()) {
-                new Settlement(connection, shard, append.id(), running, change)
-                        .settle(append.file(), line.ordinal(), line.reading());
-            }
-        }
-        return new Appended(counts, change.log());
+        return new Stored(part, counts, deleted, leftOut);
     }
 
-    private void advance(int ordinal, Counts counts, long deleted, long leftOut) throws SQLException {
-        statements.update(
-                "line_advance",
-                append.to(),
+    private List<Object> key(Part part) {
+        return List.of(shard, part.append().id(), part.ordinal());
+    }
+
+    private static List<Object> progress(Stored stored) {
+        Counts counts = stored.counts();
+        long checkpoint = stored.part().append().to();
+        return List.of(
+                checkpoint,
                 counts.stored(),
                 counts.duplicate(),
                 counts.superseded(),
                 counts.rejected(),
-                deleted,
-                leftOut,
-                shard,
-                append.id(),
-                ordinal);
+                stored.deleted(),
+                stored.leftOut());
     }
 
-    /** The answer for a chunk that was committed before: the first answer was lost, and with it what had changed. */
-    private Appended alreadyCommitted() throws SQLException {
-        boolean nothing = append.observations().isEmpty();
+    private static List<Object> end(Part part) {
+        FileEnd end = part.append().end().orElseThrow();
+        return List.of(
+                code(end.status()),
+                end.partial(),
+                end.message(),
+                end.bytes(),
+                StoredJson.counts(end.elements()),
+                StoredJson.counts(end.observations()));
+    }
+
+    private static List<Object> joined(List<Object> first, List<Object> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
+    }
+
+    /** The answer for chunks that were committed before: the first answer was lost, and with it what had changed. */
+    private Appended alreadyCommitted(List<Append> chunks) throws SQLException {
+        boolean nothing = chunks.stream().allMatch(chunk -> chunk.observations().isEmpty());
         return new Appended(
                 Counts.ZERO,
                 nothing
                         ? Optional.empty()
-                        : Optional.of(
-                                Change.everything(append.owner(), statements.queryLong("generation_read", shard))));
+                        : Optional.of(Change.everything(owner, statements.queryLong("generation_read", shard))));
     }
 
     /** The fault for writing to an import that has ended. */
@@ -137,7 +223,7 @@ final class ChunkCommit {
                 .exception();
     }
 
-    private Line lockLine() throws SQLException {
+    private Line lockLine(Append append) throws SQLException {
         try (var s = statements.prepare("line_lock", shard, append.id(), append.file());
                 var found = s.executeQuery()) {
             if (!found.next()) {
@@ -175,26 +261,14 @@ final class ChunkCommit {
         return new Counts(n, 0, 0, 0, n);
     }
 
-    private void writeNames() throws SQLException {
-        writer.writeLocalities(append.localities().values());
-        for (var device : new TreeMap<>(append.devices()).entrySet()) {
-            statements.update("device_known", shard, device.getKey(), device.getValue());
-        }
-    }
-
-    private void end(FileEnd end, int ordinal) throws SQLException {
-        statements.update(
-                "line_end",
-                code(end.status()),
-                end.partial(),
-                end.message(),
-                end.bytes(),
-                StoredJson.counts(end.elements()),
-                StoredJson.counts(end.observations()),
-                shard,
-                append.id(),
-                ordinal);
-        statements.update("reading_end", end.masked(), shard, append.id(), ordinal);
+    private void endReadings(List<Part> parts) throws SQLException {
+        long[] masked = parts.stream()
+                .mapToLong(part -> part.append().end().orElseThrow().masked())
+                .toArray();
+        int[] ordinals = parts.stream().mapToInt(Part::ordinal).toArray();
+        UUID id = parts.getFirst().append().id();
+        var ids = statements.uuids(parts.stream().map(Part::reading).toList());
+        statements.update("reading_end", shard, id, ordinals, masked, ordinals, shard, ids);
     }
 
     /** A status as it is written in the tables. */

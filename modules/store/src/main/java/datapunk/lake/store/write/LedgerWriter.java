@@ -160,8 +160,7 @@ final class LedgerWriter {
                 ? asked.at(Math.toIntExact(
                         statements.queryLong("line_position", asked.file(), asked.path(), shard, asked.id())))
                 : asked;
-        statements.update("import_running", shard, open.id());
-        Running running = requireTerm(shard, open.id(), term).orElseThrow(ChunkCommit::importEnded);
+        Running running = run(shard, open.id(), term);
         try (var s = statements.prepare("line_read", shard, open.id(), open.ordinal());
                 var found = s.executeQuery()) {
             if (found.next()) {
@@ -191,6 +190,12 @@ final class LedgerWriter {
             }
         }
         return new Readings(connection, shard).open(open, running);
+    }
+
+    /** Marks an import as running, for a transaction that opens lines of it. */
+    Running run(int shard, UUID id, long term) throws SQLException {
+        statements.update("import_running", shard, id);
+        return requireTerm(shard, id, term).orElseThrow(ChunkCommit::importEnded);
     }
 
     /**

@@ -9,10 +9,13 @@ import datapunk.lake.model.Item;
 import datapunk.lake.model.Locality;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.table.DayTable;
+import datapunk.lake.model.table.FixTable;
 import datapunk.lake.model.table.ItemTable;
+import datapunk.lake.model.table.MeasurementTable;
 import datapunk.lake.store.block.BlockRows;
 import datapunk.lake.store.day.BlockDays;
 import datapunk.lake.store.day.ChangeBuilder;
+import datapunk.lake.store.day.Contribution;
 import datapunk.lake.store.day.DayUnion;
 import datapunk.lake.store.day.FixDays;
 import datapunk.lake.store.day.ItemDays;
@@ -23,14 +26,16 @@ import datapunk.lake.store.day.Supports;
 import datapunk.lake.store.index.PendingFixes;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
+import java.util.function.Function;
 
 /** Adds observations of all shapes to the days of their streams, within the caller's transaction. */
 public final class ObservationWriter {
@@ -71,15 +76,28 @@ public final class ObservationWriter {
     }
 
     /**
-     * Adds observations.
+     * Adds contributions as if one after the other, and returns what became of each.
      *
      * @param pending receives what the index of the map has to know
-     * @param reading the reading or journal that states them
-     * @param earlier see {@link DayUnion#add}
      */
-    public Counts add(Observations observations, PendingFixes pending, UUID reading, Set<UUID> earlier)
-            throws SQLException {
-        Map<Stream, String> streams = streams(observations);
+    public List<Counts> add(List<Contribution<Observations>> contributions, PendingFixes pending) throws SQLException {
+        Map<Stream, String> streams = new LinkedHashMap<>();
+        var fixes = new Shares<FixTable>(contributions);
+        var measurements = new Shares<MeasurementTable>(contributions);
+        var items = new Shares<ItemTable>(contributions);
+        for (int i = 0; i < contributions.size(); i++) {
+            Observations observations = contributions.get(i).observations();
+            streams.putAll(streams(observations));
+            for (FeedFixes f : observations.fixes()) {
+                fixes.put(i, Stream.of(f.feed(), ObservationKind.FIX), f.fixes());
+            }
+            for (FeedMeasurements m : observations.measurements()) {
+                measurements.put(i, Stream.of(m.feed(), m.kind()), m.measurements());
+            }
+            for (var table : byStream(observations.items()).entrySet()) {
+                items.put(i, table.getKey(), table.getValue());
+            }
+        }
         Locks.streams(connection, shard, ids(streams.keySet()));
         for (var stream : streams.entrySet()) {
             statements.update(
@@ -89,37 +107,58 @@ public final class ObservationWriter {
                     stream.getValue(),
                     stream.getKey().kind().code());
         }
-        Counts counts = Counts.ZERO;
-        for (FeedFixes f : observations.fixes()) {
-            Stream stream = Stream.of(f.feed(), ObservationKind.FIX);
-            var days = new FixDays(connection, shard, stream, changeBuilder, pending);
-            counts = counts.plus(union(days, stream).add(f.fixes(), reading, earlier));
-        }
-        for (FeedMeasurements m : observations.measurements()) {
-            Stream stream = Stream.of(m.feed(), m.kind());
-            var days = new BlockDays<>(connection, shard, stream, BlockRows.MEASUREMENTS, changeBuilder);
-            counts = counts.plus(union(days, stream).add(m.measurements(), reading, earlier));
-        }
-        for (var items : byStream(observations.items()).entrySet()) {
-            var days = new ItemDays(connection, shard, items.getKey(), changeBuilder);
-            counts = counts.plus(union(days, items.getKey()).add(items.getValue(), reading, earlier));
-        }
+        List<Counts> counts = new ArrayList<>(Collections.nCopies(contributions.size(), Counts.ZERO));
+        fixes.write(stream -> new FixDays(connection, shard, stream, changeBuilder, pending), counts);
+        measurements.write(
+                stream -> new BlockDays<>(connection, shard, stream, BlockRows.MEASUREMENTS, changeBuilder), counts);
+        items.write(stream -> new ItemDays(connection, shard, stream, changeBuilder), counts);
         return counts;
+    }
+
+    /** What one contribution adds to one stream. */
+    private record Share<T>(int index, T table) {}
+
+    /** The tables of one shape in some contributions, by stream. */
+    private final class Shares<T extends DayTable<T>> {
+        private final List<Contribution<Observations>> contributions;
+        private final Map<Stream, List<Share<T>>> byStream = new LinkedHashMap<>();
+
+        Shares(List<Contribution<Observations>> contributions) {
+            this.contributions = contributions;
+        }
+
+        void put(int index, Stream stream, T table) {
+            byStream.computeIfAbsent(stream, _ -> new ArrayList<>()).add(new Share<>(index, table));
+        }
+
+        /** Writes them, and adds to the counts of each contribution. */
+        void write(Function<Stream, StoredDays<T>> days, List<Counts> counts) throws SQLException {
+            for (var stream : byStream.entrySet()) {
+                List<Share<T>> shares = stream.getValue();
+                var union = new DayUnion<>(
+                        days.apply(stream.getKey()),
+                        new Supports(connection, shard, stream.getKey().id()));
+                List<Counts> added = union.add(shares.stream()
+                        .map(share -> contributions.get(share.index()).with(share.table()))
+                        .toList());
+                for (int i = 0; i < shares.size(); i++) {
+                    int index = shares.get(i).index();
+                    counts.set(index, counts.get(index).plus(added.get(i)));
+                }
+            }
+        }
     }
 
     private static Map<Stream, ItemTable> byStream(List<Item> items) {
         Map<FeedKind, ItemTable> tables = new LinkedHashMap<>();
         for (Item item : items) {
-            tables.computeIfAbsent(new FeedKind(item.feed(), item.kind()), s -> new ItemTable(1024))
+            tables.computeIfAbsent(
+                            new FeedKind(item.feed(), item.kind()), s -> new ItemTable(Math.min(items.size(), 1024)))
                     .add(item);
         }
         Map<Stream, ItemTable> streams = new LinkedHashMap<>();
         tables.forEach((f, table) -> streams.put(Stream.of(f.feed(), f.kind()), table));
         return streams;
-    }
-
-    private <T extends DayTable<T>> DayUnion<T> union(StoredDays<T> days, Stream stream) {
-        return new DayUnion<>(days, new Supports(connection, shard, stream.id()));
     }
 
     /** Keeps the names of localities; comes after all observations, for the order of the locks. */

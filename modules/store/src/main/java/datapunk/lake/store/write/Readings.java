@@ -1,5 +1,6 @@
 package datapunk.lake.store.write;
 
+import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.RereadApi.FileOptions;
 import datapunk.lake.bus.store.RereadApi.FileState;
 import datapunk.lake.bus.store.RereadApi.ListOutdated;
@@ -9,8 +10,10 @@ import datapunk.lake.bus.store.RereadApi.ReadSettings;
 import datapunk.lake.bus.store.StoreWriteApi.InputPath;
 import datapunk.lake.bus.store.StoreWriteApi.OpenFile;
 import datapunk.lake.bus.store.StoreWriteApi.ReaderVersion;
+import datapunk.lake.bus.store.group.KnownContents;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.pg.CopyReader;
 import datapunk.lake.store.day.KindCodes;
 import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.write.LedgerWriter.Running;
@@ -176,10 +179,55 @@ final class Readings {
     }
 
     private FileState begin(OpenFile open, Map<String, String> options, Start start) throws SQLException {
+        statements.update("reading_open", reading(open, options, start).toArray());
+        statements.update(
+                "line_open",
+                shard,
+                open.id(),
+                open.ordinal(),
+                open.file(),
+                start.reading(),
+                open.path(),
+                open.reader().format(),
+                open.bytes(),
+                start.records(),
+                start.records() - start.rejected() - start.leftOut(),
+                start.rejected() + start.leftOut(),
+                start.leftOut());
+        return new FileState(start.records(), false, false, FileState.NOT_WRITTEN, options);
+    }
+
+    /**
+     * Creates the readings of contents that have none yet. Each gets the id of its content.
+     *
+     * @throws FaultException {@code content-known} if one of them has a reading after all
+     */
+    void openNew(List<OpenFile> files, Set<ObservationKind> without) throws SQLException {
+        // In the order of their ids, so that two imports of the same files cannot deadlock.
+        List<List<Object>> rows = files.stream()
+                .sorted(Comparator.comparing(OpenFile::file))
+                .map(open -> reading(open, open.settings().options(), new Start(open.file(), without, 0, 0, 0)))
+                .toList();
+        var contents = statements.uuids(files.stream().map(OpenFile::file).toList());
+        if (statements.returnsRow("contents_known", shard, contents)
+                || statements.updateEach("reading_open", rows) < files.size()) {
+            throw new Fault(Fault.Category.LAKE, "content-known", "Another import has read one of these files.")
+                    .exception();
+        }
+    }
+
+    /** All contents that have a reading, for this import. */
+    KnownContents known(UUID importId) throws SQLException {
+        var known = new KnownContents(Math.toIntExact(statements.queryLong("line_count", shard, importId)));
+        CopyReader.read(
+                connection, "select content from reading where shard_key = " + shard, row -> known.add(row.uuid()));
+        return known;
+    }
+
+    private List<Object> reading(OpenFile open, Map<String, String> options, Start start) {
         ReaderVersion reader = open.reader();
         byte[] head = open.head().getBytes(StandardCharsets.ISO_8859_1);
-        statements.update(
-                "reading_open",
+        return List.of(
                 shard,
                 start.reading(),
                 open.file(),
@@ -191,21 +239,6 @@ final class Readings {
                 StoredJson.options(options),
                 open.settings().masking(),
                 open.settings().oldestCorrect());
-        statements.update(
-                "line_open",
-                shard,
-                open.id(),
-                open.ordinal(),
-                open.file(),
-                start.reading(),
-                open.path(),
-                reader.format(),
-                open.bytes(),
-                start.records(),
-                start.records() - start.rejected() - start.leftOut(),
-                start.rejected() + start.leftOut(),
-                start.leftOut());
-        return new FileState(start.records(), false, false, FileState.NOT_WRITTEN, options);
     }
 
     /** Contents that the current readers may understand better. */

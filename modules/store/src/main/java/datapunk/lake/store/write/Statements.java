@@ -7,6 +7,8 @@ import datapunk.lake.store.change.ChangeLog;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +56,17 @@ public final class Statements {
     public int update(String name, Object... values) throws SQLException {
         try (PreparedStatement s = prepare(name, values)) {
             return s.executeUpdate();
+        }
+    }
+
+    /** Runs a statement once for each list of values, in one round trip, and returns the number of changed rows. */
+    int updateEach(String name, List<List<Object>> rows) throws SQLException {
+        try (PreparedStatement s = prepare(name)) {
+            for (List<Object> values : rows) {
+                bind(s, values.toArray());
+                s.addBatch();
+            }
+            return Arrays.stream(s.executeBatch()).sum();
         }
     }
 

@@ -10,6 +10,7 @@ import datapunk.lake.bus.store.RereadApi;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.deletion.DeletionApi;
+import datapunk.lake.bus.store.group.FileGroupApi;
 import datapunk.lake.bus.store.live.TailApi;
 import datapunk.lake.bus.store.originals.OriginalsApi;
 import datapunk.lake.model.ObservationKind;
@@ -63,6 +64,11 @@ public final class StoreWriteVerticle extends VerticleBase {
         bus.answer(
                 StoreWriteApi.APPEND,
                 append -> threads.writeInBackground(() -> writer.append(append))
+                        .compose(done -> afterPublishing(done.change(), done)));
+        answerRead(FileGroupApi.LIST_KNOWN, writer::known);
+        bus.answer(
+                FileGroupApi.COMMIT,
+                group -> threads.writeInBackground(() -> writer.append(group))
                         .compose(done -> afterPublishing(done.change(), done)));
         bus.answer(
                 StoreWriteApi.CLOSE_IMPORT,

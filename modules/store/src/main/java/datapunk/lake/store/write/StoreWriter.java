@@ -23,6 +23,9 @@ import datapunk.lake.bus.store.StoreWriteApi.Undo;
 import datapunk.lake.bus.store.StoreWriteApi.UnfinishedImports;
 import datapunk.lake.bus.store.StoreWriteApi.UpdateIndex;
 import datapunk.lake.bus.store.deletion.DeletionReport;
+import datapunk.lake.bus.store.group.FileGroupApi.FileGroup;
+import datapunk.lake.bus.store.group.FileGroupApi.ListKnown;
+import datapunk.lake.bus.store.group.KnownContents;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.Correction.Delete;
@@ -146,8 +149,24 @@ public final class StoreWriter implements AutoCloseable {
             LedgerWriter.Running running = new LedgerWriter(c)
                     .requireTerm(append.owner().shard(), append.id(), term)
                     .orElse(new LedgerWriter.Running(false, Set.of(), Optional.empty(), false));
-            return new ChunkCommit(c, append, running, hint).write();
+            return new ChunkCommit(c, append.owner(), running, hint).write(append);
         });
+    }
+
+    /** Opens and commits small contents together. */
+    public Appended append(FileGroup group) throws SQLException {
+        long term = claims.term(group.id());
+        int shard = group.owner().shard();
+        return writeConnections.transaction(c -> {
+            Locks.addition(c, shard);
+            return new ChunkCommit(c, group.owner(), new LedgerWriter(c).run(shard, group.id(), term), hint)
+                    .write(group);
+        });
+    }
+
+    /** The contents that have been parsed. */
+    public KnownContents known(ListKnown asked) throws SQLException {
+        return writeConnections.read(c -> new Readings(c, asked.owner().shard()).known(asked.id()));
     }
 
     /** Ends an import. */

@@ -1,5 +1,9 @@
+-- Both tables are narrowed to the given keys before they are joined, because their statistics may say that they are empty.
+with l as materialized (
+    select * from import_file where shard_key = ? and import_id = ? and ordinal = any (?)
+)
 update reading r
-set masked = case when l.status = 'done' then ? end,
+set masked = case when l.status = 'done' then (?::bigint[])[array_position(?::int[], l.ordinal)] end,
     complete = (l.status = 'done'), records = l.checkpoint, rejected = l.rejected - l.deleted - l.left_out, left_out = l.left_out,
     deleted = r.deleted + l.deleted, partial = l.partial,
     message = l.message, bytes = l.bytes, elements = l.elements, observations = l.observations,
@@ -9,6 +13,6 @@ set masked = case when l.status = 'done' then ? end,
         select min(substring(q.fragment from '^(?:time|start|start=\S+ end)=(\d{4}-\d\d-\d\dT[\d:.]+Z) ')::timestamptz)
         from quarantine q
         where q.shard_key = r.shard_key and q.reading_id = r.id and q.reason = 'time-in-future') end
-from import_file l
-where l.shard_key = ? and l.import_id = ? and l.ordinal = ? and r.shard_key = l.shard_key and r.id = l.reading_id
+from l
+where r.shard_key = ? and r.id = any (?) and r.id = l.reading_id
   and (l.status = 'done' or not r.complete and l.checkpoint >= r.records)

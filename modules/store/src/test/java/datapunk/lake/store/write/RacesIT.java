@@ -162,8 +162,8 @@ class RacesIT {
         Counts counts;
         try (Connection c = lake.writeConnections.open()) {
             counts = new ChunkCommit(
-                            c, chunk, new LedgerWriter.Running(false, Set.of(), Optional.empty(), false), false)
-                    .write()
+                            c, chunk.owner(), new LedgerWriter.Running(false, Set.of(), Optional.empty(), false), false)
+                    .write(chunk)
                     .counts();
             again = begun(() -> lake.writer.append(chunk));
             c.commit();

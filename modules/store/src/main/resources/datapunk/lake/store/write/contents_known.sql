@@ -1,0 +1,1 @@
+select from reading where shard_key = ? and content = any (?) limit 1
