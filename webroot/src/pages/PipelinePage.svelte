@@ -104,4 +104,10 @@
   dd {
     margin: 0;
   }
+
+  @media (max-width: 700px) {
+    .controls :global(button) {
+      padding-inline: var(--s8);
+    }
+  }
 </style>

@@ -87,10 +87,18 @@
 
     .value {
       width: auto;
-      padding-inline: var(--s4) 0;
+      padding-inline: var(--s8) 0;
     }
 
     td.value {
+      font-size: 13px;
+    }
+
+    thead th {
+      font-size: 12px;
+    }
+
+    tbody th {
       font-size: 14px;
     }
   }

@@ -7,7 +7,7 @@ export const pipeline: typeof english = {
   forbidden: 'Nur der Eigentümer dieses Lakes kann die Pipeline einsehen.',
   retrying: (why) => `${why} Der Abruf wird automatisch wiederholt.`,
   asOf: (time, why) => `Stand ${time}. ${why}`,
-  states: { idle: '*Die Pipeline* ist im Leerlauf', import: '*Die Pipeline* importiert', live: '*Die Pipeline* empfängt Live-Daten', both: '*Die Pipeline* importiert und empfängt' },
+  states: { idle: '*Die Pipeline* ist im Leerlauf', import: '*In der letzten Minute aktiv:* Importe', live: '*In der letzten Minute aktiv:* Live-Daten', both: '*In der letzten Minute aktiv:* Importe und Live-Daten' },
   lead: 'Jeder Datensatz durchläuft diese Stufen. Wähle eine aus, um ihren Verlauf zu sehen.',
   notSaved: 'Der Verlauf kann nicht gespeichert werden. Die neuesten Werte gehen bei einem Neustart verloren. Prüfe den freien Speicherplatz und die Rechte des Datenordners.',
   period: 'Zeitraum des Verlaufs',

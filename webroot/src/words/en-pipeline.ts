@@ -7,7 +7,7 @@ export const pipeline = {
   forbidden: 'Only the owner of this lake can view the pipeline.',
   retrying: (why: string) => `${why} Retrying automatically.`,
   asOf: (time: string, why: string) => `Last updated at ${time}. ${why}`,
-  states: { idle: '*The pipeline* is idle', import: '*The pipeline* is importing', live: '*The pipeline* is receiving live data', both: '*The pipeline* is importing and receiving' },
+  states: { idle: '*The pipeline* is idle', import: '*Active in the last minute:* imports', live: '*Active in the last minute:* live data', both: '*Active in the last minute:* imports and live data' },
   lead: 'Every record passes through these stages. Select one to see its history.',
   notSaved: 'The history cannot be saved, so recent figures will be lost on a restart. Check the free space and permissions of the data folder.',
   period: 'Period of the history',

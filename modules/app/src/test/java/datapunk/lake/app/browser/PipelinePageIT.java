@@ -37,7 +37,7 @@ class PipelinePageIT extends BrowserTestCase {
 
             session.drop(Files.writeString(folder.resolve("walk.gpx"), GPX));
             session.awaitText("walk.gpx");
-            session.go("#/pipeline").awaitText("The pipeline is importing");
+            session.go("#/pipeline").awaitText("Active in the last minute: imports");
             Locator imports = session.byTestId("import");
             imports.getByText("Validate").press("Enter");
             session.awaitText("In this period: 3 records, 1 rejected, 1 batch");
