@@ -21,6 +21,28 @@ import java.util.stream.Collectors;
 
 /** The pages about modules, bus and pipeline, generated from the POMs and the compiled classes. */
 final class StructurePages {
+    private static final String PIPELINE_PAGE = """
+
+            ## The Pipeline page
+
+            The page `#/pipeline` and `GET /api/pipeline?period=hour|day|month` show each stage's rate, queue,
+            latency and rejects to the owner. After `enrich`, live data has its own stages: `persist` commits to
+            the staging log, `compact` empties it, and `index` updates derived data outside of imports.
+
+            | Figures | Step | Covers |
+            |---|---|---|
+            | Last minute | | This process |
+            | Last hour or day | One minute | All processes of the data folder |
+            | Last 30 days | One hour | All processes of the data folder |
+
+            - Latency is the mean time per batch or message, including its wait. Queues are sampled every few
+              seconds, so a short peak may be missed.
+            - The history is in `monitor/` in the data folder. It takes at most 1.4 MB, is written only while
+              something happens, and is not backed up. Delete the folder to clear it.
+            - A crash loses the last few seconds, and a damaged file loses only the damaged steps. While the
+              disk is full, the history stays in memory and the page says so.
+            """;
+
     private StructurePages() {}
 
     static String modules() {
@@ -131,8 +153,7 @@ final class StructurePages {
 
                 The stages of an import, named as in metrics, with the class that runs each stage and the message it
                 receives. The [architecture](architecture.md#import-pipeline) explains what they do. Live messages
-                pass through the same validation, transformation and enrichment, without the bus. The
-                [Pipeline page](monitoring.md) shows the rate, queue, latency and rejects of each stage.
+                pass through the same validation, transformation and enrichment, without the bus.
 
                 ```mermaid
                 flowchart TD
@@ -146,6 +167,6 @@ final class StructurePages {
                     .formatted(previous, stage.getValue().types().getFirst(), code, code, handler));
             previous = code;
         }
-        return page + "```\n";
+        return page + "```\n" + PIPELINE_PAGE;
     }
 }
