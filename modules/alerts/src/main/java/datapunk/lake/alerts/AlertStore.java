@@ -23,7 +23,11 @@ final class AlertStore {
 
     private volatile Snapshot last = new Snapshot(List.of(), Preferences.DEFAULT, false);
 
-    /** What the database holds. @param current false if it is from an earlier read */
+    /**
+     * What the database holds.
+     *
+     * @param current false if it is from an earlier read
+     */
     record Snapshot(List<Alert> alerts, Preferences preferences, boolean current) {}
 
     AlertStore(Queries.Runner reads, Queries.Runner writes, Path file) {

@@ -118,7 +118,7 @@ class EmailIT {
         }
         assertEquals("tls-failed 0", send("smtp" + plain, ANN, trust), "STARTTLS is not offered");
         try (var notListening = new Socket()) {
-            notListening.bind(new InetSocketAddress("127.0.0.1", 0));
+            notListening.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0));
             assertEquals("unreachable 0", send("smtp://127.0.0.1:" + notListening.getLocalPort(), ANN, trust));
         }
         assertFalse(messages.ready());

@@ -63,7 +63,11 @@ final class LakeProcess implements AutoCloseable {
         }
     }
 
-    /** Starts the monitor and the store. @param data the data folder, whose name is also the host's */
+    /**
+     * Starts the monitor and the store.
+     *
+     * @param data the data folder, whose name is also the host's
+     */
     LakeProcess(String databaseUrl, Path data, VirtualClock clock) throws IOException {
         this.databaseUrl = databaseUrl;
         this.data = Files.createDirectories(data);

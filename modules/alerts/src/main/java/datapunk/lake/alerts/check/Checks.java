@@ -17,7 +17,11 @@ public final class Checks {
     private final ReplicaChecks replicas;
     private final HostChecks host;
 
-    /** Checks of this database and host. @param owner whose imports and devices are checked */
+    /**
+     * Checks of this database and host.
+     *
+     * @param owner whose imports and devices are checked
+     */
     public Checks(Queries.Runner reads, Owner owner, Host host) {
         var queries = new Queries(reads, Checks.class);
         this.imports = new ImportChecks(queries, owner);
@@ -40,7 +44,11 @@ public final class Checks {
         return host.prefix();
     }
 
-    /** The problems of a rule. @throws FaultException if the database cannot be read */
+    /**
+     * The problems of a rule.
+     *
+     * @throws FaultException if the database cannot be read
+     */
     public Verdict run(Rule rule, long threshold, PartReports reports, Instant now) {
         return switch (rule) {
             case DATABASE_DOWN -> host.databaseDown(reports, Duration.ofMinutes(threshold));

@@ -51,7 +51,11 @@ public final class EmailReceiver implements Receiver {
 
     /** The settings {@code lake.alerts.email.*}. */
     public record Config(URI server, Optional<Login> login, String from, List<String> to) implements Receiver.Config {
-        /** Reads them. @throws IllegalArgumentException that says which one is wrong */
+        /**
+         * Reads them.
+         *
+         * @throws IllegalArgumentException that says which one is wrong
+         */
         public static Config parse(String server, Optional<Login> login, Optional<String> from, String to) {
             String expected = "lake.alerts.email.server must be smtp://HOST:587 (STARTTLS), smtps://HOST:465 (TLS) or"
                     + " smtp+plain://HOST:25 (unencrypted). The user name and password have their own settings.";

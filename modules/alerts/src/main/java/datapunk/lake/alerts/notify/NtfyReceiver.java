@@ -33,7 +33,11 @@ public final class NtfyReceiver implements Receiver {
 
     /** The settings {@code lake.alerts.ntfy.*}. On a public server, the topic is a secret. */
     public record Config(URI server, String topic, Optional<String> token) implements Receiver.Config {
-        /** Reads them. @throws IllegalArgumentException that says which one is wrong */
+        /**
+         * Reads them.
+         *
+         * @throws IllegalArgumentException that says which one is wrong
+         */
         public static Config parse(String url, Optional<String> token) {
             String expected = "lake.alerts.ntfy.url must be the URL of a topic, such as https://ntfy.sh/TOPIC. A topic"
                     + " has up to 64 letters, digits, hyphens and underscores.";

@@ -76,7 +76,11 @@ public final class Outbox {
         return new ReceiverView(name(), receiver.target(), delivered, failed, dropped, queue.size(), last);
     }
 
-    /** Stops sending, after a short wait for the current attempt. @return what was not delivered */
+    /**
+     * Stops sending, after a short wait for the current attempt.
+     *
+     * @return what was not delivered
+     */
     public synchronized Future<List<Notification>> close() {
         closed = true;
         return sending.timeout(CLOSE_SECONDS, TimeUnit.SECONDS).transform(_ -> {

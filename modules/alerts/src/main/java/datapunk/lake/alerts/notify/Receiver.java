@@ -19,7 +19,11 @@ public interface Receiver {
     /** Makes one attempt, which ends within 30 seconds; never fails. */
     Future<Attempt> send(Notification notification);
 
-    /** How an attempt went. @param retry whether another one may succeed */
+    /**
+     * How an attempt went.
+     *
+     * @param retry whether another one may succeed
+     */
     record Attempt(PostResult result, boolean retry) {
         static Attempt of(Poster.Posted posted) {
             int status = posted.result().status();

@@ -24,7 +24,11 @@ public final class WebhookReceiver implements Receiver {
 
     /** The settings {@code lake.alerts.webhook.*}. */
     public record Config(URI url, Optional<String> secret) implements Receiver.Config {
-        /** Reads them. @throws IllegalArgumentException that says which one is wrong */
+        /**
+         * Reads them.
+         *
+         * @throws IllegalArgumentException that says which one is wrong
+         */
         public static Config parse(String url, Optional<String> secret) {
             if (secret.isPresent()
                     && !secret.get()

@@ -8,30 +8,33 @@ import java.util.stream.Stream;
 
 /** Everything that can raise an alert. Each rule has one threshold. */
 public enum Rule {
-    DATABASE_DOWN(new Limits("minutes", 2, 0, 1440), "The database has been unreachable for %s."),
-    QUORUM_LOST(new Limits("minutes", 1, 0, 1440), "No synchronous standby has confirmed writes for %s."),
-    DISK_FILLING(new Limits("percent", 90, 1, 99), "A disk that the lake uses is at least %s full."),
-    BACKUP_OVERDUE(new Limits("hours", 6, 1, 8760), "The nightly backup is more than %s late."),
-    ARCHIVE_FAILING(
-            new Limits("minutes", 15, 0, 1440), "Changes have waited %s to be archived, or base backups have stopped."),
+    DATABASE_DOWN("minutes", 2, 0, 1440, "The database has been unreachable for %s."),
+    QUORUM_LOST("minutes", 1, 0, 1440, "No synchronous standby has confirmed writes for %s."),
+    DISK_FILLING("percent", 90, 1, 99, "A disk that the lake uses is at least %s full."),
+    BACKUP_OVERDUE("hours", 6, 1, 8760, "The nightly backup is more than %s late."),
+    ARCHIVE_FAILING("minutes", 15, 0, 1440, "Changes have waited %s to be archived, or base backups have stopped."),
     CERTIFICATE_EXPIRING(
-            new Limits("days", 14, 1, 365),
-            "The TLS certificate expires within %s, and is in the last fifth of its validity."),
-    DEVICE_SILENT(
-            new Limits("hours", 24, 1, 720), "A device has sent nothing for %s, and for twice its usual silence."),
-    LIVE_REJECTS(new Limits("percent", 20, 1, 100), "At least %s of a device's records of one day were rejected."),
-    IMPORT_FAILED(new Limits("days", 7, 1, 28), "An import failed in the last %s."),
-    IMPORT_STUCK(new Limits("minutes", 30, 1, 1440), "No running import has made progress for %s."),
-    IMPORT_REJECTS(new Limits("percent", 20, 1, 100), "At least %s of an import's records were rejected."),
-    CONSUMER_LAGGING(new Limits("minutes", 60, 1, 10_080), "The map, timeline or charts are %s behind the data."),
-    REPLICA_LAGGING(new Limits("MB", 256, 1, 1_000_000), "A standby has been at least %s behind for 5 minutes."),
-    REPLICA_DOWN(new Limits("minutes", 5, 0, 1440), "A cluster host has not been replicating for %s.");
+            "days", 14, 1, 365, "The TLS certificate expires within %s, and is in the last fifth of its validity."),
+    DEVICE_SILENT("hours", 24, 1, 720, "A device has sent nothing for %s, and for twice its usual silence."),
+    LIVE_REJECTS("percent", 20, 1, 100, "At least %s of a device's records of one day were rejected."),
+    IMPORT_FAILED("days", 7, 1, 28, "An import failed in the last %s."),
+    IMPORT_STUCK("minutes", 30, 1, 1440, "No running import has made progress for %s."),
+    IMPORT_REJECTS("percent", 20, 1, 100, "At least %s of an import's records were rejected."),
+    CONSUMER_LAGGING("minutes", 60, 1, 10_080, "The map, timeline or charts are %s behind the data."),
+    REPLICA_LAGGING("MB", 256, 1, 1_000_000, "A standby has been at least %s behind for 5 minutes."),
+    REPLICA_DOWN("minutes", 5, 0, 1440, "A cluster host has not been replicating for %s.");
 
-    private final Limits limits;
+    private final String unit;
+    private final long standard;
+    private final long min;
+    private final long max;
     private final String condition;
 
-    Rule(Limits limits, String condition) {
-        this.limits = limits;
+    Rule(String unit, long standard, long min, long max, String condition) {
+        this.unit = unit;
+        this.standard = standard;
+        this.min = min;
+        this.max = max;
         this.condition = condition;
     }
 
@@ -47,12 +50,12 @@ public enum Rule {
 
     /** The unit, default and range of its threshold. */
     public Limits limits() {
-        return limits;
+        return new Limits(unit, standard, min, max);
     }
 
     /** When it fires with this threshold, in English. */
     public String condition(long threshold) {
-        return condition.replace("%s", AlertText.amount(threshold, limits.unit()));
+        return condition.replace("%s", AlertText.amount(threshold, unit));
     }
 
     /** Whether its alerts are kept in the data folder, because they concern one host or an unusable database. */

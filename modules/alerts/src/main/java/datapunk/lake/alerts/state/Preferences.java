@@ -16,7 +16,11 @@ public record Preferences(Map<String, RuleSetting> rules, List<Mute> mutes) {
     /** No changes. */
     public static final Preferences DEFAULT = new Preferences(Map.of(), List.of());
 
-    /** A changed rule. @param threshold empty for the default */
+    /**
+     * A changed rule.
+     *
+     * @param threshold empty for the default
+     */
     public record RuleSetting(boolean enabled, Optional<Long> threshold) {}
 
     /** Either one dismissed alert, or a silence for all alerts of a rule and subject. */

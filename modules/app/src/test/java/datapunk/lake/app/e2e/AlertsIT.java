@@ -12,6 +12,7 @@ import datapunk.lake.servers.Shell;
 import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +39,7 @@ class AlertsIT {
 
     @BeforeEach
     void listen() throws IOException {
-        webhook = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        webhook = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
         webhook.createContext("/", exchange -> {
             posts.add(new JsonObject(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
             exchange.sendResponseHeaders(204, -1);
@@ -82,7 +83,7 @@ class AlertsIT {
         try (var notListening = new Socket();
                 var program =
                         notifying(new LakeProgram(data, TestServers.database().url()))) {
-            notListening.bind(new InetSocketAddress("127.0.0.1", 0));
+            notListening.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0));
             String dead = "127.0.0.1:" + notListening.getLocalPort();
             program.withVariable("LAKE_LOG_LEVEL", "FINE")
                     .withVariable("LAKE_ALERTS_NTFY_URL", "http://" + dead + "/" + SECRET);

@@ -41,7 +41,11 @@ public final class AlertApi {
     /** Asks to change what is given. */
     public record ChangeRule(String rule, Optional<Boolean> enabled, Optional<Long> threshold) implements BusMessage {}
 
-    /** Asks to mute an alert. @param duration empty for until it resolves */
+    /**
+     * Asks to mute an alert.
+     *
+     * @param duration empty for until it resolves
+     */
     public record Mute(UUID id, Optional<Duration> duration) implements BusMessage {}
 
     /** Asks to show an alert again. */
@@ -66,11 +70,19 @@ public final class AlertApi {
         }
     }
 
-    /** A rule. @param condition when it fires, in English */
+    /**
+     * A rule.
+     *
+     * @param condition when it fires, in English
+     */
     public record RuleView(String rule, boolean enabled, long threshold, Limits limits, String condition)
             implements BusMessage {}
 
-    /** The allowed values of a threshold. @param unit such as {@code minutes} or {@code percent} */
+    /**
+     * The allowed values of a threshold.
+     *
+     * @param unit such as {@code minutes} or {@code percent}
+     */
     public record Limits(String unit, long standard, long min, long max) {}
 
     /**

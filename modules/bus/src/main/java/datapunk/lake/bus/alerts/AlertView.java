@@ -38,6 +38,10 @@ public record AlertView(
         RESOLVED
     }
 
-    /** The English text. @param advice what to do */
+    /**
+     * The English text.
+     *
+     * @param advice what to do
+     */
     public record Text(String title, String detail, String advice) {}
 }

@@ -49,7 +49,11 @@ public final class Poster {
     private final Vertx vertx;
     private final HttpClient client;
 
-    /** A client of this Vert.x. @param trust the certificate authorities; empty for those that Java trusts */
+    /**
+     * A client of this Vert.x.
+     *
+     * @param trust the certificate authorities; empty for those that Java trusts
+     */
     public Poster(Vertx vertx, Optional<TrustOptions> trust) {
         var options =
                 new HttpClientOptions().setConnectTimeout(TIMEOUT_MILLIS / 2).setKeepAliveTimeout(2);
@@ -59,7 +63,11 @@ public final class Poster {
                 options, new PoolOptions().setHttp1MaxSize(20).setMaxWaitQueueSize(100));
     }
 
-    /** How a request went. @param retryAfter how long the receiver wants to be left alone */
+    /**
+     * How a request went.
+     *
+     * @param retryAfter how long the receiver wants to be left alone
+     */
     public record Posted(PostResult result, Duration retryAfter) {}
 
     /** The URL without user and password. */

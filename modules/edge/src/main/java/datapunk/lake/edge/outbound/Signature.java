@@ -24,7 +24,11 @@ public final class Signature {
         return PREFIX + Base64.getEncoder().encodeToString(key);
     }
 
-    /** The headers of a request that is sent now. @param id the same whenever this body is sent */
+    /**
+     * The headers of a request that is sent now.
+     *
+     * @param id the same whenever this body is sent
+     */
     public static Map<String, String> headers(String secret, String id, String body) {
         long seconds = Instant.now().getEpochSecond();
         return Map.of(
@@ -33,7 +37,11 @@ public final class Signature {
                 "webhook-signature", of(secret, id, seconds, body));
     }
 
-    /** The value of the header {@code webhook-signature}. @param seconds since the epoch */
+    /**
+     * The value of the header {@code webhook-signature}.
+     *
+     * @param seconds since the epoch
+     */
     public static String of(String secret, String id, long seconds, String body) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
