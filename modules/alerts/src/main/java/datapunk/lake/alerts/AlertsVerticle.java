@@ -72,7 +72,8 @@ final class AlertsVerticle extends VerticleBase {
                 (sql, values) -> pool.preparedQuery(sql).execute(values).timeout(READ_SECONDS, TimeUnit.SECONDS);
         var store = new AlertStore(reads, database.writes(vertx, Purpose.ALERTS, 1)::run, lake.file());
         List<Outbox> outboxes = config.receivers().stream()
-                .map(receiver -> new Outbox(vertx, receiver.create(vertx, config.trust(), lake.page()), clock))
+                .map(receiver ->
+                        new Outbox(vertx, receiver, receiver.create(vertx, config.trust(), lake.page()), clock))
                 .toList();
         var dispatcher = new Dispatcher(bus, outboxes);
         var evaluator = new Evaluator(store, new Checks(reads, lake.owner(), lake.host()), dispatcher, now(), interval);

@@ -38,7 +38,7 @@ class OutboxVerticleTest {
     }
 
     private Outbox outbox(Receiver.Config config) {
-        return new Outbox(vertx, config.create(vertx, Optional.empty(), Optional.empty()), clock);
+        return new Outbox(vertx, config, config.create(vertx, Optional.empty(), Optional.empty()), clock);
     }
 
     private static List<Long> counts(Outbox outbox) {

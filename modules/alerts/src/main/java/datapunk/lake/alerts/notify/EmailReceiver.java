@@ -84,6 +84,11 @@ public final class EmailReceiver implements Receiver {
         }
 
         @Override
+        public String name() {
+            return "email";
+        }
+
+        @Override
         public Receiver create(Vertx vertx, Optional<TrustOptions> trust, Optional<URI> page) {
             String scheme = server.getScheme();
             var mail = new MailConfig()
@@ -105,16 +110,6 @@ public final class EmailReceiver implements Receiver {
         public String toString() {
             return ReceiverUrl.server(server);
         }
-    }
-
-    @Override
-    public String name() {
-        return "email";
-    }
-
-    @Override
-    public String target() {
-        return config.toString();
     }
 
     @Override

@@ -54,6 +54,11 @@ public final class NtfyReceiver implements Receiver {
         }
 
         @Override
+        public String name() {
+            return "ntfy";
+        }
+
+        @Override
         public Receiver create(Vertx vertx, Optional<TrustOptions> trust, Optional<URI> page) {
             return new NtfyReceiver(this, new Poster(vertx, trust), page);
         }
@@ -62,16 +67,6 @@ public final class NtfyReceiver implements Receiver {
         public String toString() {
             return ReceiverUrl.server(server);
         }
-    }
-
-    @Override
-    public String name() {
-        return "ntfy";
-    }
-
-    @Override
-    public String target() {
-        return config.toString();
     }
 
     @Override

@@ -24,6 +24,7 @@ public final class Outbox {
     private static final int CLOSE_SECONDS = 2;
 
     private final Vertx vertx;
+    private final Receiver.Config config;
     private final Receiver receiver;
     private final InstantSource clock;
     private final Deque<Queued> queue = new ArrayDeque<>();
@@ -38,15 +39,16 @@ public final class Outbox {
     private record Queued(Notification notification, Instant since) {}
 
     /** An empty queue. */
-    public Outbox(Vertx vertx, Receiver receiver, InstantSource clock) {
+    public Outbox(Vertx vertx, Receiver.Config config, Receiver receiver, InstantSource clock) {
         this.vertx = vertx;
+        this.config = config;
         this.receiver = receiver;
         this.clock = clock;
     }
 
     /** The receiver's name. */
     public String name() {
-        return receiver.name();
+        return config.name();
     }
 
     /** Queues a notification, or drops it if the queue is full. Never waits for the receiver. */
@@ -73,7 +75,7 @@ public final class Outbox {
 
     /** The receiver and its counters. */
     public synchronized ReceiverView view() {
-        return new ReceiverView(name(), receiver.target(), delivered, failed, dropped, queue.size(), last);
+        return new ReceiverView(name(), config.toString(), delivered, failed, dropped, queue.size(), last);
     }
 
     /**

@@ -10,12 +10,6 @@ import java.util.Optional;
 
 /** Where notifications go. */
 public interface Receiver {
-    /** {@code webhook}, {@code ntfy} or {@code email}. */
-    String name();
-
-    /** Its server, without anything secret. */
-    String target();
-
     /** Makes one attempt, which ends within 30 seconds; never fails. */
     Future<Attempt> send(Notification notification);
 
@@ -31,8 +25,11 @@ public interface Receiver {
         }
     }
 
-    /** The configuration of a receiver. Its {@code toString} shows no secret. */
+    /** The configuration of a receiver. Its {@code toString} is the server, without anything secret. */
     interface Config {
+        /** {@code webhook}, {@code ntfy} or {@code email}. */
+        String name();
+
         /**
          * Creates the receiver, which connects only to send.
          *

@@ -42,6 +42,11 @@ public final class WebhookReceiver implements Receiver {
         }
 
         @Override
+        public String name() {
+            return "webhook";
+        }
+
+        @Override
         public Receiver create(Vertx vertx, Optional<TrustOptions> trust, Optional<URI> page) {
             return new WebhookReceiver(this, new Poster(vertx, trust));
         }
@@ -50,16 +55,6 @@ public final class WebhookReceiver implements Receiver {
         public String toString() {
             return ReceiverUrl.server(url);
         }
-    }
-
-    @Override
-    public String name() {
-        return "webhook";
-    }
-
-    @Override
-    public String target() {
-        return config.toString();
     }
 
     @Override
