@@ -53,7 +53,7 @@
       <p class="note bad"><TriangleAlert size={20} strokeWidth={1.75} aria-hidden="true" /><span>{s.notSaved}</span></p>
     {/if}
     <div class="controls">
-      <Choice label={s.period} options={PERIODS.map((p) => [p, s.periods[p][0]] as const)} value={period} onchoose={choose} />
+      <Choice label={s.period} options={PERIODS.map((p) => [p, s.periods[p].name] as const)} value={period} onchoose={choose} />
       <Choice label={s.metric} options={METRICS.map((m) => [m, s.metrics[m]] as const)} value={metric} onchoose={(m) => (metric = m)} />
     </div>
     <div class="columns">
@@ -62,10 +62,10 @@
           {@const stages = status.stages.filter((stage) => stage.path === path)}
           {@const shown = stages.find((stage) => stage.stage === selected[path])}
           <section data-testid={path}>
-            <h2>{s.paths[path][0]}<a class="link" {href}>{s.paths[path][1]}</a></h2>
+            <h2>{s.paths[path].name}<a class="link" {href}>{s.paths[path].link}</a></h2>
             <div>
               <StageTable {stages} axis={status} {metric} selected={selected[path]} onselect={(stage) => (selected[path] = stage)} />
-              {#if shown}<StageChart stage={shown} axis={status} {metric} ago={s.periods[status.period][1]} />{/if}
+              {#if shown}<StageChart stage={shown} axis={status} {metric} ago={s.periods[status.period].ago} />{/if}
             </div>
           </section>
         {/each}

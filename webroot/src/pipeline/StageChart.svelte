@@ -14,7 +14,7 @@
   const index = $derived(stage.history.findIndex((step) => step.start === pointed))
   const step = $derived(stage.history[index])
   const top = $derived(peak(stage.history, metric))
-  const title = $derived(s.stages[stage.stage][0])
+  const title = $derived(s.stages[stage.stage].name)
 
   const summary = (f: Figures) => s.summary(f.records, f.rejects, f.batches, valueText('latency_ms', f.latency_ms), f.queue)
   const text = $derived(step ? `${dateTime(step.start)}: ${summary(step)}` : s.total(summary(stage.total)))
@@ -36,7 +36,7 @@
 </script>
 
 <figure data-testid="history">
-  <figcaption><b>{title}</b> <span class="dim">{s.stages[stage.stage][1]}</span></figcaption>
+  <figcaption><b>{title}</b> <span class="dim">{s.stages[stage.stage].purpose}</span></figcaption>
   {#if stage.history.length}
     <div
       class="plot" role="slider" tabindex="0" aria-label={s.historyOf(title)} aria-valuemin={0} aria-valuemax={stage.history.length - 1}

@@ -28,7 +28,7 @@
   <tbody>
     {#each stages as stage (stage.stage)}
       <tr data-stage={stage.stage}>
-        <th scope="row"><button class="link" aria-pressed={stage.stage === selected} onclick={() => onselect(stage.stage)}>{s.stages[stage.stage][0]}</button></th>
+        <th scope="row"><button class="link" aria-pressed={stage.stage === selected} onclick={() => onselect(stage.stage)}>{s.stages[stage.stage].name}</button></th>
         {#each METRICS as m (m)}
           <td class="value num" class:dim={!stage.recent[m]} class:bad={m === 'rejects' && stage.recent.rejects > 0}>{valueText(m, stage.recent[m])}</td>
         {/each}
