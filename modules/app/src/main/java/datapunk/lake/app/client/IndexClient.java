@@ -13,7 +13,11 @@ public record IndexClient(LakeClient lake) {
         return lake.send("GET", "/api/indexes", null);
     }
 
-    /** Starts a job. @param all whether a rebuild covers all indexes */
+    /**
+     * Starts a job.
+     *
+     * @param all whether a rebuild covers all indexes
+     */
     public JsonObject start(String action, List<String> indexes, boolean all) {
         return lake.send("POST", JOBS, JsonObject.of("action", action, "indexes", new JsonArray(indexes), "all", all));
     }

@@ -28,7 +28,11 @@ public final class IndexesApi {
     /** Requests the overview. */
     public record ListIndexes() implements BusMessage {}
 
-    /** A job to start. @param indexes their names; none means all for a check or a rebuild */
+    /**
+     * A job to start.
+     *
+     * @param indexes their names; none means all for a check or a rebuild
+     */
     public record StartJob(IndexJob.Action action, List<String> indexes) implements BusMessage {
         public StartJob {
             indexes = indexes.stream().distinct().toList();

@@ -11,7 +11,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** An index that the lake needs or offers. @param definition what follows {@code USING} in {@code CREATE INDEX} */
+/**
+ * An index that the lake needs or offers.
+ *
+ * @param definition what follows {@code USING} in {@code CREATE INDEX}
+ */
 public record Expected(String name, String table, Kind kind, String definition, String purpose) {
     private static final Map<String, Expected> ALL = read();
 

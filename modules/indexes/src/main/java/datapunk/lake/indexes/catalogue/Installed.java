@@ -11,7 +11,11 @@ import java.util.OptionalDouble;
 public record Installed(
         long oid, String name, String table, Expected.Kind kind, String definition, State state, Usage usage) {
 
-    /** @param isTableBusy whether any index of its table is being built */
+    /**
+     * Its state.
+     *
+     * @param isTableBusy whether any index of its table is being built
+     */
     public record State(boolean isValid, boolean isTableBusy) {}
 
     /**

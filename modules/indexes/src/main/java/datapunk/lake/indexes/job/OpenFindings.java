@@ -18,7 +18,11 @@ final class OpenFindings {
 
     private record Reported(Action by, Finding finding) {}
 
-    /** Takes in the outcome of a job. @param visited the indexes that it has finished */
+    /**
+     * Takes in the outcome of a job.
+     *
+     * @param visited the indexes that it has finished
+     */
     synchronized void update(Action action, List<String> visited, IndexJob.Result result) {
         List<String> changed = result.changes().stream().map(Resized::index).toList();
         reported.removeIf(old -> {

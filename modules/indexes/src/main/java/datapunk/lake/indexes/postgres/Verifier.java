@@ -122,7 +122,11 @@ public final class Verifier {
                 .collect(Collectors.joining(", "));
     }
 
-    /** @param readsOnlyIt whether the work touches no other index */
+    /**
+     * Runs a check, and turns its error into a finding.
+     *
+     * @param readsOnlyIt whether the work touches no other index
+     */
     private static Optional<Finding> attempt(
             Installed index, Key key, boolean readsOnlyIt, Session.Work<Optional<Finding>> work) throws SQLException {
         try {

@@ -20,7 +20,11 @@ final class MapRebuild {
     private final WriteConnections connections;
     private final boolean hint;
 
-    /** @param hint whether other processes are notified */
+    /**
+     * Writes through these connections.
+     *
+     * @param hint whether other processes are notified
+     */
     MapRebuild(WriteConnections connections, boolean hint) {
         this.connections = connections;
         this.hint = hint;

@@ -25,7 +25,11 @@ public final class StoreIndexesApi {
     /** The account whose index is meant. */
     public record ForAccount(Owner owner) implements BusMessage {}
 
-    /** The result of a check. @param damage sentences without user data; empty if the index is intact */
+    /**
+     * The result of a check.
+     *
+     * @param damage sentences without user data; empty if the index is intact
+     */
     public record Verdict(String damage) implements BusMessage {
         /** Nothing is wrong. */
         public static final Verdict INTACT = new Verdict("");
