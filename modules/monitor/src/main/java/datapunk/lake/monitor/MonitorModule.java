@@ -6,6 +6,7 @@ import datapunk.lake.monitor.metrics.Metrics;
 import datapunk.lake.monitor.metrics.PostgresMetrics;
 import datapunk.lake.monitor.metrics.ProcessMetrics;
 import datapunk.lake.monitor.pipeline.PipelineVerticle;
+import datapunk.lake.monitor.telemetry.Telemetry;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.Purpose;
 import io.vertx.core.Future;

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 public final class Sql {
     private static final Map<String, String> LOADED = new ConcurrentHashMap<>();
     private static final Map<String, String> NAMES = new ConcurrentHashMap<>();
-    private static final Pattern KEYWORD = Pattern.compile("\\s*([A-Za-z]{1,10})\\b");
+    private static final Pattern KEYWORD = Pattern.compile("(?:\\s|--.*)*+([A-Za-z]{1,10})\\b");
 
     private Sql() {}
 

@@ -109,7 +109,7 @@ public final class WriteConnections implements AutoCloseable {
             Connection connection = lease.unwrap(Connection.class);
             boolean ended = false;
             try {
-                T result = work.run(TracedJdbc.of(connection));
+                T result = work.run(SqlTracer.traced(connection));
                 ended = true;
                 return result;
             } finally {

@@ -5,6 +5,7 @@ import datapunk.lake.app.config.MonitoringConfig;
 import datapunk.lake.app.config.ObjectsConfig;
 import datapunk.lake.app.config.ServerUrls;
 import datapunk.lake.app.config.SystemLocale;
+import datapunk.lake.app.monitoring.MonitoringModules;
 import datapunk.lake.backup.BackedUpLake;
 import datapunk.lake.backup.BackupConfig;
 import datapunk.lake.backup.BackupModule;
@@ -19,12 +20,10 @@ import datapunk.lake.edge.Certificate;
 import datapunk.lake.edge.EdgeModule;
 import datapunk.lake.indexes.IndexesModule;
 import datapunk.lake.ingest.IngestModule;
-import datapunk.lake.monitor.MonitorModule;
-import datapunk.lake.monitor.Telemetry;
+import datapunk.lake.monitor.telemetry.Telemetry;
 import datapunk.lake.mqtt.MqttModule;
 import datapunk.lake.objects.originals.FileStores;
 import datapunk.lake.objects.originals.OriginalStore;
-import datapunk.lake.pg.Database;
 import datapunk.lake.pubsub.PubSubModule;
 import datapunk.lake.search.SearchModule;
 import datapunk.lake.servers.FolderLock;
@@ -44,7 +43,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -118,12 +116,13 @@ public final class RunningLake implements AutoCloseable {
                     vertx, bus, webConfig, edge, config.storage().objects().originals());
             CacheConfig cache = cache(config, backends, steps);
             var modules = new ArrayList<>(modules(config, backends, cache, vertx, bus, web));
-            modules.addFirst(new MonitorModule(vertx, bus, telemetry, monitored(config, backends)));
+            var monitors = new MonitoringModules(vertx, bus, config, backends.databaseUrl());
+            modules.addFirst(monitors.monitor(telemetry));
             modules.add(modules.indexOf(web), edge);
             modules.addAll(live(config, vertx, bus, edge));
             modules.add(backups(vertx, bus, backedUp, config));
             modules.addAll(backends.modules(vertx, bus));
-            modules.add(AlertsWiring.module(vertx, bus, config, backends));
+            modules.add(monitors.alerts(DataFolderId.of(config.data())));
             startModules(modules, closeables, steps);
             Optional<String> token = OwnerAccount.createIfAbsent(bus);
             RunningProcess.forgetDead(config.data());
@@ -190,13 +189,6 @@ public final class RunningLake implements AutoCloseable {
                 new SearchModule(vertx, bus, backends.databaseUrl(), config.search()),
                 new IndexesModule(vertx, bus, backends.databaseUrl()),
                 web);
-    }
-
-    private static MonitorModule.Lake monitored(LakeConfig config, Backends backends) {
-        return new MonitorModule.Lake(
-                Database.at(backends.databaseUrl()),
-                Map.of("data", config.data(), "backups", config.backup().folder()),
-                config.data().resolve("monitor"));
     }
 
     /** The modules that are there only if they are configured. */

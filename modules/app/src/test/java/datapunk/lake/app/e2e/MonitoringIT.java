@@ -182,6 +182,8 @@ class MonitoringIT {
                 "lake_postgres_connections{client=\"reactive\",state=\"active\"}")) {
             assertTrue(page.contains(series), () -> series + " in\n" + page);
         }
+        assertFalse(
+                Pattern.compile("\\p{XDigit}{8}-\\p{XDigit}{4}").matcher(page).find(), "a label holds an id");
     }
 
     @ParameterizedTest

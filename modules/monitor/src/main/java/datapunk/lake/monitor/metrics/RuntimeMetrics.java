@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
 
 /** Measures HTTP routes, pools, event loops and the JVM. */
@@ -40,12 +41,19 @@ public final class RuntimeMetrics implements AutoCloseable {
             "vertx.pool.usage",
             "vertx.pool.in.use");
 
+    /** Other pools are named after a remote host, or at random. */
+    private static final Set<String> NAMED_POOLS = Set.of("sql", "worker");
+
+    private static final Logger REGISTRY_LOG = Logger.getLogger(MeterRegistry.class.getName());
+
     private final MeterRegistry registry;
     private final JvmGcMetrics garbageCollection = new JvmGcMetrics();
 
     /** Starts to measure the JVM. Call it before any other meter is registered. */
     public RuntimeMetrics(MeterRegistry registry) {
         this.registry = registry;
+        // Vert.x registers a gauge again for each pool or connection that shares it.
+        REGISTRY_LOG.setFilter(event -> !String.valueOf(event.getMessage()).contains("already registered"));
         registry.config()
                 .meterFilter(MeterFilter.deny(RuntimeMetrics::isUnwanted))
                 .meterFilter(new HttpBuckets());
@@ -55,8 +63,9 @@ public final class RuntimeMetrics implements AutoCloseable {
     }
 
     private static boolean isUnwanted(Meter.Id id) {
+        String pool = id.getTag("pool_type");
         return id.getName().startsWith("vertx.")
-                && (!VERTX_METERS.contains(id.getName()) || "http".equals(id.getTag("pool_type")));
+                && (!VERTX_METERS.contains(id.getName()) || (pool != null && !NAMED_POOLS.contains(pool)));
     }
 
     /**

@@ -1,4 +1,4 @@
-package datapunk.lake.monitor;
+package datapunk.lake.monitor.telemetry;
 
 import datapunk.lake.bus.trace.Tracing;
 import datapunk.lake.monitor.metrics.Metrics;
@@ -56,11 +56,13 @@ public final class Telemetry implements AutoCloseable {
         return traces.tracing();
     }
 
-    Metrics metrics() {
+    /** The metrics of this process. */
+    public Metrics metrics() {
         return metrics;
     }
 
-    TraceRecorder traces() {
+    /** The recorder of its traces. */
+    public TraceRecorder traces() {
         return traces;
     }
 

@@ -1,9 +1,12 @@
-package datapunk.lake.app.run;
+package datapunk.lake.app.monitoring;
 
 import datapunk.lake.alerts.AlertsModule;
 import datapunk.lake.alerts.check.Checks;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.bus.Bus;
+import datapunk.lake.monitor.MonitorModule;
+import datapunk.lake.monitor.telemetry.Telemetry;
+import datapunk.lake.pg.Database;
 import datapunk.lake.web.WebConfig;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -13,22 +16,27 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** Tells the alerts which database and folders to watch. */
-final class AlertsWiring {
-    private AlertsWiring() {}
+/** Tells the metrics and the alerts which database and folders to watch. */
+public record MonitoringModules(Vertx vertx, Bus bus, LakeConfig config, String databaseUrl) {
+    /** The module that starts first. */
+    public MonitorModule monitor(Telemetry telemetry) {
+        var lake = new MonitorModule.Lake(
+                Database.at(databaseUrl), folders(), config.data().resolve("monitor"));
+        return new MonitorModule(vertx, bus, telemetry, lake);
+    }
 
-    static AlertsModule module(Vertx vertx, Bus bus, LakeConfig config, Backends backends) {
-        Path data = config.data();
+    /** The module that starts last, for the data folder with this id. */
+    public AlertsModule alerts(String folderId) {
         var lake = new AlertsModule.Lake(
-                backends.databaseUrl(),
+                databaseUrl,
                 WebConfig.OWNER,
-                new Checks.Host(DataFolderId.of(data), hostName(), folders(config)),
-                data.resolve("alerts.json"),
+                new Checks.Host(folderId, hostName(), folders()),
+                config.data().resolve("alerts.json"),
                 config.edge().url().map(url -> url.resolve("/#/alerts")));
         return new AlertsModule(vertx, bus, config.monitoring().alerts(), lake);
     }
 
-    private static Map<String, Path> folders(LakeConfig config) {
+    private Map<String, Path> folders() {
         Map<String, Path> folders = new LinkedHashMap<>();
         folders.put("data", config.data());
         if (config.databaseUrl().isEmpty()) {
