@@ -24,7 +24,10 @@ left join (
     from import_file
     where shard_key = $1 and ($2::uuid is null or import_id = $2)
 ) f on f.import_id = i.id
-left join reading r on r.shard_key = f.shard_key and r.id = f.reading_id
+-- The limit keeps this a lookup by key. With outdated statistics, a join compares every file with every reading.
+left join lateral (
+    select declined, masked, options from reading where shard_key = f.shard_key and id = f.reading_id limit 1
+) r on true
 left join lateral (
     select jsonb_object_agg(r.reason, r.n) as reasons
     from (select reason, count(*) as n
