@@ -34,7 +34,7 @@ final class CalendarBench extends ServerBench {
     @Option(names = "--endless", description = "Let no series end, so that each day has hundreds of occurrences.")
     private boolean endless;
 
-    @Option(names = "--requests", defaultValue = "1500", description = "Days in each run (${DEFAULT-VALUE}).")
+    @Option(names = "--requests", defaultValue = "1000", description = "Days in each run (${DEFAULT-VALUE}).")
     private int requests;
 
     @Option(names = "--runs", defaultValue = "5", description = "Alternating runs after a warm-up (${DEFAULT-VALUE}).")

@@ -27,8 +27,10 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 final class FilesBench extends ImportBench {
     private static final Instant FIRST = Instant.parse("2019-01-01T07:00:00Z");
-    private static final String HEAD = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
-            + "<gpx version=\"1.1\" creator=\"bench\" xmlns=\"http://www.topografix.com/GPX/1/1\">\n";
+    private static final String HEAD = """
+            <?xml version="1.0" encoding="UTF-8"?>
+            <gpx version="1.1" creator="bench" xmlns="http://www.topografix.com/GPX/1/1">
+            """;
 
     /** Some days have one track and some have two, which must be merged. */
     private static final int HOURS_APART = 17;

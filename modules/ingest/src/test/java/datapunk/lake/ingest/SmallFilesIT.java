@@ -37,6 +37,7 @@ import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -116,6 +117,7 @@ class SmallFilesIT {
     }
 
     @Test
+    @Tag("slow")
     void anImportThatIsKilledWithFilesWaitingResumes() throws Exception {
         TestDatabase database = TestServers.database();
         var reached = new CompletableFuture<Boolean>();

@@ -133,7 +133,7 @@ final class HistoryFile {
 
     private static int checksum(ByteBuffer slot) {
         var crc = new CRC32C();
-        crc.update(slot.array(), 0, CHECKED_BYTES);
+        crc.update(slot.slice(0, CHECKED_BYTES));
         return (int) crc.getValue();
     }
 

@@ -131,7 +131,8 @@ class PipelineHistoryTest {
     void damageCostsOnlyTheDamagedSteps() throws IOException {
         var history = new PipelineHistory(folder);
         for (int minute = 0; minute < 3; minute++) {
-            persisted(history, NOON.plusSeconds(60L * minute), 10L * (minute + 1) + minute * minute, 0);
+            persisted(
+                    history, NOON.plusSeconds(60L * minute), List.of(10, 21, 34).get(minute), 0);
         }
         byte[] bytes = Files.readAllBytes(minutes());
         bytes[bytes.length - 2 * HistoryFile.SLOT_BYTES - 9] ^= 1;
@@ -174,13 +175,13 @@ class PipelineHistoryTest {
         return folder.resolve("pipeline-minutes.v1");
     }
 
-    private static List<Metric> metrics(long records, long queue) {
+    private static List<Metric> metrics(int records, int queue) {
         return List.of(
                 Metric.of("lake_stage_records_total", records, "stage", "persist"),
                 Metric.of("lake_stage_queue_depth", queue, "stage", "persist"));
     }
 
-    private static void persisted(PipelineHistory history, Instant at, long records, long queue) {
+    private static void persisted(PipelineHistory history, Instant at, int records, int queue) {
         send(history, at, "ingest", metrics(records, queue));
     }
 
