@@ -25,8 +25,8 @@ groups:
           description: Run ./lake alerts, which says what to do.
       - alert: LakeServerErrors
         expr: >-
-          sum by (instance) (rate(vertx_http_server_response_time_seconds_count{code=~"5.."}[5m]))
-          / sum by (instance) (rate(vertx_http_server_response_time_seconds_count[5m])) > 0.05
+          sum by (instance) (rate(lake_http_request_seconds_count{code=~"5.."}[5m]))
+          / sum by (instance) (rate(lake_http_request_seconds_count[5m])) > 0.05
         for: 10m
         labels: {severity: warning}
         annotations:

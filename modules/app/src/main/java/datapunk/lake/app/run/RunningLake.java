@@ -31,7 +31,6 @@ import datapunk.lake.store.StoreConfig;
 import datapunk.lake.store.StoreModule;
 import datapunk.lake.web.WebConfig;
 import datapunk.lake.web.WebModule;
-import datapunk.lake.web.openapi.RouteNames;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;
@@ -108,7 +107,7 @@ public final class RunningLake implements AutoCloseable {
             MonitoringConfig monitoring = config.monitoring();
             var telemetry = new Telemetry(monitoring.detailedMetrics(), monitoring.traces(), version);
             closeables.push(telemetry);
-            Vertx vertx = telemetry.vertx(new VertxOptions().setPreferNativeTransport(true), RouteNames::of);
+            Vertx vertx = telemetry.vertx(new VertxOptions().setPreferNativeTransport(true));
             closeables.push(() -> Futures.await(vertx.close()));
             Bus bus = Bus.of(vertx, telemetry.tracing());
             var edge = new EdgeModule(vertx, bus, config.edge(), backends.redisUrl());

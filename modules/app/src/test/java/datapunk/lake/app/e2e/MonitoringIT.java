@@ -174,8 +174,9 @@ class MonitoringIT {
     void routesPoolsDisksAndPostgresAreMeasured() {
         String page = lake.get("/metrics");
         for (String series : List.of(
-                "vertx_http_server_response_time_seconds_count{code=\"500\",route=\"POST /api/corrections\"} 1\n",
+                "lake_http_request_seconds_count{code=\"500\",route=\"POST /api/corrections\"} 1\n",
                 "vertx_pool_usage_seconds_count{pool_name=\"requests\",pool_type=\"sql\"}",
+                "vertx_http_server_active_connections ",
                 "lake_event_loop_delay_seconds_count",
                 "jvm_memory_used_bytes{area=\"heap\"",
                 "lake_disk_free_bytes{folder=\"data\"}",

@@ -16,10 +16,11 @@ import org.jspecify.annotations.Nullable;
  * Starts the traces of one process.
  *
  * @param onEnd receives each trace when its root span has ended
+ * @param onResponse receives every HTTP request, traced or not
  */
-public record Tracing(Tracer tracer, Consumer<Trace> onEnd) {
+public record Tracing(Tracer tracer, Consumer<Trace> onEnd, ResponseListener onResponse) {
     /** Records nothing. */
-    public static final Tracing OFF = new Tracing(TracerProvider.noop().get(""), _ -> {});
+    public static final Tracing OFF = new Tracing(TracerProvider.noop().get(""), _ -> {}, ResponseListener.NONE);
 
     private static final String TRACEPARENT = "traceparent";
 
@@ -35,6 +36,15 @@ public record Tracing(Tracer tracer, Consumer<Trace> onEnd) {
             return key.equals(TRACEPARENT) ? header : null;
         }
     };
+
+    /** Measures HTTP requests. */
+    public interface ResponseListener {
+        /** Measures nothing. */
+        ResponseListener NONE = (_, _, _) -> {};
+
+        /** A request has ended after this many nanoseconds. The status is 0 if the client left before the response. */
+        void ended(String route, int status, long nanos);
+    }
 
     /** Starts the trace of a request, or continues the one that a valid {@code traceparent} header names. */
     public TraceSpan request(String name, @Nullable String traceparent) {

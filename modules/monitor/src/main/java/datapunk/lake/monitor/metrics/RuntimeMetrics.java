@@ -1,39 +1,40 @@
 package datapunk.lake.monitor.metrics;
 
+import datapunk.lake.bus.trace.Tracing;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
 import io.micrometer.core.instrument.config.MeterFilter;
-import io.micrometer.core.instrument.distribution.DistributionStatisticConfig;
 import io.netty.util.concurrent.EventExecutor;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpMethod;
+import io.vertx.core.VertxOptions;
 import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.net.SocketAddress;
+import io.vertx.core.net.TcpServerConfig;
+import io.vertx.core.spi.metrics.PoolMetrics;
+import io.vertx.core.spi.metrics.TransportMetrics;
+import io.vertx.core.spi.metrics.VertxMetrics;
 import io.vertx.micrometer.Label;
 import io.vertx.micrometer.MetricsDomain;
+import io.vertx.micrometer.MicrometerMetricsFactory;
 import io.vertx.micrometer.MicrometerMetricsOptions;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
 import java.util.logging.Logger;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Measures HTTP routes, pools, event loops and the JVM. */
 public final class RuntimeMetrics implements AutoCloseable {
     private static final long LOOP_PROBE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The meters of Vert.x that are kept. Others repeat these, or have a label for each remote host. */
+    /** The meters of Vert.x that are kept. The others repeat them, or are named after error classes. */
     private static final Set<String> VERTX_METERS = Set.of(
-            "vertx.http.server.response.time",
             "vertx.http.server.active.connections",
-            "vertx.http.server.active.ws.connections",
             "vertx.http.server.bytes.read",
             "vertx.http.server.bytes.written",
             "vertx.pool.queue.time",
@@ -54,36 +55,30 @@ public final class RuntimeMetrics implements AutoCloseable {
         this.registry = registry;
         // Vert.x registers a gauge again for each pool or connection that shares it.
         REGISTRY_LOG.setFilter(event -> !String.valueOf(event.getMessage()).contains("already registered"));
-        registry.config()
-                .meterFilter(MeterFilter.deny(RuntimeMetrics::isUnwanted))
-                .meterFilter(new HttpBuckets());
+        registry.config().meterFilter(MeterFilter.deny(RuntimeMetrics::isUnwanted));
         new JvmMemoryMetrics().bindTo(registry);
         new FileDescriptorMetrics().bindTo(registry);
         garbageCollection.bindTo(registry);
     }
 
     private static boolean isUnwanted(Meter.Id id) {
-        String pool = id.getTag("pool_type");
-        return id.getName().startsWith("vertx.")
-                && (!VERTX_METERS.contains(id.getName()) || (pool != null && !NAMED_POOLS.contains(pool)));
+        return id.getName().startsWith("vertx.") && !VERTX_METERS.contains(id.getName());
     }
 
-    /**
-     * The options with which Vert.x measures its HTTP server and its pools.
-     *
-     * @param routes names the route of a method and URI, from a fixed set of names
-     */
-    public static MicrometerMetricsOptions options(BiFunction<HttpMethod, String, String> routes) {
+    /** Receives the requests. */
+    public Tracing.ResponseListener requests() {
+        return new HttpMetrics(registry);
+    }
+
+    /** Lets Vert.x measure its pools and the connections of its HTTP server. */
+    public VertxMetrics forVertx() {
         var options = new MicrometerMetricsOptions()
                 .setEnabled(true)
                 .setRegistryName(UUID.randomUUID().toString())
-                .setLabels(EnumSet.of(Label.HTTP_CODE, Label.POOL_TYPE, Label.POOL_NAME))
-                .setServerRequestTagsProvider(
-                        request -> Tags.of("route", routes.apply(request.method(), request.uri())));
-        EnumSet.complementOf(EnumSet.of(MetricsDomain.HTTP_SERVER, MetricsDomain.NAMED_POOLS))
-                .forEach(options::addDisabledMetricsCategory);
-        Stream.of("sql", "redis").forEach(options::addDisabledMetricsCategory);
-        return options;
+                .setLabels(EnumSet.of(Label.POOL_TYPE, Label.POOL_NAME))
+                .addDisabledMetricsCategory(MetricsDomain.NET_SERVER);
+        return new Selected(
+                new MicrometerMetricsFactory(registry).metrics(new VertxOptions().setMetricsOptions(options)));
     }
 
     /** Measures how late a timer fires on each event loop, once a second. */
@@ -111,19 +106,22 @@ public final class RuntimeMetrics implements AutoCloseable {
         garbageCollection.close();
     }
 
-    private static final class HttpBuckets implements MeterFilter {
+    /** Leaves out the meters for requests, which are looked up in the registry five times for each request. */
+    private record Selected(VertxMetrics all) implements VertxMetrics {
         @Override
-        public DistributionStatisticConfig configure(Meter.Id id, DistributionStatisticConfig config) {
-            if (!id.getName().equals("vertx.http.server.response.time")) {
-                return config;
-            }
-            double[] bounds = Stream.of(CallMetrics.buckets(1, 5, 25, 100, 250, 1000, 5000, 30_000))
-                    .mapToDouble(Duration::toNanos)
-                    .toArray();
-            return DistributionStatisticConfig.builder()
-                    .serviceLevelObjectives(bounds)
-                    .build()
-                    .merge(config);
+        public @Nullable PoolMetrics<?, ?> createPoolMetrics(String type, String name, int maxSize) {
+            return NAMED_POOLS.contains(type) ? all.createPoolMetrics(type, name, maxSize) : null;
+        }
+
+        @Override
+        public @Nullable TransportMetrics<?> createTcpServerMetrics(
+                TcpServerConfig config, String protocol, SocketAddress address) {
+            return all.createTcpServerMetrics(config, protocol, address);
+        }
+
+        @Override
+        public void close() {
+            all.close();
         }
     }
 }

@@ -9,10 +9,7 @@ import datapunk.lake.pg.SqlTracer;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxBuilder;
 import io.vertx.core.VertxOptions;
-import io.vertx.core.http.HttpMethod;
-import io.vertx.micrometer.MicrometerMetricsFactory;
 import java.util.Optional;
-import java.util.function.BiFunction;
 
 /** The metrics registry and the tracer of one process. They exist before Vert.x, which reports to them. */
 public final class Telemetry implements AutoCloseable {
@@ -32,17 +29,10 @@ public final class Telemetry implements AutoCloseable {
         this.tracesSql = config.enabled();
     }
 
-    /**
-     * A Vert.x that is measured and traced.
-     *
-     * @param routes names the route of a method and URI, from a fixed set of names
-     */
-    public Vertx vertx(VertxOptions options, BiFunction<HttpMethod, String, String> routes) {
+    /** A Vert.x that is measured and traced. */
+    public Vertx vertx(VertxOptions options) {
         VertxBuilder builder = Vertx.builder();
-        if (runtime.isPresent()) {
-            options.setMetricsOptions(RuntimeMetrics.options(routes));
-            builder.withMetrics(new MicrometerMetricsFactory(metrics.registry()));
-        }
+        runtime.ifPresent(measured -> builder.withMetrics(_ -> measured.forVertx()));
         if (tracesSql) {
             builder.withTracer(_ -> new SqlTracer());
         }
@@ -53,7 +43,7 @@ public final class Telemetry implements AutoCloseable {
 
     /** Starts the traces of this process. */
     public Tracing tracing() {
-        return traces.tracing();
+        return traces.tracing(runtime.map(RuntimeMetrics::requests).orElse(Tracing.ResponseListener.NONE));
     }
 
     /** The metrics of this process. */

@@ -4,6 +4,7 @@ import datapunk.lake.bus.monitor.MonitorApi.Metric;
 import datapunk.lake.bus.trace.Tracing;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.trace.SpanKind;
+import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.trace.ReadWriteSpan;
@@ -53,9 +54,9 @@ public final class TraceRecorder implements AutoCloseable {
     }
 
     /** Starts traces that this recorder receives. */
-    public Tracing tracing() {
-        return provider.map(sdk -> new Tracing(sdk.get("datapunk.lake"), recent::offer))
-                .orElse(Tracing.OFF);
+    public Tracing tracing(Tracing.ResponseListener requests) {
+        Tracer tracer = provider.map(sdk -> sdk.get("datapunk.lake")).orElse(Tracing.OFF.tracer());
+        return new Tracing(tracer, recent::offer, requests);
     }
 
     /** The traces for the page. */

@@ -29,12 +29,16 @@ class RecentTracesTest {
     @Test
     void fastRequestsAreKeptOnlyIfTheyFail() {
         try (var recorder = recorder(Duration.ofDays(1))) {
-            recorder.tracing().request("fast", null).end();
-            TraceSpan failing = recorder.tracing().request("failing", null);
+            recorder.tracing(Tracing.ResponseListener.NONE)
+                    .request("fast", null)
+                    .end();
+            TraceSpan failing = recorder.tracing(Tracing.ResponseListener.NONE).request("failing", null);
             failing.fail("503");
             failing.end();
             failing.end();
-            recorder.tracing().ofImport(UUID.randomUUID()).end();
+            recorder.tracing(Tracing.ResponseListener.NONE)
+                    .ofImport(UUID.randomUUID())
+                    .end();
             assertEquals(
                     List.of("failing FAILED", "import IMPORT"),
                     kept(recorder).stream()
@@ -47,12 +51,18 @@ class RecentTracesTest {
     @Test
     void oneBusyRouteDoesNotDisplaceOthersAndAllIsBounded() {
         try (var recorder = recorder(Duration.ZERO)) {
-            recorder.tracing().request("rare", null).end();
+            recorder.tracing(Tracing.ResponseListener.NONE)
+                    .request("rare", null)
+                    .end();
             IntStream.range(0, 500)
-                    .forEach(_ -> recorder.tracing().request("busy", null).end());
+                    .forEach(_ -> recorder.tracing(Tracing.ResponseListener.NONE)
+                            .request("busy", null)
+                            .end());
             assertEquals(RecentTraces.MAX_PER_NAME + 1, kept(recorder).size());
             IntStream.range(0, 500)
-                    .forEach(i -> recorder.tracing().request("route " + i, null).end());
+                    .forEach(i -> recorder.tracing(Tracing.ResponseListener.NONE)
+                            .request("route " + i, null)
+                            .end());
             assertEquals(RecentTraces.MAX_PER_REASON, kept(recorder).size());
         }
     }
@@ -60,7 +70,7 @@ class RecentTracesTest {
     @Test
     void aLongTraceCountsWhatItOmitsAndAnEndedOneGrowsNoMore() {
         try (var recorder = recorder(Duration.ZERO)) {
-            TraceSpan root = recorder.tracing().request("long", null);
+            TraceSpan root = recorder.tracing(Tracing.ResponseListener.NONE).request("long", null);
             IntStream.range(0, 250).forEach(_ -> root.start("step").end());
             root.end();
             root.start("timer").end();
@@ -74,7 +84,7 @@ class RecentTracesTest {
     @Test
     void aValidTraceparentIsContinuedAndAnInvalidOneIgnored() {
         try (var recorder = recorder(Duration.ZERO)) {
-            Tracing tracing = recorder.tracing();
+            Tracing tracing = recorder.tracing(Tracing.ResponseListener.NONE);
             assertEquals(
                     Optional.of("4bf92f3577b34da6a3ce929d0e0e4736"),
                     tracing.request("a", PARENT).traceId());

@@ -5,12 +5,16 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /** Compresses and decompresses answers, and reads whether a client accepts gzip. */
 final class Gzip {
+    private static final Pattern ACCEPTS =
+            Pattern.compile("(gzip|x-gzip|\\*)(\\s*;\\s*q\\s*=\\s*(1(\\.0*)?|0?\\.\\d*[1-9]\\d*))?");
+
     private Gzip() {}
 
     /** Whether an {@code Accept-Encoding} header takes gzip. */
@@ -20,7 +24,7 @@ final class Gzip {
         }
         for (String part : header.toLowerCase(Locale.ROOT).split(",")) {
             String coding = part.strip();
-            if (coding.matches("(gzip|x-gzip|\\*)(\\s*;\\s*q\\s*=\\s*(1(\\.0*)?|0?\\.\\d*[1-9]\\d*))?")) {
+            if (ACCEPTS.matcher(coding).matches()) {
                 return true;
             }
         }

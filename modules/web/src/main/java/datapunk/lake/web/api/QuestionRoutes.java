@@ -24,6 +24,8 @@ import java.util.stream.Collectors;
 
 /** The addresses of all questions about the lake, and how their parameters are read. */
 public final class QuestionRoutes {
+    private static final Pattern TILE_INDEX = Pattern.compile("\\d{1,6}");
+
     private static final List<Route> ROUTES = List.of(
             new Route("/api/summary", (owner, params) -> new Question.Summary(owner)),
             new Route("/api/tiles/:z/:x/:y.mvt", QuestionRoutes::tile),
@@ -139,7 +141,7 @@ public final class QuestionRoutes {
 
     private static int index(String name, Params params, int max) {
         String text = params.text(name).orElse("");
-        if (text.matches("\\d{1,6}") && Integer.parseInt(text) <= max) {
+        if (TILE_INDEX.matcher(text).matches() && Integer.parseInt(text) <= max) {
             return Integer.parseInt(text);
         }
         throw Params.malformed(

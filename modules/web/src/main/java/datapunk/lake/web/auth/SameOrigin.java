@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * and whatever has come through a proxy.
  */
 public final class SameOrigin implements Handler<RoutingContext> {
+    private static final Pattern PORT = Pattern.compile(":\\d+$");
+
     private static final Set<String> THIS_MACHINE = Set.of("localhost", "127.0.0.1", "[::1]");
     private static final Set<HttpMethod> READING = Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
     private static final List<String> OF_PROXIES =
@@ -77,7 +80,7 @@ public final class SameOrigin implements Handler<RoutingContext> {
     }
 
     private static String withoutPort(String host) {
-        return lower(host).replaceFirst(":\\d+$", "");
+        return PORT.matcher(lower(host)).replaceFirst("");
     }
 
     /** A page with HTTPS may stand behind a proxy that the lake does not know; one without never speaks for HTTPS. */

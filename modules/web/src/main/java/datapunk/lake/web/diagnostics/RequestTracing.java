@@ -4,14 +4,17 @@ import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.bus.trace.Tracing;
 import datapunk.lake.web.openapi.RouteNames;
 import io.vertx.core.Handler;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Set;
 
-/** Starts a trace for each request, and ends it with the response. It records the route, never the URL. */
+/** Traces and times each request. It records the route, never the URL. */
 public final class RequestTracing implements Handler<RoutingContext> {
     /** These last as long as the client wants, so their duration says nothing. */
     private static final Set<String> UNTRACED = Set.of("GET /ws", "GET /api/events", "POST /api/profile");
+
+    private static final CharSequence TRACEPARENT = HttpHeaders.createOptimized("traceparent");
 
     private final Tracing tracing;
 
@@ -24,12 +27,15 @@ public final class RequestTracing implements Handler<RoutingContext> {
     public void handle(RoutingContext ctx) {
         HttpServerRequest request = ctx.request();
         String name = RouteNames.of(request.method(), request.uri());
-        TraceSpan span =
-                UNTRACED.contains(name) ? TraceSpan.NONE : tracing.request(name, request.getHeader("traceparent"));
-        if (span.isRecording()) {
+        if (!UNTRACED.contains(name)) {
+            long start = System.nanoTime();
+            TraceSpan span = tracing.request(name, request.getHeader(TRACEPARENT));
             span.attach();
-            ctx.addEndHandler(
-                    ended -> end(span, ended.succeeded() ? ctx.response().getStatusCode() : 0));
+            ctx.addEndHandler(ended -> {
+                int status = ended.succeeded() ? ctx.response().getStatusCode() : 0;
+                end(span, status);
+                tracing.onResponse().ended(name, status, System.nanoTime() - start);
+            });
         }
         ctx.next();
     }

@@ -4,10 +4,13 @@ import datapunk.lake.web.auth.Client;
 import io.vertx.core.Handler;
 import io.vertx.core.MultiMap;
 import io.vertx.ext.web.RoutingContext;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Adds security headers: the page loads nothing from elsewhere, leaks nothing, and cannot be shown in a frame. */
 public final class SecurityHeaders implements Handler<RoutingContext> {
+    private static final Pattern PLAIN_HOST =
+            Pattern.compile("[A-Za-z0-9.\\-]{1,253}(:\\d{1,5})?|\\[[0-9A-Fa-f:]{2,39}](:\\d{1,5})?");
 
     @Override
     public void handle(RoutingContext ctx) {
@@ -27,8 +30,7 @@ public final class SecurityHeaders implements Handler<RoutingContext> {
      * 'self'}.
      */
     static String policy(@Nullable String host) {
-        boolean plain =
-                host != null && host.matches("[A-Za-z0-9.\\-]{1,253}(:\\d{1,5})?|\\[[0-9A-Fa-f:]{2,39}](:\\d{1,5})?");
+        boolean plain = host != null && PLAIN_HOST.matcher(host).matches();
         String sockets = plain ? " ws://" + host + " wss://" + host : "";
         return "default-src 'self'; img-src 'self' data: blob:; style-src 'self' 'unsafe-inline'; worker-src 'self'; "
                 + "connect-src 'self'" + sockets
