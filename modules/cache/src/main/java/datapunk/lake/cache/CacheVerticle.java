@@ -10,6 +10,7 @@ import datapunk.lake.bus.monitor.MonitorApi.Report;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.idle.AdaptiveTimer;
 import datapunk.lake.bus.store.live.TailApi;
 import datapunk.lake.cache.admin.CacheAdmin;
 import datapunk.lake.cache.coherence.Coherence;
@@ -28,11 +29,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Answers the calls of {@link CacheApi}. Connects the parts of the cache to the bus and to each other. */
 final class CacheVerticle extends VerticleBase {
     private static final long TICK_MILLIS = 100;
     private static final long REPORT_MILLIS = 2_000;
+    private static final long QUIET_TICK_MILLIS = 1_000;
+    private static final long QUIET_REPORT_MILLIS = 6_000;
     private static final long WARMING_TICK_MILLIS = 1_000;
     private static final long FLUSH_MILLIS = 5_000;
     private static final long SNAPSHOT_MILLIS = 5 * 60_000;
@@ -102,11 +106,12 @@ final class CacheVerticle extends VerticleBase {
                 CacheApi.ANSWER,
                 asked -> tail.answer(asked, memory.config(asked.question()).level()));
         admin.serveOn(bus);
-        vertx.setPeriodic(0, TICK_MILLIS, timer -> all.coherence().tick());
+        BooleanSupplier isBusy = () -> !all.coherence().isQuiet();
+        new AdaptiveTimer(vertx, TICK_MILLIS, QUIET_TICK_MILLIS, isBusy).start(all.coherence()::tick);
         vertx.setPeriodic(WARMING_TICK_MILLIS, timer -> all.warmerAdapter().tick());
         vertx.setPeriodic(SNAPSHOT_MILLIS, timer -> saveSnapshot());
         all.recorder().ifPresent(r -> vertx.setPeriodic(FLUSH_MILLIS, timer -> r.flush()));
-        vertx.setPeriodic(0, REPORT_MILLIS, timer -> report(node.status(), admin));
+        new AdaptiveTimer(vertx, REPORT_MILLIS, QUIET_REPORT_MILLIS, isBusy).start(() -> report(node.status(), admin));
     }
 
     /** Restores what the warmer had learned. @return sentences about settings and files that were ignored */

@@ -20,6 +20,8 @@ import datapunk.lake.bus.store.RereadApi.Reread;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.StoreWriteApi.OpenImport;
+import datapunk.lake.bus.store.idle.AdaptiveTimer;
+import datapunk.lake.bus.store.idle.IdleBackoff;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.ingest.job.ImportJobs;
 import datapunk.lake.ingest.job.ImportResumer;
@@ -41,6 +43,7 @@ import java.util.UUID;
 final class ImportVerticle extends VerticleBase {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
     private static final long PROGRESS_MILLIS = 250;
+    private static final long IDLE_PROGRESS_MILLIS = 1_000;
     /** Term of the claim of the process that accepted the import. */
     private static final long FIRST_TERM = 1;
 
@@ -73,7 +76,9 @@ final class ImportVerticle extends VerticleBase {
         bus.answer(IngestApi.REMOVE_KINDS, this::removeKinds);
         bus.answer(IngestApi.REREAD, this::reread);
         bus.answer(IngestApi.LIST_REREADABLE, question -> rereadable.find(question.owner()));
-        vertx.setPeriodic(PROGRESS_MILLIS, _ -> publishProgress());
+        IdleBackoff database = IdleBackoff.on(bus);
+        new AdaptiveTimer(vertx, PROGRESS_MILLIS, IDLE_PROGRESS_MILLIS, () -> !jobs.isIdle() || !database.isIdle())
+                .start(this::publishProgress);
         resumer.start();
         return Future.succeededFuture();
     }

@@ -128,6 +128,9 @@ public final class SharedServer implements AutoCloseable {
                 lock.lock();
                 try {
                     takeOver();
+                    if (supervised != null) {
+                        return;
+                    }
                 } finally {
                     lock.unlock();
                 }

@@ -23,7 +23,7 @@ final class SupervisedProcess {
     private static final Logger LOG = Logger.getLogger(SupervisedProcess.class.getName());
     private static final long MIN_PAUSE_MILLIS = 200;
     private static final long MAX_PAUSE_MILLIS = 5_000;
-    private static final long POLL_MILLIS = 500;
+    private static final long POLL_MILLIS = 1_000;
     private static final long SETTLED_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long LOG_BYTES = 16L << 20;
 

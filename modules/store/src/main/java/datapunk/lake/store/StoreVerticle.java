@@ -10,6 +10,7 @@ import datapunk.lake.bus.store.QuestionRegion;
 import datapunk.lake.bus.store.SessionApi;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreApi.Generation;
+import datapunk.lake.bus.store.idle.AdaptiveTimer;
 import datapunk.lake.bus.store.idle.IdleBackoff;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.SqlFaults;
@@ -103,7 +104,8 @@ final class StoreVerticle extends VerticleBase {
         IdleBackoff backoff = IdleBackoff.on(bus);
         vertx.setPeriodic(REPORT_MILLIS, timer -> backoff.ifDue(this::report));
         vertx.setPeriodic(LOAD_MILLIS, timer -> bus.publish(StoreApi.LOAD_MEASURED, loadMeter.current()));
-        vertx.setPeriodic(ASKED_MILLIS, timer -> noticeQuestionsElsewhere());
+        new AdaptiveTimer(vertx, ASKED_MILLIS, REPORT_MILLIS, () -> throttle.isNeeded() || !backoff.isIdle())
+                .start(this::noticeQuestionsElsewhere);
         return report();
     }
 

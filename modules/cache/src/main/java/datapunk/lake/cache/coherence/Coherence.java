@@ -29,6 +29,7 @@ public final class Coherence implements RedisHintSubscriber.Listener {
     private static final long FAST_POLL_MILLIS = 900;
 
     private static final long HEARTBEAT_MILLIS = 1_000;
+    private static final long QUIET_MILLIS = 30_000;
     /** Owners without a question for this time are no longer polled, until the next question. */
     private static final long IDLE_MILLIS = 15 * 60_000;
 
@@ -41,6 +42,7 @@ public final class Coherence implements RedisHintSubscriber.Listener {
     private final Optional<RedisTier> redis;
     private final Optional<RedisHintSubscriber> subscriber;
     private final Map<Owner, Long> lastAsked = new HashMap<>();
+    private long lastQuestion;
     private long lastPoll = Long.MIN_VALUE / 2;
     private long lastHeartbeat = Long.MIN_VALUE / 2;
 
@@ -105,7 +107,8 @@ public final class Coherence implements RedisHintSubscriber.Listener {
 
     /** To be called for each question: its owner is polled from now on. */
     public void asked(Owner owner) {
-        lastAsked.put(owner, millis.getAsLong());
+        lastQuestion = millis.getAsLong();
+        lastAsked.put(owner, lastQuestion);
     }
 
     /**
@@ -139,6 +142,11 @@ public final class Coherence implements RedisHintSubscriber.Listener {
     @Override
     public void disconnected() {
         poll();
+    }
+
+    /** Whether nobody has asked for a while and all is well, so that one {@link #tick} a second is enough. */
+    public boolean isQuiet() {
+        return millis.getAsLong() - lastQuestion > QUIET_MILLIS && slowPollSuffices();
     }
 
     /** To be called ten times a second. */

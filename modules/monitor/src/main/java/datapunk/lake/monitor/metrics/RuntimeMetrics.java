@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Measures HTTP routes, pools, event loops and the JVM. */
 public final class RuntimeMetrics implements AutoCloseable {
-    private static final long LOOP_PROBE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long LOOP_PROBE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /** The meters of Vert.x that are kept. The others repeat them, or are named after error classes. */
     private static final Set<String> VERTX_METERS = Set.of(
@@ -81,7 +81,7 @@ public final class RuntimeMetrics implements AutoCloseable {
                 new MicrometerMetricsFactory(registry).metrics(new VertxOptions().setMetricsOptions(options)));
     }
 
-    /** Measures how late a timer fires on each event loop, once a second. */
+    /** Measures how late a timer fires on each event loop, every two seconds. */
     public void watchEventLoops(Vertx vertx) {
         Timer delay = Timer.builder("lake_event_loop_delay_seconds")
                 .description(MetricCatalogue.help("lake_event_loop_delay_seconds"))

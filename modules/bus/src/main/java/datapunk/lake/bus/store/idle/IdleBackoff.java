@@ -29,6 +29,11 @@ public final class IdleBackoff {
         this.idle = idle;
     }
 
+    /** Whether the database is idle. */
+    public synchronized boolean isIdle() {
+        return idle;
+    }
+
     /** Whether the caller should poll now. */
     public synchronized boolean isDue() {
         long now = nanos.getAsLong();

@@ -1,4 +1,4 @@
-/** Lets modules poll the database less often while nothing is committed to it. */
+/** Lets modules poll and wake up less often while the lake is idle. */
 @NullMarked
 package datapunk.lake.bus.store.idle;
 
