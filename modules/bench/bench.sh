@@ -2,7 +2,7 @@
 # ./lake bench; sourced by the launcher, whose functions and variables it uses.
 
 want_servers
-[ "${1:-}" != web ] || want_browser
+case ${1:-} in web | warming) want_browser ;; esac
 use_build_tools
 built || build
 package modules/bench
