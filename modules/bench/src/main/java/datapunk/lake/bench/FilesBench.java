@@ -60,8 +60,8 @@ final class FilesBench extends ImportBench {
                 Connection connection = ReferenceTable.ofPoints(postgres).connect()) {
             database = connection;
             for (int run = 0; run <= Math.max(1, runs); run++) {
-                ofOne.add(importAndUndo("one file", lake, postgres, one));
-                ofMany.add(importAndUndo(files + " files", lake, postgres, many));
+                ofOne.add(importAndUndo("one file", lake, postgres, (long) files * points, one));
+                ofMany.add(importAndUndo(files + " files", lake, postgres, (long) files * points, many));
             }
         } catch (SQLException e) {
             throw new IOException(e);
@@ -86,18 +86,6 @@ final class FilesBench extends ImportBench {
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }
-    }
-
-    private Cpu.Cost importAndUndo(String what, LakeProcess lake, PrivatePostgres postgres, Path input)
-            throws IOException, InterruptedException {
-        List<StartedImport> started = new ArrayList<>();
-        Cpu.Cost cost = timed(what, lake, postgres, (long) files * points, () -> {
-            started.add(lake.importFile(input));
-            return started.getFirst();
-        });
-        lake.undo(started.getFirst().id());
-        ReferenceTable.ofPoints(postgres).run("vacuum");
-        return cost;
     }
 
     /** Walks around Berlin with a point every five seconds; a track's number determines its points. */

@@ -20,23 +20,59 @@ abstract class ImportBench extends ServerBench {
     @Option(
             names = "--copies",
             defaultValue = "3",
-            description = "Number of plain COPY runs; the median is used (${DEFAULT-VALUE}).")
+            description = "Pairs of a plain COPY and an import; the median is used (${DEFAULT-VALUE}).")
     private int copies = 3;
 
     private static final int LOOK_MILLIS = 20;
 
     private double daysSeconds;
 
-    /** Loads a binary COPY file into a table that is prepared anew each time. @return the medians */
-    final Cpu.Cost copy(ReferenceTable reference, PrivatePostgres postgres, Path rows)
+    /** An import that is measured. */
+    interface Measured {
+        Cpu.Cost run() throws IOException, InterruptedException;
+    }
+
+    /**
+     * Medians of alternating runs.
+     *
+     * @param wallRatio import ÷ COPY within a pair, like the CPU ratio
+     */
+    record Comparison(Cpu.Cost copy, double importWall, double wallRatio, double cpuRatio) {}
+
+    private record Pair(Cpu.Cost copy, Cpu.Cost load) {}
+
+    /** Alternates a binary COPY into a new table with an import. */
+    final Comparison compare(ReferenceTable reference, PrivatePostgres postgres, Path rows, Measured load)
             throws IOException, InterruptedException {
-        List<Cpu.Cost> costs = new ArrayList<>();
+        List<Pair> pairs = new ArrayList<>();
         for (int i = 0; i < Math.max(1, copies); i++) {
             reference.prepare();
-            costs.add(Cpu.of(postgres.pid(), 0, () -> reference.copy(rows)));
-            say("psql binary COPY into the indexed table: " + costs.getLast());
+            Cpu.Cost copy = Cpu.of(postgres.pid(), 0, () -> reference.copy(rows));
+            say("psql binary COPY into the indexed table: " + copy);
+            reference.run("checkpoint");
+            pairs.add(new Pair(copy, load.run()));
         }
-        return new Cpu.Cost(median(costs, Cpu.Cost::wall), median(costs, Cpu.Cost::database), 0);
+        return new Comparison(
+                new Cpu.Cost(
+                        median(pairs, pair -> pair.copy().wall()),
+                        median(pairs, pair -> pair.copy().cpu()),
+                        0),
+                median(pairs, pair -> pair.load().wall()),
+                median(pairs, pair -> pair.load().wall() / pair.copy().wall()),
+                median(pairs, pair -> pair.load().cpu() / pair.copy().cpu()));
+    }
+
+    /** Measures an import of this many records, and leaves the lake as it was. */
+    final Cpu.Cost importAndUndo(String what, LakeProcess lake, PrivatePostgres postgres, long records, Path input)
+            throws IOException, InterruptedException {
+        List<StartedImport> started = new ArrayList<>();
+        Cpu.Cost cost = timed(what, lake, postgres, records, () -> {
+            started.add(lake.importFile(input));
+            return started.getFirst();
+        });
+        lake.undo(started.getFirst().id());
+        ReferenceTable.ofPoints(postgres).run("vacuum");
+        return cost;
     }
 
     /** Seconds from when the last import was drawn until its days were worked out. */

@@ -43,7 +43,16 @@ final class IngestBench extends ImportBench {
             ReferenceRows.write(points, out);
         }
         var reference = ReferenceTable.ofPoints(postgres);
-        Cpu.Cost copy = copy(reference, postgres, rows);
+        Comparison cold = compare(reference, postgres, rows, () -> {
+            try (var lake = startEmpty(folder, postgres, "cold", "", List.of())) {
+                return timed("first import, cold", lake, postgres, points, () -> lake.importFile(zip));
+            }
+        });
+        Cpu.Cost copy = cold.copy();
+        result.put("cold_points_per_s", Math.round(points / cold.importWall()));
+        result.put("cold_wall_ratio_to_copy", rounded(cold.wallRatio()));
+        result.put("cold_cpu_ratio_to_copy", rounded(cold.cpuRatio()));
+        reference.run("drop database cold with (force)");
         Files.delete(rows);
         long referenceBytes = reference.number("select pg_total_relation_size('points')");
         reference.run("drop table points; checkpoint");
@@ -86,13 +95,10 @@ final class IngestBench extends ImportBench {
                 () -> lake.importUpload(upload, SECOND_TOKEN));
         result.put("points", points);
         result.put("points_per_s", Math.round(points / warm.wall()));
-        result.put("cold_points_per_s", Math.round(points / cold.wall()));
         result.put("copy_wall_s", rounded(copy.wall()));
         result.put("copy_cpu_s", rounded(copy.cpu()));
         result.put("wall_ratio_to_copy", rounded(warm.wall() / copy.wall()));
         result.put("cpu_ratio_to_copy", rounded(warm.cpu() / copy.cpu()));
-        result.put("cold_wall_ratio_to_copy", rounded(cold.wall() / copy.wall()));
-        result.put("cold_cpu_ratio_to_copy", rounded(cold.cpu() / copy.cpu()));
         result.put("same_file_ratio", rounded(same.wall() / cold.wall()));
         result.put("overlap_ratio", rounded(overlap.wall() / cold.wall()));
         result.put("bytes_per_point", rounded((double) bytes / points));

@@ -33,6 +33,7 @@ import picocli.CommandLine.Command;
             SearchBench.class,
             WarmingBench.class,
             ObserveBench.class,
+            StartBench.class,
             WebBench.class
         })
 public final class Main {

@@ -5,7 +5,6 @@ import datapunk.lake.bench.process.TileLoad;
 import datapunk.lake.sample.RecordsFile;
 import datapunk.lake.servers.PrivatePostgres;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +21,7 @@ final class ObserveBench extends ImportBench {
     private static final Duration TILE_WARM_UP = Duration.ofSeconds(15);
     private static final Duration TILE_TURN = Duration.ofSeconds(1);
     private static final int TILE_TURNS = 15;
-    private static final int SETTLE_MILLIS = 90_000;
+    private static final int SETTLE_MILLIS = 180_000;
     private static final int IDLE_MILLIS = 60_000;
 
     @Option(names = "--points", defaultValue = "1000000", description = "Points of each import (${DEFAULT-VALUE}).")
@@ -72,12 +71,8 @@ final class ObserveBench extends ImportBench {
         String name = monitored ? "monitored" : "plain";
         settings.put("LAKE_TRACES", Boolean.toString(monitored));
         settings.put("LAKE_METRICS_DETAILED", Boolean.toString(monitored));
-        var server = ReferenceTable.ofPoints(postgres);
-        server.run("drop database if exists " + name + " with (force)");
-        server.run("create database " + name);
-        server.run("alter database " + name + " set pg_stat_statements.track = " + (monitored ? "top" : "none"));
-        return startWithWholeHeap(
-                Files.createTempDirectory(folder, name), postgres.url().replaceFirst("[^/]*$", name));
+        return startEmpty(
+                folder, postgres, name, "pg_stat_statements.track = " + (monitored ? "top" : "none"), List.of());
     }
 
     /** Imports into each lake in turn, then requests cached tiles from them in short alternating turns. */

@@ -7,7 +7,6 @@ import datapunk.lake.sample.TextTakeout;
 import datapunk.lake.servers.PrivatePostgres;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -45,14 +44,12 @@ final class RecordsBench extends ImportBench {
         write(zip, out -> TextTakeout.write(size, out));
         write(newer, out -> TextTakeout.writeWithOverlap(size, out));
         var reference = new ReferenceTable(postgres, "reference", TABLE);
+        Path rows = folder.resolve("rows.bin");
+        Cpu.Cost first;
         try (var lake = start(folder, postgres)) {
-            Cpu.Cost first = timed("first import, cold", lake, postgres, size.records(), () -> lake.importFile(zip));
-            Path rows = folder.resolve("rows.bin");
+            first = timed("first import, cold", lake, postgres, size.records(), () -> lake.importFile(zip));
             reference.export("item", rows);
             sizes(reference);
-            Cpu.Cost copy = copy(reference, postgres, rows);
-            Files.delete(rows);
-            reference.run("drop table reference; checkpoint");
             Cpu.Cost same = timed("the same file again", lake, postgres, size.records(), () -> lake.importFile(zip));
             latency(lake);
             List<StartedImport> overlapping = new ArrayList<>();
@@ -68,17 +65,23 @@ final class RecordsBench extends ImportBench {
                     () -> lake.undo(overlapping.getFirst().id()));
             say("undo of the newer export: " + undoNewer);
             undoAll(lake, postgres, first);
-            reference.run("checkpoint");
-            Cpu.Cost warm =
-                    timed("first import again, warm", lake, postgres, size.records(), () -> lake.importFile(zip));
             result.put("records", records);
-            result.put("wall_ratio_to_copy", rounded(warm.wall() / copy.wall()));
-            result.put("cpu_ratio_to_copy", rounded(warm.cpu() / copy.cpu()));
-            result.put("cold_wall_ratio_to_copy", rounded(first.wall() / copy.wall()));
-            result.put("cold_cpu_ratio_to_copy", rounded(first.cpu() / copy.cpu()));
             result.put("same_file_ratio", rounded(same.wall() / first.wall()));
             result.put("overlap_ratio", rounded(overlap.wall() / first.wall()));
             result.put("peak_rss_mb", rounded(Cpu.peakMegabytes(lake.pid())));
+        }
+        try (var lake = startWithoutEmbedding(folder, postgres)) {
+            Measured load = () -> importAndUndo("first import again", lake, postgres, size.records(), zip);
+            load.run();
+            Comparison warm = compare(reference, postgres, rows, load);
+            result.put("copy_wall_s", rounded(warm.copy().wall()));
+            result.put("wall_ratio_to_copy", rounded(warm.wallRatio()));
+            result.put("cpu_ratio_to_copy", rounded(warm.cpuRatio()));
+            result.put(
+                    "cold_wall_ratio_to_copy",
+                    rounded(first.wall() / warm.copy().wall()));
+            result.put(
+                    "cold_cpu_ratio_to_copy", rounded(first.cpu() / warm.copy().cpu()));
         }
     }
 

@@ -94,6 +94,21 @@ abstract class ServerBench implements Callable<Integer> {
         return start(folder, postgres);
     }
 
+    /**
+     * Starts a new lake in a new database of this name, which replaces an earlier one.
+     *
+     * @param option a setting of PostgreSQL for that database, or empty
+     */
+    final LakeProcess startEmpty(Path folder, PrivatePostgres postgres, String name, String option, List<String> flags)
+            throws IOException, InterruptedException {
+        var server = ReferenceTable.ofPoints(postgres);
+        server.run("drop database if exists " + name + " with (force)");
+        server.run("create database " + name);
+        server.run(option.isEmpty() ? "checkpoint" : "alter database " + name + " set " + option + "; checkpoint");
+        String[] all = Stream.concat(Stream.of("-Xmx" + heap), flags.stream()).toArray(String[]::new);
+        return start(Files.createTempDirectory(folder, name), postgres.url().replaceFirst("[^/]*$", name), all);
+    }
+
     /** Starts the lake on this database. Its heap is taken from the machine at once, not as far as it was needed. */
     final LakeProcess startWithWholeHeap(Path folder, String database) throws IOException, InterruptedException {
         return start(folder, database, "-Xmx" + heap, "-Xms" + heap, "-XX:+AlwaysPreTouch");
