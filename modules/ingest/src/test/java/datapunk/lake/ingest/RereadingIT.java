@@ -31,6 +31,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -306,6 +307,7 @@ class RereadingIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("slow")
     void aFileOnADriveThatFailsIsNotDamagedAndGoesOnWhereItStood(boolean packed) throws Exception {
         int lines = 20 * LINES;
         Path file = packed ? zipped("diary.zip", DiaryReader.diary(9, lines)) : diary("diary.txt", 9, lines);

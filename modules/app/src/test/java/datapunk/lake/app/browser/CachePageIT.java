@@ -116,11 +116,14 @@ class CachePageIT extends BrowserTestCase {
         try (BrowserSession session = chromium.open(lake.url(), Screen.PHONE)) {
             session.go(CACHE).byTestId("region-tiles").locator("summary").click();
             session.page.evaluate("() => document.querySelector('.page').scrollTop = 700");
-            int before = session.number(SCROLLED);
+            double before = session.byTestId("region-tiles").locator("details").boundingBox().y;
             for (int i = 0; i < 2; i++) {
                 session.page.waitForResponse("**/api/cache", () -> {});
             }
-            assertEquals(before, session.number(SCROLLED));
+            // Not scrollTop: when a line above wraps differently, the browser adjusts it to keep the view still.
+            assertEquals(
+                    before, session.byTestId("region-tiles").locator("details").boundingBox().y, 1);
+            assertTrue(session.number(SCROLLED) > 0);
             assertTrue((boolean)
                     session.byTestId("region-tiles").locator("details").evaluate("d => d.open"));
         }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,6 +83,7 @@ class EditingPageIT extends BrowserTestCase {
     }
 
     @Test
+    @Tag("slow")
     void aGapIsFilledOnAPhoneAndAnEmptyDayGetsAStay() {
         try (BrowserSession session = chromium.open(lake.url(), Screen.PHONE).expecting("400")) {
             session.go(DAY).byTestId("story").locator("li.gap > button").nth(1).click();

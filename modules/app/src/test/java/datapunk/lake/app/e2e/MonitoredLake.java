@@ -45,7 +45,9 @@ final class MonitoredLake implements AutoCloseable {
         lake = program.up();
         importId = lake.client()
                 .startImport(List.of(
-                        Takeout.file(folder.resolve("a.mbox"), MAIL), Takeout.file(folder.resolve("b.csv"), TRACK)));
+                        Takeout.file(folder.resolve("a.mbox"), MAIL),
+                        Takeout.file(folder.resolve("b.csv"), TRACK),
+                        Takeout.file(folder.resolve("several-batches.json"), Takeout.records(0, 2500))));
         LakeUnderTest.awaitEnd(lake.client(), importId);
         deviceKey = new JsonObject(send("POST", "/api/live/devices", "{\"name\":\"Phone\",\"app\":\"owntracks\"}")
                         .body())

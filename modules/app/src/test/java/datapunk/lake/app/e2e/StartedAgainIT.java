@@ -9,6 +9,7 @@ import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ class StartedAgainIT {
     }
 
     @Test
+    @Tag("slow")
     void aCrashedLakeGoesOnWithItsImportUntilItCrashesAgainAndAgain() throws InterruptedException {
         Path file = Takeout.file(folder.resolve("Records.json"), Takeout.records(0, 140_000));
         try (var program = program()) {

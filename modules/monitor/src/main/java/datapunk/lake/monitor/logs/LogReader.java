@@ -51,7 +51,7 @@ public final class LogReader {
             try (FileChannel channel = FileChannel.open(file)) {
                 read(channel, keep);
             } catch (NoSuchFileException e) {
-                continue; // being rotated; the next call finds it under its new name
+                // It is being rotated, and the next call finds it under its new name
             }
         }
         List<LogEntry> entries = new ArrayList<>();
