@@ -80,7 +80,7 @@ final class ReplayedLake {
                     .whenComplete((_, _) -> connections.release()));
         }
         for (int i = 0; i < paths.size(); i++) {
-            if (statuses.get(i).join() != 200) {
+            if (statuses.get(i).join() >= 300) {
                 throw new IOException(
                         paths.get(i) + " was answered with " + statuses.get(i).join());
             }
