@@ -50,8 +50,8 @@ final class Evaluator {
 
     /** This host's rules come first, because they must not wait for the database. */
     void round(PartReports reports, Instant now) {
-        if (previous.isBefore(now.minus(longestGap))) {
-            tracker.reset(_ -> true);
+        if (previous.isBefore(now.minus(longestGap)) || now.isBefore(previous)) {
+            tracker.reset(_ -> true); // after a suspension, or when the clock was set back
         }
         previous = now;
         AlertStore.Snapshot snapshot = store.readOrLast(reports);

@@ -82,6 +82,21 @@ class ImportAlertsIT extends AlertTestCase {
     }
 
     @Test
+    void aClockThatIsSetBackDoesNotPostponeAnAlert() throws IOException, SQLException {
+        clock.advance(Duration.ofDays(1));
+        try (Connection blocker = database.connect();
+                var statement = blocker.createStatement()) {
+            blocker.setAutoCommit(false);
+            statement.execute("lock table block in exclusive mode");
+            startImport(lake, "run.gpx", gpx(5, 0));
+            LakeProcess.await("the import waits for the lock", this::isBlocked);
+
+            assertEquals(List.of(), lake.titlesAfter(Duration.ofDays(-1)));
+            assertEquals(List.of("An import is stuck"), lake.titlesAfter(Duration.ofMinutes(31)));
+        }
+    }
+
+    @Test
     void anImportThatCannotCommitIsStuckUnlessTheMachineWasAsleep() throws IOException, SQLException {
         UUID id;
         try (Connection blocker = database.connect();
