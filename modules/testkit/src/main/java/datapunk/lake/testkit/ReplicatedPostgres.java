@@ -70,7 +70,7 @@ public final class ReplicatedPostgres implements AutoCloseable {
             var rows = statement.getResultSet();
             return rows.next() ? String.valueOf(rows.getString(1)) : "";
         } catch (SQLException e) {
-            throw new IllegalStateException(sql, e);
+            throw new IllegalStateException(sql + ": " + e.getMessage(), e);
         }
     }
 
@@ -116,7 +116,8 @@ public final class ReplicatedPostgres implements AutoCloseable {
 
     /** Promotes the standby after {@link #replacePrimary}. It accepts commits without a standby of its own. */
     public void promote() {
-        execute("select pg_promote()");
+        // Not pg_promote(), whose own snapshot can block the replay that it waits for until it is cancelled.
+        run("pg_ctl", "promote", "-D", standby.toString());
     }
 
     /** Replaces the primary by the stopped standby, which discards all commits since it was stopped. */
