@@ -51,7 +51,7 @@ final class EmbeddingVerticle extends VerticleBase {
     private Duration run(Owner owner) throws IOException {
         long start = System.nanoTime();
         if (start - pausedUntil.getOrDefault(owner, start) < 0
-                && accounts.of(owner).index().head().importing()) {
+                && accounts.of(owner).index().isImporting()) {
             return WHILE_WAITING;
         }
         Outcome outcome = accounts.embeddingUpdate(owner).run(() -> disk.hasRoom() && isLeader(), queue::isStopped);

@@ -79,10 +79,10 @@ final class IndexVerticle extends VerticleBase {
 
     private Duration run(Owner owner) throws IOException {
         AccountIndex index = accounts.of(owner).index();
-        Head head = index.head();
-        if (isDeferred(owner, head)) {
+        if (isDeferred(owner, index)) {
             return AFTER_CHANGE;
         }
+        Head head = index.head();
         Outcome outcome = index.words().update(queue::isStopped);
         index.words().setProblem("");
         // Points arrive all day and change no text.
@@ -119,10 +119,10 @@ final class IndexVerticle extends VerticleBase {
         return "The search index cannot be updated. See the server log for details.";
     }
 
-    private boolean isDeferred(Owner owner, Head head) {
+    private boolean isDeferred(Owner owner, AccountIndex index) {
         long now = System.nanoTime();
         boolean isDeferred = !requested.remove(owner)
-                && head.importing()
+                && index.isImporting()
                 && now - deferredSince.computeIfAbsent(owner, _ -> now) < DURING_IMPORT.toNanos();
         if (!isDeferred) {
             deferredSince.remove(owner);

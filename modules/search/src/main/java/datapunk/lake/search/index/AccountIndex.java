@@ -48,6 +48,11 @@ public final class AccountIndex {
         }
     }
 
+    /** Whether an import of the account is running. */
+    public boolean isImporting() {
+        return feed.isImporting();
+    }
+
     /** Whether the backlog was long when last read, and still is. Words then come before any work on embeddings. */
     public boolean isFarBehind() throws IOException {
         return wasFarBehind && head().backlog() > SHORT_BACKLOG;

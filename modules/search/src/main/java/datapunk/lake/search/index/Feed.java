@@ -18,6 +18,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.zip.GZIPInputStream;
 
 /** One account's data in the store. Calls block, so they must not run on an event loop. */
@@ -33,6 +34,13 @@ public record Feed(Bus bus, Owner owner) {
     FeedApi.Head head(Watermark after) {
         return bus.ask(FeedApi.HEAD, new FeedApi.ReadHead(owner, Kinds.FOLLOWED, after))
                 .await();
+    }
+
+    /** Much cheaper than the head, because it counts no backlog. */
+    boolean isImporting() {
+        return bus.ask(FeedApi.HEAD, new FeedApi.ReadHead(owner, Set.of(), Watermark.START))
+                .await()
+                .importing();
     }
 
     List<ChangedDay> changes(Watermark after, long generation) {
