@@ -1,135 +1,99 @@
 package datapunk.lake.ingest.transform;
 
-import java.util.Comparator;
+import datapunk.lake.ingest.transform.words.WordAutomaton;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Tells of most texts within one quick pass that they hold no secret. Each secret has a name, or begins like a token, or is
- * the number of a card. Of each such word three letters are remembered, and only a text with one of these triples is looked
- * at closely. A triple is a number of 15 bits; several may have the same, which only costs time.
+ * Rules out secrets in most texts with one quick pass. Every secret has a name, starts like a token, is a card number or
+ * stands before the host of an address.
  */
 final class SecretHints {
-    private static final int TRIPLE = (1 << 15) - 1;
-    private static final int PAIR = (1 << 10) - 1;
-    /** Fewest digits of a card. */
-    private static final int CARD = 14;
-    /** English letters, the most frequent first: the rarest triple of a word is the best to look for. */
-    private static final String FREQUENT = "etaoinshrdlucmfwypvbgkjqxz";
+    private static final int MIN_CARD_DIGITS = 14;
 
-    /** Triples that many words have though their letters are rare, as in Rechnung, created and website. */
-    private static final Set<String> COMMON = Set.of("ung", "cre", "web");
+    /** The QR code of a network, a key in PEM format, and one-time codes in sentences. */
+    private static final List<String> OTHERS = List.of("wifi:", "private key", "code", "codice", "código");
 
-    /** What else belongs to secrets: the printed code of a network, and what codes are called in other languages. */
-    private static final List<String> OTHERS = List.of("wifi", "codice", "código");
-
-    private static final long[] TRIPLES = new long[TRIPLE / Long.SIZE + 1];
-    /** The same for words of two letters, after which a sign stands. */
-    private static final long[] PAIRS = new long[PAIR / Long.SIZE + 1];
-
-    /** See {@link #code}. */
-    private static final byte[] CODES = new byte[128];
-
-    static {
-        for (int i = 1; i <= 26; i++) {
-            CODES['a' + i - 1] = (byte) i;
-            CODES['A' + i - 1] = (byte) i;
-        }
-        for (int i = 0; i < 10; i++) {
-            CODES['0' + i] = (byte) (27 + i % 5);
-        }
-        Stream.of(SecretNames.words(), SecretAddress.words(), SecretTokens.beginnings(), OTHERS)
-                .flatMap(List::stream)
-                .sorted(Comparator.comparingInt(String::length))
-                .forEach(SecretHints::remember);
-    }
+    /** A name only counts at the end of a word. */
+    private static final WordAutomaton WORDS = new WordAutomaton(Stream.of(
+                    SecretNames.words().stream().map(name -> name + " ").toList(),
+                    SecretAddress.words(),
+                    SecretTokens.beginnings(),
+                    OTHERS)
+            .flatMap(List::stream)
+            .toList());
 
     private SecretHints() {}
 
-    /** Remembers a word, unless it holds a shorter one. */
-    private static void remember(String word) {
-        int triple = 0;
-        int letters = 0;
-        int rarest = 0;
-        int rarity = -1;
-        for (int i = 0; i < word.length(); i++) {
-            int code = code(word.charAt(i));
-            if (code > 0) {
-                triple = (triple << 5 | code) & TRIPLE;
-                letters++;
-                if (letters >= 3 && has(TRIPLES, triple)) {
-                    return;
-                }
-                int sum = rarity(triple) + rarity(triple >> 5) + rarity(triple >> 10);
-                if (letters >= 3 && sum > rarity && !COMMON.contains(word.substring(i - 2, i + 1))) {
-                    rarity = sum;
-                    rarest = triple;
-                }
-            }
-        }
-        if (letters < 3) {
-            PAIRS[triple / Long.SIZE] |= 1L << triple;
-        } else {
-            TRIPLES[rarest / Long.SIZE] |= 1L << rarest;
-        }
-    }
-
-    private static boolean has(long[] bits, int number) {
-        return (bits[number / Long.SIZE] >>> number & 1) != 0;
-    }
-
-    private static int rarity(int code) {
-        int letter = code & 31;
-        return letter > 26 ? 26 : FREQUENT.indexOf('a' + letter - 1);
-    }
-
-    /** A number from 1 to 31 of a letter or digit, the same for upper and lower case; 0 of signs. */
-    private static int code(char c) {
-        if (c < CODES.length) {
-            return CODES[c];
-        }
-        return Character.isLetter(c) ? 1 + Character.toLowerCase(c) % 31 : 0;
-    }
-
     /** Whether a text certainly holds no secret. @param isJson whether it is JSON, in which only strings hold cards */
     static boolean excludeSecrets(String text, boolean isJson) {
-        int triple = 0;
-        int digits = 0;
-        boolean inString = !isJson;
-        boolean path = false;
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            int code = code(c);
-            if (code > 0) {
-                triple = (triple << 5 | code) & TRIPLE;
-                digits = code < 27 ? 0 : digits + 1;
-                if (has(TRIPLES, triple) || digits >= CARD && inString) {
-                    return false;
-                }
-            } else {
-                if (has(PAIRS, triple & PAIR)
-                        || c == '@' && path
-                        || (c == '%' || c == '\\') && mayEncodeLetter(text, i)) {
-                    return false;
-                }
-                if (c == '"' && isJson) {
-                    inString = !inString;
-                    digits = 0;
-                } else if (c == '\\' && isJson) {
-                    i++;
-                }
-                path |= c == '/';
-                triple = c == '-' || c == '_' ? triple : 0;
-            }
-        }
-        return true;
+        return !hasWordOrCard(text, isJson) && !hasLogin(text) && !hasEncodedName(text);
     }
 
-    /** Whether {@code %74} or the like begins here. A percent sign may be encoded itself. */
-    private static boolean mayEncodeLetter(String text, int at) {
-        int digits = text.charAt(at) == '%' ? at + 1 : text.startsWith("u00", at + 1) ? at + 4 : text.length();
-        return digits < text.length()
-                && (text.charAt(digits) >= '4' && text.charAt(digits) <= '7' || text.startsWith("25", digits));
+    private static boolean hasWordOrCard(String text, boolean isJson) {
+        int state = WordAutomaton.START;
+        int digits = 0;
+        for (int i = 0; i < text.length(); i++) {
+            int symbol = WORDS.symbol(text.charAt(i));
+            state = WORDS.next(state, symbol);
+            digits = WordAutomaton.countDigits(digits, symbol);
+            if (state == WordAutomaton.FOUND) {
+                return true;
+            }
+            if (digits >= MIN_CARD_DIGITS) {
+                int end = isJson ? endOfJsonNumber(text, i) : i;
+                if (end == i) {
+                    return true;
+                }
+                digits = 0;
+                i = end - 1;
+            }
+        }
+        return false;
+    }
+
+    /** The end of the number with this digit if it is the value of a member, such as a timestamp; otherwise the digit. */
+    private static int endOfJsonNumber(String json, int digit) {
+        int start = digit;
+        while (start > 0 && isNumeric(json.charAt(start - 1))) {
+            start--;
+        }
+        // After a letter, a quote can only end a name.
+        if (start < 3 || !json.startsWith("\":", start - 2) || !Character.isLetterOrDigit(json.charAt(start - 3))) {
+            return digit;
+        }
+        int end = digit;
+        while (end < json.length() && isNumeric(json.charAt(end))) {
+            end++;
+        }
+        return end;
+    }
+
+    private static boolean isNumeric(char c) {
+        return c >= '0' && c <= '9' || c == '.' || c == '-';
+    }
+
+    private static boolean hasLogin(String text) {
+        int slash = text.indexOf('/');
+        return slash >= 0 && text.indexOf('@', slash) >= 0;
+    }
+
+    /** Whether a letter, dash or underscore may be encoded, as in {@code %74oken}. A percent sign may be encoded too. */
+    private static boolean hasEncodedName(String text) {
+        return hasEncodedName(text, "%") || hasEncodedName(text, "\\u00");
+    }
+
+    private static boolean hasEncodedName(String text, String prefix) {
+        int at = text.indexOf(prefix);
+        while (at >= 0 && at + prefix.length() < text.length()) {
+            int hex = at + prefix.length();
+            if (text.charAt(hex) >= '4' && text.charAt(hex) <= '7'
+                    || text.startsWith("25", hex)
+                    || text.regionMatches(true, hex, "2d", 0, 2)) {
+                return true;
+            }
+            at = text.indexOf(prefix, hex);
+        }
+        return false;
     }
 }

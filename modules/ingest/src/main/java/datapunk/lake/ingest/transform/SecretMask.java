@@ -54,11 +54,8 @@ final class SecretMask {
 
     /** The same for a text with a title. A single word below "Wifi password" is one. */
     static String body(String title, String body) {
-        Secret secret = SecretNames.after(title, title.length());
-        if (secret == null
-                || !isWord(body)
-                || OrdinaryText.isCommon(body)
-                || !isSecret(body, secret, 0, body.length())) {
+        Secret secret = isWord(body) ? SecretNames.after(title, title.length()) : null;
+        if (secret == null || OrdinaryText.isCommon(body) || !isSecret(body, secret, 0, body.length())) {
             return text(body);
         }
         var masks = new Masks();
@@ -67,7 +64,10 @@ final class SecretMask {
     }
 
     private static boolean isWord(String text) {
-        return !text.isEmpty() && text.length() < SOON && text.chars().noneMatch(c -> c <= ' ');
+        return !text.isEmpty()
+                && text.length() < SOON
+                && text.indexOf(' ') < 0
+                && text.chars().noneMatch(c -> c <= ' ');
     }
 
     /** The same for JSON, which stays valid. */

@@ -3,7 +3,9 @@ package datapunk.lake.ingest.transform;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The quick pass over a text never hides a secret from the close look. */
@@ -56,6 +58,11 @@ class SecretHintsTest {
         " ",
         "\n",
         "%3D",
+        "card%2Dnumber",
+        "code-",
+        "-----BEGIN PRIVATE KEY-----MIIE",
+        "\":",
+        "\\",
         "%26",
         "-",
         "_",
@@ -86,13 +93,25 @@ class SecretHintsTest {
     };
 
     @Test
+    void wordsThatOnlyResembleNamesAreExcluded() {
+        assertTrue(SecretHints.excludeSecrets("A passage about keyboards, signs and the secretary", false));
+        assertTrue(SecretHints.excludeSecrets("{\"isPinned\":false,\"createdUsec\":4111111111111111}", true));
+    }
+
+    @Test
     void whatIsExcludedHoldsNothingToMask() {
         var random = new Random(1);
+        List<String> words = Stream.of(SecretNames.words(), SecretAddress.words(), SecretTokens.beginnings())
+                .flatMap(List::stream)
+                .toList();
         int excluded = 0;
         for (int i = 0; i < 300_000; i++) {
             var text = new StringBuilder();
             for (int parts = random.nextInt(7) + 1; parts > 0; parts--) {
-                text.append(PARTS[random.nextInt(PARTS.length)]);
+                text.append(
+                        random.nextInt(8) == 0
+                                ? words.get(random.nextInt(words.size()))
+                                : PARTS[random.nextInt(PARTS.length)]);
             }
             String plain = text.toString();
             if (SecretHints.excludeSecrets(plain, false)) {
@@ -101,7 +120,9 @@ class SecretHintsTest {
                 SecretMask.text(plain, 0, plain.length(), masks);
                 assertEquals(plain, masks.applyTo(plain));
             }
-            String json = "{\"a\":\"" + plain.replace("\"", "\\\"").replace("\n", "\\n") + "\",\"b\":12}";
+            String json = "{\"a\":\""
+                    + plain.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n")
+                    + "\",\"b\":4111111111111111}";
             if (SecretHints.excludeSecrets(json, true)) {
                 var masks = new Masks();
                 SecretJson.mask(json, masks);
