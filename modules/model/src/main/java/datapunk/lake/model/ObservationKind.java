@@ -113,6 +113,7 @@ public enum ObservationKind {
             WORKOUT, NOTE, WEB_VISIT, SEARCH, WATCH, APP_USE, MESSAGE, EVENT, TASK, MEDIA, PURCHASE, INSTALL, SLEEP,
             MEASURE));
 
+    private final String code = name().toLowerCase(Locale.ROOT);
     private final String unit;
 
     ObservationKind() {
@@ -170,6 +171,6 @@ public enum ObservationKind {
 
     /** The name used in files, SQL and the API: lower case with underscores. */
     public String code() {
-        return name().toLowerCase(Locale.ROOT);
+        return code;
     }
 }

@@ -139,8 +139,13 @@ public final class CopyWriter {
 
     /** A {@code text}. */
     public CopyWriter text(String value) throws SQLException {
-        byte[] utf8 = value.replace('\u0000', '\ufffd').getBytes(StandardCharsets.UTF_8);
+        byte[] utf8 = utf8(value);
         return bytes(utf8, utf8.length);
+    }
+
+    /** Searching is much faster than replacing nothing. */
+    private static byte[] utf8(String value) {
+        return (value.indexOf(0) < 0 ? value : value.replace('\u0000', '\ufffd')).getBytes(StandardCharsets.UTF_8);
     }
 
     /** A {@code jsonb}; what PostgreSQL cannot hold is replaced, see {@link CleanJson}. */
@@ -251,9 +256,7 @@ public final class CopyWriter {
         for (int i = 0; i < values.length; i++) {
             String value = values[i];
             nulls |= value == null;
-            utf8[i] = value == null
-                    ? new byte[0]
-                    : value.replace("\u0000", "\ufffd").getBytes(StandardCharsets.UTF_8);
+            utf8[i] = value == null ? new byte[0] : utf8(value);
             length += 4 + utf8[i].length;
         }
         int4Raw(length);

@@ -4,6 +4,7 @@ import java.io.IOError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +20,9 @@ final class EntryReadAhead implements AutoCloseable {
 
     private static final int BATCH_BYTES = 256 * 1024;
     private static final int BATCH_ENTRIES = 1000;
+
+    /** Larger than any entry, because zlib takes its fast path only while there is room for 258 more bytes. */
+    private final byte[] scratch = new byte[SMALL + 512];
 
     private final ZipDirectory.Entries entries;
     private final Unpacking unpacking;
@@ -109,9 +113,8 @@ final class EntryReadAhead implements AutoCloseable {
 
     private Optional<byte[]> read(ZipDirectory.Entry entry) throws IOException {
         try (InputStream in = unpacking.unpack(entry)) {
-            byte[] content = new byte[(int) entry.size()];
-            boolean whole = in.readNBytes(content, 0, content.length) == content.length && in.read() < 0;
-            return whole ? Optional.of(content) : Optional.empty();
+            int length = in.readNBytes(scratch, 0, scratch.length);
+            return length == entry.size() ? Optional.of(Arrays.copyOf(scratch, length)) : Optional.empty();
         }
     }
 

@@ -21,6 +21,12 @@ public final class SteadyFile implements AutoCloseable {
     private static final int ATTEMPTS = 4;
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
 
+    /** Reads up to this size are served from the window, so that an archive of small files needs few system calls. */
+    private static final int SMALL_READ = 2 * 1024;
+
+    private final ByteBuffer window = ByteBuffer.allocate(8 * SMALL_READ).limit(0);
+    private long windowStart;
+
     private final Opener opener;
     private final Duration firstPause;
     private FileChannel channel;
@@ -51,6 +57,31 @@ public final class SteadyFile implements AutoCloseable {
      * @throws IOError when the drive or the network keeps failing; its message says where
      */
     public synchronized int read(ByteBuffer buffer, long position) {
+        int length = buffer.remaining();
+        if (length <= SMALL_READ && (isInWindow(position, length) || moveWindow(position, length))) {
+            buffer.put(window.array(), (int) (position - windowStart), length);
+            return length;
+        }
+        return readWithRetries(buffer, position);
+    }
+
+    private boolean isInWindow(long position, int length) {
+        return position >= windowStart && position - windowStart <= window.limit() - length;
+    }
+
+    /** Tries once, because a failure may concern only bytes that nobody has asked for. */
+    private boolean moveWindow(long position, int length) {
+        windowStart = position;
+        try {
+            channel.read(window.clear(), position);
+            window.flip();
+        } catch (IOException _) {
+            window.limit(0);
+        }
+        return isInWindow(position, length);
+    }
+
+    private int readWithRetries(ByteBuffer buffer, long position) {
         int before = buffer.position();
         Duration pause = firstPause;
         for (int attempt = 1; ; attempt++) {
