@@ -125,7 +125,7 @@ public final class Cpu {
         /** What everything had cost so many seconds before the last measurement. */
         Cost before(double seconds) {
             long end = taken.lastKey() - Math.round(seconds * 1e9);
-            var last = taken.floorEntry(Math.max(end, taken.firstKey()));
+            var last = taken.ceilingEntry(Math.min(end, taken.lastKey()));
             Cost first = taken.firstEntry().getValue();
             return new Cost(
                     (last.getKey() - taken.firstKey()) / 1e9,

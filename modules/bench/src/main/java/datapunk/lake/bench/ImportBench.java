@@ -19,9 +19,9 @@ abstract class ImportBench extends ServerBench {
 
     @Option(
             names = "--copies",
-            defaultValue = "3",
+            defaultValue = "5",
             description = "Pairs of a plain COPY and an import; the median is used (${DEFAULT-VALUE}).")
-    private int copies = 3;
+    private int copies = 5;
 
     private static final int LOOK_MILLIS = 20;
 
@@ -92,8 +92,10 @@ abstract class ImportBench extends ServerBench {
         double[] before = lake.days();
         var samples = new Cpu.Samples(postgres.pid(), lake.pid());
         StartedImport started = load.start();
+        long begun = System.nanoTime();
         while (isRunning(lake, started)) {
-            lake.pause(LOOK_MILLIS);
+            // Polling takes CPU time from the import, so the interval grows to a hundredth of the time so far.
+            lake.pause(Math.max(LOOK_MILLIS, (int) ((System.nanoTime() - begun) / 100_000_000)));
             samples.take();
         }
         JsonObject ledger = lake.ledger(started);
