@@ -30,7 +30,7 @@ rm -rf "$out"
 mkdir -p "$stage/lib" "$stage/config/docker" "$stage/config/monitoring"
 
 cp -R lake "$jar" README.md docs "$stage"
-cp "$lib/serve.sh" "$lib/help.txt" "$stage/lib"
+cp "$lib/serve.sh" "$lib/aot.sh" "$lib/help.txt" "$stage/lib"
 # Named one by one, and the settings come from the jar: config/ may contain the builder's passwords.
 for file in Dockerfile Dockerfile.dockerignore compose.yaml; do cp "config/docker/$file" "$stage/config/docker"; done
 cp config/monitoring/grafana-dashboard.json config/monitoring/prometheus-rules.yaml "$stage/config/monitoring"

@@ -2,6 +2,7 @@ package datapunk.lake.bench;
 
 import datapunk.lake.sample.RecordsFile;
 import datapunk.lake.servers.PrivatePostgres;
+import datapunk.lake.servers.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,15 +36,21 @@ final class StartBench extends ImportBench {
     @Override
     void measure(Path folder, PrivatePostgres postgres) throws IOException, InterruptedException {
         Path cache = folder.resolve("lake.aot");
+        Path classes = folder.resolve("classes");
+        run(folder, postgres, TRAINING_POINTS, List.of("-XX:DumpLoadedClassList=" + classes));
         long trainingStart = System.nanoTime();
-        run(folder, postgres, TRAINING_POINTS, List.of("-XX:AOTCacheOutput=" + cache));
+        create(classes, cache);
         put("aot_training_s", (System.nanoTime() - trainingStart) / 1e9);
         put("aot_megabytes", Files.size(cache) / 1e6);
         List<Pair> pairs = new ArrayList<>();
         for (int i = 0; i < Math.max(1, runs); i++) {
             pairs.add(new Pair(
                     run(folder, postgres, points, List.of()),
-                    run(folder, postgres, points, List.of("-XX:AOTMode=on", "-XX:AOTCache=" + cache))));
+                    run(
+                            folder,
+                            postgres,
+                            points,
+                            List.of("-XX:AOTMode=on", "-XX:AOTCache=" + cache, "-XX:+VerifySharedSpaces"))));
         }
         put("ready_s", median(pairs, pair -> pair.plain().ready()));
         put("aot_ready_s", median(pairs, pair -> pair.cached().ready()));
@@ -52,6 +59,19 @@ final class StartBench extends ImportBench {
         put(
                 "aot_gain",
                 median(pairs, pair -> 1 - pair.cached().total() / pair.plain().total()));
+    }
+
+    /** Creates the cache as the launcher does. */
+    private static void create(Path classes, Path cache) throws IOException {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of(System.getProperty("lake.flags", "").split(" ")));
+        command.addAll(List.of("-Xshare:dump", "-XX:+AOTClassLinking", "-cp", System.getProperty("lake.jar", "")));
+        command.addAll(List.of("-XX:SharedClassListFile=" + classes, "-XX:SharedArchiveFile=" + cache));
+        Shell.Result result = Shell.run(command);
+        if (!result.ok()) {
+            throw new IOException("the cache could not be created: " + result.output());
+        }
     }
 
     private Run run(Path folder, PrivatePostgres postgres, long count, List<String> flags)

@@ -197,6 +197,7 @@ class SettingsTest {
                 Files.createDirectories(program.resolve("modules/app/target")).resolve("lake.jar");
         Files.copy(Path.of("../../lake"), program.resolve("lake"));
         Files.copy(Path.of("serve.sh"), program.resolve("modules/app/serve.sh"));
+        Files.copy(Path.of("aot.sh"), program.resolve("modules/app/aot.sh"));
         Files.copy(Path.of("checkout.sh"), program.resolve("modules/app/checkout.sh"));
         Files.writeString(
                 Files.createDirectory(program.resolve("config")).resolve("lake.properties"),

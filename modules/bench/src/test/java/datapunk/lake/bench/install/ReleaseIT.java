@@ -1,6 +1,7 @@
 package datapunk.lake.bench.install;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -52,6 +54,30 @@ class ReleaseIT {
             assertTrue(shell.run(0, "./lake demo --exit").contains("Your access token"));
             assertTrue(Files.isDirectory(home.resolve("data/postgres")));
             assertTrue(shell.run(1, "./lake link").contains("./lake up"));
+        }
+    }
+
+    @Test
+    void theServerCreatesAnAotCacheUsesItAndStartsWithADamagedOne() throws Exception {
+        Path folder = home.resolve("data/cache/java");
+        try (var shell = new UserShell(home)) {
+            shell.environment.put("aot_delay", "10");
+            shell.start("./lake up", "Ctrl-C");
+            shell.run(0, "until [ -f data/cache/java/*.aot ]; do sleep 1; done; ./lake stop");
+            shell.environment.put("LAKE_JVM", "-Xlog:class+load:file=loaded.log");
+            String fromCache = "grep -q 'datapunk.lake.app.Main source: shared objects file' loaded.log";
+
+            shell.start("./lake up", "Ctrl-C");
+            shell.run(0, fromCache + " && ./lake stop");
+            try (var files = Files.newDirectoryStream(folder, "*.aot")) {
+                Path cache = files.iterator().next();
+                byte[] bytes = Files.readAllBytes(cache);
+                Arrays.fill(bytes, 1 << 20, 2 << 20, (byte) 1);
+                Files.write(cache, bytes);
+            }
+
+            assertFalse(shell.start("./lake up", "Ctrl-C").contains("[aot"));
+            shell.run(0, "! " + fromCache + " && ./lake stop");
         }
     }
 
