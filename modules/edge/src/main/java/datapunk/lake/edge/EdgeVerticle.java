@@ -6,6 +6,7 @@ import datapunk.lake.bus.monitor.MonitorApi.Metric;
 import datapunk.lake.bus.monitor.MonitorApi.Report;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
 import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.idle.AdaptiveTimer;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.time.Instant;
@@ -19,6 +20,7 @@ import java.util.UUID;
 final class EdgeVerticle extends VerticleBase {
     private static final long REPORT_MILLIS = 5_000;
     private static final long SHARE_MILLIS = 250;
+    private static final long IDLE_SHARE_MILLIS = 1_000;
 
     private final Bus bus;
     private final Optional<Certificate> certificate;
@@ -36,7 +38,8 @@ final class EdgeVerticle extends VerticleBase {
     @Override
     public Future<?> start() {
         redis = redisUrl.map(url -> new RedisBuckets(vertx, url, limits, this::lakeId));
-        redis.ifPresent(buckets -> vertx.setPeriodic(SHARE_MILLIS, _ -> buckets.share()));
+        redis.ifPresent(buckets ->
+                new AdaptiveTimer(vertx, SHARE_MILLIS, IDLE_SHARE_MILLIS, buckets::isBusy).start(buckets::share));
         certificate.ifPresent(own -> vertx.setPeriodic(1, REPORT_MILLIS, _ -> refresh(own)));
         vertx.setPeriodic(1, REPORT_MILLIS, _ -> reportLimits());
         return Future.succeededFuture();

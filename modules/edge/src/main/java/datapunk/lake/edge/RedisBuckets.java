@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RedisBuckets {
     private static final long PATIENCE_SECONDS = 2;
+    private static final int EMPTY_ROUNDS_UNTIL_IDLE = 120;
     /** Arguments for each key: the milliseconds to add to its life, and its longest life. */
     private static final String SCRIPT = """
             local lives = {}
@@ -38,6 +39,7 @@ final class RedisBuckets {
     private Future<Void> round = Future.succeededFuture();
     private @Nullable Redis client;
     private volatile boolean away;
+    private long emptyRounds;
 
     /** @param findLake gives the id with which all keys begin, because several lakes may share a Redis */
     RedisBuckets(Vertx vertx, String url, RateLimits limits, Supplier<Future<UUID>> findLake) {
@@ -52,6 +54,11 @@ final class RedisBuckets {
         return away;
     }
 
+    /** Whether there has been anything to share lately. */
+    boolean isBusy() {
+        return emptyRounds < EMPTY_ROUNDS_UNTIL_IDLE;
+    }
+
     /** One round trip for all who have asked since the last one, unless that is still on its way. */
     Future<Void> share() {
         if (!round.isComplete()) {
@@ -59,6 +66,7 @@ final class RedisBuckets {
         }
         List<Buckets.Sender> senders =
                 limits.buckets().stream().flatMap(all -> all.active().stream()).toList();
+        emptyRounds = senders.isEmpty() ? emptyRounds + 1 : 0;
         if (senders.isEmpty()) {
             return Future.succeededFuture();
         }

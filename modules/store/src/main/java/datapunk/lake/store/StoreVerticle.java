@@ -12,6 +12,7 @@ import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreApi.Generation;
 import datapunk.lake.bus.store.idle.AdaptiveTimer;
 import datapunk.lake.bus.store.idle.IdleBackoff;
+import datapunk.lake.bus.store.idle.PollTimer;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.pg.Writes;
@@ -102,7 +103,7 @@ final class StoreVerticle extends VerticleBase {
         bus.answer(KeyApi.USE, keys::use);
         bus.answer(KeyApi.REVOKE, keys::revoke);
         IdleBackoff backoff = IdleBackoff.on(bus);
-        vertx.setPeriodic(REPORT_MILLIS, timer -> backoff.ifDue(this::report));
+        PollTimer.start(vertx, bus, REPORT_MILLIS, this::report);
         vertx.setPeriodic(LOAD_MILLIS, timer -> bus.publish(StoreApi.LOAD_MEASURED, loadMeter.current()));
         new AdaptiveTimer(vertx, ASKED_MILLIS, REPORT_MILLIS, () -> throttle.isNeeded() || !backoff.isIdle())
                 .start(this::noticeQuestionsElsewhere);

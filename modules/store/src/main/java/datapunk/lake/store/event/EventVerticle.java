@@ -3,7 +3,7 @@ package datapunk.lake.store.event;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.store.StoreApi;
-import datapunk.lake.bus.store.idle.IdleBackoff;
+import datapunk.lake.bus.store.idle.PollTimer;
 import datapunk.lake.bus.store.live.EventApi;
 import datapunk.lake.bus.store.live.EventApi.Events;
 import datapunk.lake.bus.store.live.EventApi.ReadEvents;
@@ -49,8 +49,7 @@ public final class EventVerticle extends VerticleBase {
         bus.answer(WebhookApi.ADVANCE, webhooks::advance);
         return log.ends().onSuccess(ends -> {
             ends.forEach(end -> published.put(end.owner(), end.id()));
-            IdleBackoff backoff = IdleBackoff.on(bus);
-            vertx.setPeriodic(LOOK_MILLIS, _ -> backoff.ifDue(this::look));
+            PollTimer.start(vertx, bus, LOOK_MILLIS, this::look);
             bus.subscribe(StoreApi.CHANGED, _ -> {
                 if (bus.hasSubscribers(EventApi.HAPPENED)) {
                     look();

@@ -1,7 +1,7 @@
 package datapunk.lake.web.events;
 
 import datapunk.lake.bus.Bus;
-import datapunk.lake.bus.store.idle.IdleBackoff;
+import datapunk.lake.bus.store.idle.PollTimer;
 import datapunk.lake.bus.store.live.WebhookApi;
 import datapunk.lake.bus.store.live.WebhookApi.ClaimWebhooks;
 import datapunk.lake.model.Owner;
@@ -33,8 +33,7 @@ public final class WebhookVerticle extends VerticleBase {
     @Override
     public Future<?> start() {
         var client = new WebhookClient(vertx, lakeOwner);
-        IdleBackoff backoff = IdleBackoff.on(bus);
-        vertx.setPeriodic(LOOK_MILLIS, _ -> backoff.ifDue(() -> look(client)));
+        PollTimer.start(vertx, bus, LOOK_MILLIS, () -> look(client));
         return Future.succeededFuture();
     }
 

@@ -43,11 +43,4 @@ public final class IdleBackoff {
         lastPoll = now;
         return true;
     }
-
-    /** Polls if that is due. */
-    public void ifDue(Runnable poll) {
-        if (isDue()) {
-            poll.run();
-        }
-    }
 }
