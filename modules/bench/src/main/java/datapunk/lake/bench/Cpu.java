@@ -5,9 +5,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.ToDoubleFunction;
 
 /** CPU time and memory of processes, read from {@code /proc} (Linux, proc(5)). */
 public final class Cpu {
@@ -122,15 +125,18 @@ public final class Cpu {
             taken.put(System.nanoTime(), new Cost(0, ofServer(postgres), ofProcess(java)));
         }
 
-        /** What everything had cost so many seconds before the last measurement. */
-        Cost before(double seconds) {
-            long end = taken.lastKey() - Math.round(seconds * 1e9);
-            var last = taken.ceilingEntry(Math.min(end, taken.lastKey()));
-            Cost first = taken.firstEntry().getValue();
+        /** The cost up to a moment, with the CPU time interpolated between two measurements. */
+        Cost until(Instant moment) {
+            long end = System.nanoTime() - Duration.between(moment, Instant.now()).toNanos();
+            long within = Math.clamp(end, taken.firstKey(), taken.lastKey());
+            var before = taken.floorEntry(within);
+            var after = taken.ceilingEntry(within);
+            double share = (double) (within - before.getKey()) / Math.max(1, after.getKey() - before.getKey());
+            ToDoubleFunction<ToDoubleFunction<Cost>> used = part -> (1 - share) * part.applyAsDouble(before.getValue())
+                    + share * part.applyAsDouble(after.getValue())
+                    - part.applyAsDouble(taken.firstEntry().getValue());
             return new Cost(
-                    (last.getKey() - taken.firstKey()) / 1e9,
-                    last.getValue().database() - first.database(),
-                    last.getValue().java() - first.java());
+                    (within - taken.firstKey()) / 1e9, used.applyAsDouble(Cost::database), used.applyAsDouble(Cost::java));
         }
     }
 }

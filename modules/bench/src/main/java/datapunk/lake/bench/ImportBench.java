@@ -24,6 +24,7 @@ abstract class ImportBench extends ServerBench {
     private int copies = 5;
 
     private static final int LOOK_MILLIS = 20;
+    private static final int MAX_LOOK_MILLIS = 250;
 
     private double daysSeconds;
 
@@ -94,10 +95,11 @@ abstract class ImportBench extends ServerBench {
         StartedImport started = load.start();
         long begun = System.nanoTime();
         while (isRunning(lake, started)) {
-            // Polling takes CPU time from the import, so the interval grows to a hundredth of the time so far.
-            lake.pause(Math.max(LOOK_MILLIS, (int) ((System.nanoTime() - begun) / 100_000_000)));
+            // Polling takes CPU time from the import, so it slows down. The end is read from the report.
+            lake.pause(Math.clamp((System.nanoTime() - begun) / 4_000_000, LOOK_MILLIS, MAX_LOOK_MILLIS));
             samples.take();
         }
+        samples.take();
         JsonObject ledger = lake.ledger(started);
         if (!"done".equals(ledger.getString("status")) || ledger.getLong("read") != records) {
             throw new IOException("the import did not read " + records + " records: " + ledger.encode());
@@ -108,7 +110,7 @@ abstract class ImportBench extends ServerBench {
             after = lake.days();
         }
         daysSeconds = after[0] - before[0];
-        Cpu.Cost cost = samples.before(daysSeconds);
+        Cpu.Cost cost = samples.until(ledger.getInstant("finished").minusNanos(Math.round(daysSeconds * 1e9)));
         say(what + ": " + cost
                 + String.format(
                         Locale.ROOT,
