@@ -14,8 +14,8 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
-import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,15 +97,18 @@ class DeviceAlertsIT extends AlertTestCase {
 
     @Test
     void rejectedMessagesFireUntilADayIsGoodAgain() {
-        Instant noon = ZonedDateTime.now(ZoneId.systemDefault()).withHour(12).toInstant();
-        Device tracker = send(device("Tracker"), 19, Duration.ofSeconds(1), noon, 95);
+        // Both days are recent at any time of day, and neither is so far ahead that its points are rejected.
+        ZoneId zone = ZoneId.systemDefault();
+        Instant today = LocalDate.now(zone).atStartOfDay(zone).toInstant().plusSeconds(60);
+        Instant yesterday = today.minus(Duration.ofHours(1));
+        Device tracker = send(device("Tracker"), 19, Duration.ofSeconds(1), yesterday, 95);
         assertEquals(List.of(), lake.titles());
-        send(tracker, 1, Duration.ZERO, noon.plusSeconds(1), 95);
+        send(tracker, 1, Duration.ZERO, yesterday.plusSeconds(1), 95);
         assertEquals(
                 "20 of 20 records of one day were rejected.",
                 lake.check().getFirst().text().detail());
 
-        send(tracker, 20, Duration.ofSeconds(1), noon.plus(Duration.ofDays(1)), 55.67);
+        send(tracker, 20, Duration.ofSeconds(1), today, 55.67);
         assertEquals(List.of(), lake.titles());
         assertEquals(List.of("firing live-rejects", "resolved live-rejects"), inbox.received(lake));
     }
