@@ -127,7 +127,8 @@ public final class Cpu {
 
         /** The cost up to a moment, with the CPU time interpolated between two measurements. */
         Cost until(Instant moment) {
-            long end = System.nanoTime() - Duration.between(moment, Instant.now()).toNanos();
+            long end =
+                    System.nanoTime() - Duration.between(moment, Instant.now()).toNanos();
             long within = Math.clamp(end, taken.firstKey(), taken.lastKey());
             var before = taken.floorEntry(within);
             var after = taken.ceilingEntry(within);
@@ -136,7 +137,9 @@ public final class Cpu {
                     + share * part.applyAsDouble(after.getValue())
                     - part.applyAsDouble(taken.firstEntry().getValue());
             return new Cost(
-                    (within - taken.firstKey()) / 1e9, used.applyAsDouble(Cost::database), used.applyAsDouble(Cost::java));
+                    (within - taken.firstKey()) / 1e9,
+                    used.applyAsDouble(Cost::database),
+                    used.applyAsDouble(Cost::java));
         }
     }
 }
