@@ -38,9 +38,14 @@ public final class Tracker {
      * @return whether the log has changed
      */
     public boolean apply(Rule rule, Verdict verdict, AlertLog log, List<Alert> known, Instant now) {
-        Map<String, Instant> before = Objects.requireNonNullElse(pending.remove(rule), Map.of());
+        Map<String, Instant> before = Objects.requireNonNullElseGet(pending.remove(rule), HashMap::new);
         List<Alert> ofRule =
                 known.stream().filter(alert -> alert.rule() == rule).toList();
+        // Another process may have fired and resolved an alert between two rounds of this one.
+        ofRule.forEach(alert -> alert.resolved()
+                .filter(end -> !end.isAfter(now))
+                .ifPresent(end ->
+                        before.computeIfPresent(alert.subject(), (_, since) -> end.isAfter(since) ? end : since)));
         Map<String, Alert> active = new HashMap<>();
         ofRule.stream().filter(Alert::isActive).forEach(alert -> active.put(alert.subject(), alert));
         boolean changed = false;
