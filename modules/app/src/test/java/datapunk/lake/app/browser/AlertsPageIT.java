@@ -46,7 +46,7 @@ class AlertsPageIT extends BrowserTestCase {
             session.awaitText("Silenced until");
             assertEquals(0, session.byTestId("alert-badge").count());
             session.button("Undo").click();
-            session.awaitText("needs attention");
+            session.page.locator("main").getByText("needs attention").first().waitFor();
 
             Locator threshold = session.byTestId("rule-device-silent").locator("input");
             threshold.fill("2 days");
