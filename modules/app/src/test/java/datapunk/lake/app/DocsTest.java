@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The headings of every module's README, and the line length of all pages. */
+/** The headings of every module's README, and the line length and tables of all pages. */
 class DocsTest {
     private static final Path DOCS = SourceFiles.MODULES.resolveSibling("docs");
     private static final List<String> HEADINGS =
@@ -55,6 +55,38 @@ class DocsTest {
                 1,
                 longLines("planted", "sound\n" + "x".repeat(MarkdownText.LINE + 1))
                         .size());
+        var tooLong = new ArrayList<String>();
+        for (Path page : pages()) {
+            tooLong.addAll(longLines(page.toString(), Files.readString(page)));
+        }
+        assertEquals(List.of(), tooLong);
+    }
+
+    @Test
+    void allRowsOfATableHaveTheSameNumberOfCells() throws IOException {
+        assertEquals(List.of("| 1 |"), unevenRows(List.of("| a | b |", "| 1 \\| 2 | 3 |", "| 1 |", "", "| c |")));
+        for (Path page : pages()) {
+            assertEquals(List.of(), unevenRows(Files.readAllLines(page)), page::toString);
+        }
+    }
+
+    private static List<String> unevenRows(List<String> lines) {
+        var uneven = new ArrayList<String>();
+        long header = 0;
+        for (String line : lines) {
+            long bars = line.replace("\\|", "").chars().filter(c -> c == '|').count();
+            if (!line.startsWith("|")) {
+                header = 0;
+            } else if (header == 0) {
+                header = bars;
+            } else if (bars != header) {
+                uneven.add(line);
+            }
+        }
+        return uneven;
+    }
+
+    private static List<Path> pages() throws IOException {
         var pages = new ArrayList<>(List.of(DOCS.resolveSibling("README.md")));
         for (Path folder : List.of(DOCS, SourceFiles.MODULES, DOCS.resolveSibling("tools"))) {
             try (Stream<Path> files = Files.find(
@@ -65,10 +97,6 @@ class DocsTest {
             }
         }
         assertTrue(pages.size() > 20, () -> "" + pages);
-        var tooLong = new ArrayList<String>();
-        for (Path page : pages) {
-            tooLong.addAll(longLines(page.toString(), Files.readString(page)));
-        }
-        assertEquals(List.of(), tooLong);
+        return pages;
     }
 }
