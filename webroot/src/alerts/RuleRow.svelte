@@ -51,7 +51,7 @@
       oninput={(e) => (draft = e.currentTarget.value)}
       onchange={(e) => saveThreshold(e.currentTarget.value)}
     />
-    <span class="dim">{s.units[rule.unit]}</span>
+    <span class="dim">{(Number(draft ?? rule.threshold) === 1 ? s.singularUnits : s.units)[rule.unit]}</span>
   </label>
   <Switch name={words.name} hideName on={rule.enabled} onswitch={(enabled) => save({ enabled })} />
 </div>

@@ -133,6 +133,7 @@ export const alerts: typeof english = {
     },
   },
   units: { minutes: 'Minuten', hours: 'Stunden', days: 'Tage', percent: 'Prozent', MB: 'Megabyte' },
+  singularUnits: { minutes: 'Minute', hours: 'Stunde', days: 'Tag', percent: 'Prozent', MB: 'Megabyte' },
   threshold: (rule, unit) => `${rule}: Schwellenwert (${unit})`,
   reset: (value) => `Auf ${value} zurücksetzen`,
   invalid: (text, min, max) => `Ungültiger Wert „${text}“. Gib eine ganze Zahl von ${min} bis ${max} ein.`,

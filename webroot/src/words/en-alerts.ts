@@ -144,6 +144,7 @@ export const alerts = {
   rulesTitle: 'Rules',
   rules,
   units: { minutes: 'minutes', hours: 'hours', days: 'days', percent: 'percent', MB: 'megabytes' },
+  singularUnits: { minutes: 'minute', hours: 'hour', days: 'day', percent: 'percent', MB: 'megabyte' },
   threshold: (rule: string, unit: string) => `${rule}: threshold in ${unit}`,
   reset: (value: string) => `Reset to ${value}`,
   invalid: (text: string, min: string, max: string) => `Invalid value “${text}”. Enter a whole number from ${min} to ${max}.`,

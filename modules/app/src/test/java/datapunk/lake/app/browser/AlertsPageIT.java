@@ -49,6 +49,10 @@ class AlertsPageIT extends BrowserTestCase {
             session.page.locator("main").getByText("needs attention").first().waitFor();
 
             Locator threshold = session.byTestId("rule-device-silent").locator("input");
+            Locator unit = session.byTestId("rule-device-silent").locator("label span");
+            assertEquals("hours", unit.textContent());
+            threshold.fill("1");
+            assertEquals("hour", unit.textContent());
             threshold.fill("2 days");
             threshold.press("Enter");
             session.awaitText("Invalid value “2 days”. Enter a whole number from 1 to 720.");
