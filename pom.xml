@@ -28,6 +28,8 @@
     <module>modules/monitor</module>
     <module>modules/embedding</module>
     <module>modules/search</module>
+    <module>modules/media</module>
+    <module>modules/mail</module>
     <module>modules/mcp</module>
     <module>modules/web</module>
     <module>modules/mqtt</module>
@@ -63,6 +65,7 @@
     <zstd.version>1.5.7-28</zstd.version>
     <jsoup.version>1.24.1</jsoup.version>
     <biweekly.version>0.6.8</biweekly.version>
+    <html-sanitizer.version>20260101.1</html-sanitizer.version>
     <mime4j.version>0.8.15</mime4j.version>
     <metadata-extractor.version>2.22.0</metadata-extractor.version>
     <snakeyaml.version>2.5</snakeyaml.version>
@@ -214,6 +217,11 @@
         <version>${juniversalchardet.version}</version>
       </dependency>
       <dependency>
+        <groupId>com.googlecode.owasp-java-html-sanitizer</groupId>
+        <artifactId>owasp-java-html-sanitizer</artifactId>
+        <version>${html-sanitizer.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.jsoup</groupId>
         <artifactId>jsoup</artifactId>
         <version>${jsoup.version}</version>
@@ -293,6 +301,16 @@
       <dependency>
         <groupId>datapunk.lake</groupId>
         <artifactId>lake-alerts</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>datapunk.lake</groupId>
+        <artifactId>lake-media</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>datapunk.lake</groupId>
+        <artifactId>lake-mail</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

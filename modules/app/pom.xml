@@ -66,6 +66,14 @@
     </dependency>
     <dependency>
       <groupId>datapunk.lake</groupId>
+      <artifactId>lake-media</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
+      <artifactId>lake-mail</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
       <artifactId>lake-recovery</artifactId>
     </dependency>
     <dependency>

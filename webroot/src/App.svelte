@@ -30,6 +30,10 @@
     trip: () => import('./pages/TripPage.svelte'),
     years: () => import('./pages/YearPage.svelte'),
     memories: () => import('./pages/MemoriesPage.svelte'),
+    photos: () => import('./pages/PhotosPage.svelte'),
+    mail: () => import('./pages/MailPage.svelte'),
+    people: () => import('./pages/PeoplePage.svelte'),
+    vitals: () => import('./pages/VitalsPage.svelte'),
     search: () => import('./pages/SearchPage.svelte'),
     add: () => import('./pages/AddPage.svelte'),
     devices: () => import('./pages/DevicesPage.svelte'),
@@ -52,7 +56,7 @@
   onMount(() => void lake.connect())
 
   $effect(() => {
-    document.title = `${[w.pages[page], router.route.id].filter(Boolean).join(' ')} · Datapunk Lake`
+    document.title = `${[w.pages[page], page === 'mail' || page === 'people' ? '' : router.route.id].filter(Boolean).join(' ')} · Datapunk Lake`
   })
 
   /** Moves the focus to the content of a new page, so that screen readers continue there. */
@@ -123,6 +127,7 @@
       <Away />
     </main>
   </div>
+  {#if router.route.photo && !lake.entering}{#await import('./photos/Viewer.svelte') then { default: Viewer }}<Viewer />{/await}{/if}
   <DropOverlay />
 {/if}
 <Toasts />

@@ -5,6 +5,7 @@
   import { entryClock, entryZoneLabel } from '../logic/entry-time'
   import { distanceText, fileName, spanText } from '../logic/format'
   import { sourceName } from '../logic/sources'
+  import PhotoPreview from '../photos/PhotoPreview.svelte'
   import { devices } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'
   import { w } from '../words'
@@ -78,6 +79,7 @@
 <div class="card" role="dialog" tabindex="-1" aria-label={entry.title || w.entries.untitled[family]} {onkeydown} {@attach first} data-testid="entry-card">
   <h2>{entry.title || w.entries.untitled[family]}</h2>
   {#if !entry.wholeDay}<p class="dim num">{[entry.start, ...(end > entry.start ? [end] : [])].map((t) => entryClock(entry, zone, t)).join(' – ')} {entryZoneLabel(entry, zone)}</p>{/if}
+  {#if family === 'photo'}<PhotoPreview {entry} />{/if}
   {#if text}<p class="text">{text}</p>{/if}
   {#if heart.length >= FEWEST}<Curve rows={heart} from={entry.start} to={end} name={w.entries.heart} tell={w.entries.perMinute} colour="var(--bad)" room={40} />{/if}
   {#if height.length >= FEWEST}<Curve rows={height} from={entry.start} to={end} name={w.entries.height} tell={w.entries.metres} colour="var(--text)" room={50} />{/if}

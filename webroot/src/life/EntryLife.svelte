@@ -2,7 +2,9 @@
   import Plus from '@lucide/svelte/icons/plus'
   import * as api from '../api/lake'
   import { count, dayOf, hereOn, isoOf, longDay, today, weekdayName } from '../logic/format'
+  import RecentMail from '../mail/RecentMail.svelte'
   import Rich from '../parts/Rich.svelte'
+  import RecentPhotos from '../photos/RecentPhotos.svelte'
   import { lake } from '../state/lake.svelte'
   import { href } from '../state/router.svelte'
   import { w } from '../words'
@@ -23,6 +25,8 @@
     <h1 class="large"><Rich text={w.told.title(days.length)} /></h1>
     <p class="lead dim">{w.told.text}</p>
     <p class="actions"><a class="button primary" href="#/add"><Plus size={18} strokeWidth={1.75} aria-hidden="true" />{w.bar.addData}</a></p>
+    <RecentPhotos />
+    <RecentMail />
     <ol class="rows">
       {#each days.slice(0, most) as d (d.day)}
         <li><a href={href('day', d.day)}><span><b>{longDay(dayOf(d.day))}</b> <span class="dim">{weekdayName(dayOf(d.day))}</span></span><span class="num">{count(d.count)}</span></a></li>

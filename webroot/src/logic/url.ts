@@ -13,7 +13,7 @@ export interface View {
 }
 
 /** Pages without more in their address than a name and an id. */
-const PAGES = ['life', 'map', 'day', 'places', 'place', 'trips', 'trip', 'years', 'memories', 'search', 'add', 'devices', 'settings', 'health', 'cache', 'cluster', 'pipeline', 'traces', 'alerts', 'indexes', 'sessions', 'about', 'parts'] as const
+const PAGES = ['life', 'map', 'day', 'places', 'place', 'trips', 'trip', 'years', 'memories', 'photos', 'mail', 'people', 'vitals', 'search', 'add', 'devices', 'settings', 'health', 'cache', 'cluster', 'pipeline', 'traces', 'alerts', 'indexes', 'sessions', 'about', 'parts'] as const
 export type Page = (typeof PAGES)[number]
 
 /** The filters and settings of the search page. As in a range, the day `to` is not included. */
@@ -45,6 +45,10 @@ export interface Route {
   search?: SearchOptions
   /** The ID of the entry to open on a day. */
   entry?: string
+  /** The filters and position of a page in `WITH_OPTIONS`, which checks them itself. */
+  options?: Record<string, string>
+  /** The ID of the photo or video that the viewer shows over the page. */
+  photo?: string
   /** Path of an answer; the cache page explains why it is in memory or not. */
   why?: string
 }
@@ -73,6 +77,8 @@ function parseSearch(q: URLSearchParams): SearchOptions | undefined {
   return given.length ? (Object.fromEntries(given) as SearchOptions) : undefined
 }
 
+const WITH_OPTIONS: Page[] = ['photos', 'mail', 'people', 'vitals']
+
 const OLD_NAMES: Record<string, Page> = { import: 'add' }
 
 /** Parses a hash such as `#/map@13.4,52.5,10?from=2020-01-01&to=2020-02-01`. An unknown page becomes the life. */
@@ -95,6 +101,10 @@ export function parseRoute(hash: string): Route {
   if (options) route.search = options
   const entry = q.get('entry')
   if (page === 'day' && entry) route.entry = entry
+  const photo = q.get('photo')
+  if (photo) route.photo = photo
+  const others = [...q].filter(([key, value]) => value && !['from', 'to', 'photo'].includes(key))
+  if (WITH_OPTIONS.includes(page) && others.length) route.options = Object.fromEntries(others)
   const why = q.get('why')
   if (page === 'cache' && why) route.why = why
   return route
@@ -118,6 +128,8 @@ export function formatRoute(r: Route): string {
     if (value) q.push(`${name}=${encodeURIComponent(value)}`)
   }
   if (r.entry) q.push(`entry=${encodeURIComponent(r.entry)}`)
+  for (const [key, value] of Object.entries(r.options ?? {})) if (value) q.push(`${encodeURIComponent(key)}=${encodeURIComponent(value)}`)
+  if (r.photo) q.push(`photo=${encodeURIComponent(r.photo)}`)
   if (r.why) q.push(`why=${encodeURIComponent(r.why)}`)
   return q.length ? `${path}?${q.join('&')}` : path
 }

@@ -35,6 +35,7 @@
   import LifeRibbon from '../parts/LifeRibbon.svelte'
   import Pager from '../parts/Pager.svelte'
   import Sheet from '../parts/Sheet.svelte'
+  import DayMarkers from '../photos/DayMarkers.svelte'
   import { isTyping } from '../logic/keys'
   import { devices } from '../state/devices.svelte'
   import { diary } from '../state/diary.svelte'
@@ -268,7 +269,7 @@
     <div class="beside" style:--top="{actingTop}px">{#key entry}<EntryCard entry={entry.entry} zone={entry.zone} asked={shown?.diary?.zone ?? entry.zone} onclose={close} />{/key}</div>
   {/if}
   <div class="map-side" bind:clientWidth={mapWidth}>
-    {#if width && shown}<div class="map" class:whole={!life}><MapView {scene} start={view} subject={bounds && `${shown.day} ${editor.focus?.id}`} dots={ownDot(here)} label={w.day.map} events={{ idle: (is) => (idle = is), picked: pick }}>{#snippet overlay(drawn)}{#if editor.panel}<EditLayer {editor} view={drawn} />{/if}{/snippet}</MapView><p class="legend small dim">{w.day.otherDays}</p></div>{/if}
+    {#if width && shown}<div class="map" class:whole={!life}><MapView {scene} start={view} subject={bounds && `${shown.day} ${editor.focus?.id}`} dots={ownDot(here)} label={w.day.map} events={{ idle: (is) => (idle = is), picked: pick }}>{#snippet overlay(drawn)}{#if editor.panel}<EditLayer {editor} view={drawn} />{:else}<DayMarkers {entries} view={drawn} />{/if}{/snippet}</MapView><p class="legend small dim">{w.day.otherDays}</p></div>{/if}
     {#if !isPhone && life}
       <section class="dock" aria-label={w.day.ribbon}>
         <LifeRibbon {life} from={Math.max(life.first, startOfYear(year))} to={Math.min(life.last, startOfYear(year + 1) - 1)} layout={yearRow} columns={366} width={dockWidth} height={46} at={day} onopen={go}>

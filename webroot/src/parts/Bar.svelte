@@ -16,6 +16,7 @@
   /** Where each page belongs in the bar, and in the tabs of phones. */
   const HOME: Record<Page, Page> = {
     life: 'life', day: 'life', map: 'map', places: 'places', place: 'places', trips: 'trips', trip: 'trips', years: 'years',
+    photos: 'photos', mail: 'mail', people: 'people', vitals: 'vitals',
     memories: 'memories', search: 'memories', add: 'add', devices: 'settings', settings: 'settings', health: 'settings', cache: 'settings', cluster: 'settings', pipeline: 'settings', traces: 'settings', alerts: 'settings', indexes: 'settings', sessions: 'settings', about: 'settings', parts: 'settings',
   }
   const TAB: Partial<Record<Page, Page>> = { places: 'memories', trips: 'memories', years: 'memories' }

@@ -4,6 +4,10 @@ import { count, distanceText, longDay } from '../logic/format'
 import { edit } from './de-edit'
 import { entries } from './de-entries'
 import { live } from './de-live'
+import { photos } from './de-photos'
+import { mail } from './de-mail'
+import { people } from './de-people'
+import { vitals } from './de-vitals'
 import { apiKeys } from './de-keys'
 import { search } from './de-search'
 import { settings } from './de-settings'
@@ -69,6 +73,7 @@ export const de: Words = {
   },
   pages: {
     life: 'Leben', day: 'Tag', map: 'Karte', places: 'Orte', place: 'Ort', trips: 'Reisen', trip: 'Reise', years: 'Jahre', memories: 'Rückblick',
+    photos: 'Fotos', mail: 'E-Mail', people: 'Personen', vitals: 'Gesundheit',
     search: 'Suche', add: 'Daten hinzufügen', settings: 'Einstellungen', devices: 'Geräte', health: 'Systemstatus', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Warnungen', indexes: 'Indizes', sessions: 'Angemeldete Browser', about: 'Info', parts: 'Komponenten',
   } satisfies Record<Page, string>,
   failed: { title: 'Diese Seite konnte nicht geladen werden', text: 'Prüfe deine Verbindung.', broken: 'Ein Fehler ist aufgetreten', brokenText: 'Diese Seite kann wegen eines Programmfehlers nicht angezeigt werden. Deine Daten sind nicht betroffen.' },
@@ -356,6 +361,10 @@ export const de: Words = {
   entries,
   edit,
   search,
+  photos,
+  mail,
+  people,
+  vitals,
   apiKeys,
   settings,
   add,

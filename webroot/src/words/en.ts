@@ -4,6 +4,10 @@ import { count, distanceText, longDay } from '../logic/format'
 import { edit } from './en-edit'
 import { entries } from './en-entries'
 import { live } from './en-live'
+import { photos } from './en-photos'
+import { mail } from './en-mail'
+import { people } from './en-people'
+import { vitals } from './en-vitals'
 import { apiKeys } from './en-keys'
 import { search } from './en-search'
 import { settings } from './en-settings'
@@ -62,6 +66,7 @@ export const en = {
 
   pages: {
     life: 'Life', day: 'Day', map: 'Map', places: 'Places', place: 'Place', trips: 'Trips', trip: 'Trip', years: 'Years', memories: 'Memories',
+    photos: 'Photos', mail: 'Email', people: 'People', vitals: 'Health',
     search: 'Search', add: 'Add data', settings: 'Settings', devices: 'Devices', health: 'System health', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Alerts', indexes: 'Indexes', sessions: 'Signed-in browsers', about: 'About', parts: 'Components',
   } satisfies Record<Page, string>,
   failed: { title: 'This page could not be loaded', text: 'Check your connection.', broken: 'Something went wrong', brokenText: 'This page could not be displayed because of a bug. Your data is not affected.' },
@@ -353,6 +358,10 @@ export const en = {
   entries,
   edit,
   search,
+  photos,
+  mail,
+  people,
+  vitals,
   apiKeys,
   settings,
   add,

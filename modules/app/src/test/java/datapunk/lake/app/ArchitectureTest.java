@@ -56,6 +56,8 @@ class ArchitectureTest {
             Map.entry("search", Set.of("embedding", "pg", "geo", "bus", "model")),
             Map.entry("indexes", Set.of("pg", "bus", "model")),
             Map.entry("alerts", Set.of("edge", "pg", "bus", "model")),
+            Map.entry("media", Set.of("objects", "formats", "pg", "geo", "bus", "model")),
+            Map.entry("mail", Set.of("formats", "timeline", "pg", "geo", "bus", "model")),
             Map.entry("mcp", Set.of("bus", "model")),
             Map.entry("web", Set.of("objects", "mcp", "edge", "bus", "model")),
             Map.entry("mqtt", Set.of("edge", "bus", "model")),
@@ -89,6 +91,8 @@ class ArchitectureTest {
                             "cluster",
                             "indexes",
                             "alerts",
+                            "media",
+                            "mail",
                             "search",
                             "embedding")),
             Map.entry("testkit", Set.of("servers")),
@@ -111,8 +115,8 @@ class ArchitectureTest {
                             "testkit")));
 
     /** The modules that answer calls, from the highest to the lowest layer. Calls only go down. */
-    private static final List<String> LAYERS =
-            List.of("web", "alerts", "cluster", "indexes", "search", "ingest", "cache", "store", "monitor");
+    private static final List<String> LAYERS = List.of(
+            "web", "alerts", "cluster", "indexes", "mail", "media", "search", "ingest", "cache", "store", "monitor");
 
     private static final Pattern ADDRESS = Pattern.compile("[a-z]+\\.[a-z]+\\.[a-z]+");
 

@@ -14,6 +14,10 @@ public enum Purpose {
     LIVE("lake-tail", 1000, 10),
     /** The change feed and the embeddings. */
     SEARCH("lake-search", 1000, 25),
+    /** Locations of media, and thumbnails. */
+    MEDIA("lake-media", 4000, 25),
+    /** Email threads and contacts. */
+    MAIL("lake-mail", 1000, 25),
     /** Single statements that change accounts, keys, devices, webhooks or embeddings. */
     WRITES("lake-small-writes", 1000, 25),
     /** Checking the replication quorum and the schema. */

@@ -25,8 +25,10 @@ import datapunk.lake.web.diagnostics.RequestTracing;
 import datapunk.lake.web.events.EventRoute;
 import datapunk.lake.web.events.WebhookClient;
 import datapunk.lake.web.events.WebhookRoutes;
+import datapunk.lake.web.gallery.GalleryRoutes;
 import datapunk.lake.web.indexes.IndexRoutes;
 import datapunk.lake.web.live.LiveRoute;
+import datapunk.lake.web.mail.MailRoutes;
 import datapunk.lake.web.page.PageRoutes;
 import datapunk.lake.web.page.SecurityHeaders;
 import datapunk.lake.web.pipeline.PipelineRoute;
@@ -140,7 +142,10 @@ final class WebRoutes {
     }
 
     private void addProtected(Router router) {
-        QuestionRoutes.add(router, new AnswerSender(vertx, bus, startId));
+        var answers = new AnswerSender(vertx, bus, startId);
+        QuestionRoutes.add(router, answers);
+        GalleryRoutes.add(router, bus, answers);
+        MailRoutes.add(router, bus);
         new KeyRoutes(bus).add(router);
         new SearchRoutes(bus).add(router);
         new McpRoute(mcp).add(router);

@@ -20,6 +20,7 @@ import datapunk.lake.edge.Certificate;
 import datapunk.lake.edge.EdgeModule;
 import datapunk.lake.indexes.IndexesModule;
 import datapunk.lake.ingest.IngestModule;
+import datapunk.lake.mail.MailModule;
 import datapunk.lake.monitor.telemetry.Telemetry;
 import datapunk.lake.mqtt.MqttModule;
 import datapunk.lake.objects.originals.FileStores;
@@ -186,6 +187,7 @@ public final class RunningLake implements AutoCloseable {
                 new CacheModule(vertx, bus, cache),
                 new IngestModule(vertx, bus, stores, backends::freeBytes, config.maskSecrets()),
                 new SearchModule(vertx, bus, backends.databaseUrl(), config.search()),
+                new MailModule(vertx, bus, backends.databaseUrl(), config.maskSecrets()),
                 new IndexesModule(vertx, bus, backends.databaseUrl()),
                 web);
     }

@@ -1,0 +1,5 @@
+/** Email threads, sanitised messages and contacts. */
+@NullMarked
+package datapunk.lake.mail;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Routes for lists of photos and videos. */
+@NullMarked
+package datapunk.lake.web.gallery;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Routes for email and contacts. */
+@NullMarked
+package datapunk.lake.web.mail;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,3 @@
+import type { vitals as en } from './en-vitals'
+
+export const vitals: typeof en = {}
