@@ -4,12 +4,14 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.EntryQuestions;
 import datapunk.lake.bus.store.Question;
+import datapunk.lake.bus.store.gallery.GalleryQuestions;
 import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.store.query.entry.EntriesAnswer;
 import datapunk.lake.store.query.entry.EntryAnswer;
 import datapunk.lake.store.query.entry.EntryDaysAnswer;
+import datapunk.lake.store.query.gallery.GalleryAnswers;
 import datapunk.lake.store.query.life.LifeAnswer;
 import datapunk.lake.store.query.life.OverviewAnswer;
 import datapunk.lake.store.query.life.PlaceAnswer;
@@ -40,6 +42,11 @@ public final class QuestionHandler {
             entry(EntryQuestions.Entries.class, EntriesAnswer::of),
             entry(EntryQuestions.Entry.class, EntryAnswer::of),
             entry(EntryQuestions.EntryDays.class, EntryDaysAnswer::of),
+            entry(GalleryQuestions.Page.class, GalleryAnswers::page),
+            entry(GalleryQuestions.Days.class, GalleryAnswers::days),
+            entry(GalleryQuestions.Sample.class, GalleryAnswers::sample),
+            entry(GalleryQuestions.Clusters.class, GalleryAnswers::clusters),
+            entry(GalleryQuestions.Single.class, GalleryAnswers::single),
             entry(Question.Summary.class, SummaryAnswer::of),
             entry(Question.Histogram.class, HistogramAnswer::of),
             entry(Question.Devices.class, DevicesAnswer::of),

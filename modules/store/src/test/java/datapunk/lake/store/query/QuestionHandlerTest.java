@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import datapunk.lake.bus.store.EntryQuestions;
 import datapunk.lake.bus.store.Question;
+import datapunk.lake.bus.store.gallery.GalleryQuestions;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class QuestionHandlerTest {
     @Test
     void everyQuestionHasAClassThatAnswersIt() {
-        Set<Class<?>> questions = Stream.of(Question.class, EntryQuestions.class)
+        Set<Class<?>> questions = Stream.of(Question.class, EntryQuestions.class, GalleryQuestions.class)
                 .flatMap(all -> Arrays.stream(all.getDeclaredClasses()))
                 .filter(Class::isRecord)
                 .collect(Collectors.toSet());

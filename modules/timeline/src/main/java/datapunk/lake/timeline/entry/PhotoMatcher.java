@@ -169,8 +169,9 @@ public final class PhotoMatcher {
         if (own.name().isEdited() && !other.name().isEdited() && sameMedium) {
             return Optional.of(Reason.EDITED_COPY);
         }
+        boolean isLiveVideo = !sameMedium && VIDEOS.contains(own.name().extension()) && agree(file, target);
         boolean isCompanion =
-                target.isSidecar() && (target.companions().contains(own.fileName()) || agree(file, target));
+                target.isSidecar() ? target.companions().contains(own.fileName()) || agree(file, target) : isLiveVideo;
         return isCompanion ? Optional.of(Reason.COMPANION) : Optional.empty();
     }
 
@@ -228,8 +229,14 @@ public final class PhotoMatcher {
                                 : item.locations().stream()
                                         .allMatch(
                                                 at -> TakeoutName.of(at.name()).isEdited()))
+                        .thenComparing(item -> !item.isSidecar() && isVideo(item))
                         .thenComparing(ORDER))
                 .toList();
+    }
+
+    private static boolean isVideo(MediaItem item) {
+        return item.locations().stream()
+                .anyMatch(at -> VIDEOS.contains(TakeoutName.of(at.name()).extension()));
     }
 
     private void join(int a, int b) {

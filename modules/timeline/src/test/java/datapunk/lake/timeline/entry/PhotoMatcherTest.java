@@ -130,8 +130,14 @@ final class PhotoMatcherTest {
 
     @Test
     void theVideoOfALivePhotoBelongsToIt() {
-        assertOne(sidecar(TAKEN, "y/a.HEIC"), file("2019-06-02T10:00:05", "y/a.MP4"), file(CAMERA, "y/a.HEIC"));
+        assertOne(sidecar(TAKEN, "y/a.HEIC"), file(CAMERA, "y/a.HEIC"), file("2019-06-02T10:00:05", "y/a.MP4"));
         assertApart(sidecar(TAKEN, "y/a.HEIC"), file(LATER, "y/a.MP4"));
+    }
+
+    @Test
+    void aLivePhotoNeedsNoSidecar() {
+        assertOne(file(CAMERA, "y/a.HEIC"), file("2019-06-02T10:00:05", "y/a.MOV"));
+        assertApart(file(CAMERA, "y/a.HEIC"), file(LATER, "y/a.MOV"));
     }
 
     @Test

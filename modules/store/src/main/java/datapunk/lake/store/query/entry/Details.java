@@ -1,8 +1,10 @@
 package datapunk.lake.store.query.entry;
 
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.geo.WallClock;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.store.query.scan.ItemScan;
+import datapunk.lake.timeline.life.Position;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Row;
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param isWallClock whether the stored time is what a clock showed, not UTC
  * @param recordedZone the zone or offset that a photo or workout was recorded in, if the source has it
  * @param alternatives other instants that its time can mean, because the name of its zone is ambiguous
+ * @param file the media file that it stands for; a sidecar has none
  */
 record Details(
         String text,
@@ -35,7 +38,8 @@ record Details(
         boolean isPositionDeleted,
         boolean isWallClock,
         Optional<ZoneId> recordedZone,
-        List<Long> alternatives) {
+        List<Long> alternatives,
+        Optional<MediaFile> file) {
 
     /** Numbers of a workout, see the readers of sports formats. */
     static final List<String> NUMBERS =
@@ -45,7 +49,7 @@ record Details(
     private static final JsonObject NONE = new JsonObject(Map.of());
 
     /** The details of a row with the columns of {@link ItemScan}. */
-    static Details of(Row row, ObservationKind kind) {
+    static Details of(Row row, ObservationKind kind, ItemId id) {
         String json = row.getString(ItemScan.ATTRIBUTES);
         boolean isRecorded = kind == ObservationKind.WORKOUT || kind == ObservationKind.MEDIA;
         boolean isNeeded = json != null
@@ -65,7 +69,10 @@ record Details(
                 json != null && json.contains("\"positionDeleted\": true"),
                 isSet(attributes, "utcAssumed") || isSet(attributes, "floating"),
                 isRecorded ? recordedZone(attributes) : Optional.empty(),
-                alternatives(attributes));
+                alternatives(attributes),
+                kind == ObservationKind.MEDIA && !row.getString(ItemScan.FEED).equals(Photos.SIDECARS)
+                        ? Optional.of(MediaFile.of(id, attributes))
+                        : Optional.empty());
     }
 
     /** The beginning of a text. */
@@ -79,11 +86,17 @@ record Details(
 
     /** The zone of its position, if it has one. */
     Optional<ZoneId> zoneOfPoint() {
+        return position().map(at -> WallClock.zoneAt(at.lon() / 1e7, at.lat() / 1e7));
+    }
+
+    /** Its position, if it has one. */
+    Optional<Position> position() {
         if (point.length() <= 2) {
             return Optional.empty();
         }
         var degrees = new JsonArray(point);
-        return Optional.of(WallClock.zoneAt(degrees.getDouble(0), degrees.getDouble(1)));
+        return Optional.of(new Position(
+                (int) Math.round(degrees.getDouble(0) * 1e7), (int) Math.round(degrees.getDouble(1) * 1e7)));
     }
 
     private static boolean isSet(JsonObject attributes, String name) {

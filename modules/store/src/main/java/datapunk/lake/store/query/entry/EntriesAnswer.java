@@ -11,6 +11,7 @@ import datapunk.lake.store.query.json.JsonAnswer;
 import datapunk.lake.store.query.scan.ItemScan;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.timeline.entry.Entry;
+import datapunk.lake.timeline.life.Position;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -40,15 +41,32 @@ public final class EntriesAnswer {
     }
 
     private static Answer answer(LakeSnapshot snapshot, List<List<Told>> things, Whereabouts whereabouts) {
+        Positions positions = positions(snapshot, things);
         return JsonAnswer.of(snapshot, size(things), out -> {
             out.writeArrayFieldStart("entries");
             for (List<Told> thing : things) {
                 out.writeStartObject();
-                brief(out, thing, whereabouts);
+                brief(out, thing, whereabouts, positions);
                 out.writeEndObject();
             }
             out.writeEndArray();
         });
+    }
+
+    /** Where the user was when those of some things were taken that are photos without a position. */
+    static Positions positions(LakeSnapshot snapshot, List<List<Told>> things) {
+        return new Positions(
+                RowSource.of(snapshot),
+                things.stream()
+                        .filter(EntriesAnswer::needsPosition)
+                        .map(thing -> thing.getFirst().entry().start())
+                        .toList());
+    }
+
+    private static boolean needsPosition(List<Told> thing) {
+        return thing.getFirst().entry().kind() == ObservationKind.MEDIA
+                && !isPositionDeleted(thing)
+                && first(thing, told -> told.details().point()).isEmpty();
     }
 
     /** An estimate of the response in bytes, so that a large buffer rarely has to be doubled. */
@@ -60,7 +78,8 @@ public final class EntriesAnswer {
     }
 
     /** Writes a thing in brief. What the most telling source does not state comes from the others. */
-    static void brief(JsonGenerator out, List<Told> thing, Whereabouts whereabouts) throws IOException {
+    static void brief(JsonGenerator out, List<Told> thing, Whereabouts whereabouts, Positions positions)
+            throws IOException {
         Told best = thing.getFirst();
         long start = best.entry().start();
         out.writeStringField("id", ItemScan.Cursor.of(start, best.entry().id()).text());
@@ -86,6 +105,14 @@ public final class EntriesAnswer {
         if (!point.isEmpty() && !isPositionDeleted(thing)) {
             out.writeFieldName("at");
             out.writeRawValue(point);
+        }
+        Optional<Position> inferred = needsPosition(thing) ? positions.at(start) : Optional.empty();
+        if (inferred.isPresent()) {
+            Positions.write(out, "inferredAt", inferred.get());
+        }
+        Optional<MediaFile> file = Photo.file(thing);
+        if (file.isPresent()) {
+            file.get().write(out);
         }
         if (best.entry().kind() == ObservationKind.WORKOUT) {
             numbers(out, thing);

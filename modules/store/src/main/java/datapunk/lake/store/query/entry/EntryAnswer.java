@@ -35,7 +35,7 @@ public final class EntryAnswer {
                         () -> Fault.missing("entry-unknown", "Entry not found. List entries with GET /api/entries.")
                                 .exception());
         return JsonAnswer.of(snapshot, 1 << 12, out -> {
-            EntriesAnswer.brief(out, thing, whereabouts);
+            EntriesAnswer.brief(out, thing, whereabouts, EntriesAnswer.positions(snapshot, List.of(thing)));
             out.writeArrayFieldStart("statements");
             for (Told told : thing) {
                 OffsetDateTime stored =

@@ -3,13 +3,11 @@ package datapunk.lake.store.query.entry;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.media.TakeoutName;
 import datapunk.lake.store.query.scan.ItemScan;
-import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.timeline.entry.MediaItem;
 import datapunk.lake.timeline.entry.MediaItem.Location;
 import datapunk.lake.timeline.entry.PhotoMatcher;
 import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Row;
-import io.vertx.sqlclient.RowSet;
 import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
@@ -23,8 +21,9 @@ import java.util.Set;
 import java.util.UUID;
 
 /** Loads the photos and videos of a period, each with its sidecar and copies, which may be stored at any other time. */
-final class Photos {
-    private static final String SIDECARS = "google.photos";
+public final class Photos {
+    static final String SIDECARS = "google.photos";
+
     private static final int STATED = 13;
     private static final int PAYLOAD = 14;
     /** A relative found by name may be in further folders, where it has further relatives. */
@@ -54,15 +53,15 @@ final class Photos {
         }
     }
 
-    private final LakeSnapshot snapshot;
+    private final RowSource source;
     private final Period period;
     private final EntryBudget budget;
     private final Map<Key, Found> found = new HashMap<>();
     private final Set<Stem> known = new HashSet<>();
     private final List<Stem> unsearched = new ArrayList<>();
 
-    private Photos(LakeSnapshot snapshot, Period period, EntryBudget budget) {
-        this.snapshot = snapshot;
+    private Photos(RowSource source, Period period, EntryBudget budget) {
+        this.source = source;
         this.period = period;
         this.budget = budget;
     }
@@ -71,13 +70,28 @@ final class Photos {
      * The photos that have any item in a period, at their stored times. The item whose time counts is first; it may be
      * outside the period.
      */
-    static List<List<Told>> around(LakeSnapshot snapshot, Period period, EntryBudget budget) {
-        var photos = new Photos(snapshot, period, budget);
+    static List<List<Told>> around(RowSource source, Period period, EntryBudget budget) {
+        var photos = new Photos(source, period, budget);
         photos.loadPeriod();
-        for (int round = 0; round < ROUNDS; round++) {
-            photos.loadRelatives();
-        }
         return photos.groups();
+    }
+
+    /** The photos that have any item in a period. */
+    public static List<Photo> in(RowSource source, Period period) {
+        try (var budget = new EntryBudget()) {
+            return around(source, period, budget).stream().map(Photo::of).toList();
+        }
+    }
+
+    /** The photos that have any of these items, which have no time. */
+    public static List<Photo> withUndated(RowSource source, List<UUID> items) {
+        try (var budget = new EntryBudget()) {
+            var photos = new Photos(source, new Period(0, 0), budget);
+            for (Row row : source.rows("entry_media_undated", (Object) items.toArray(UUID[]::new))) {
+                photos.add(row, locationOf(row));
+            }
+            return photos.groups().stream().map(Photo::of).toList();
+        }
     }
 
     private void loadPeriod() {
@@ -85,9 +99,9 @@ final class Photos {
         OffsetDateTime time = from.minusSeconds(1);
         var id = new UUID(0, 0);
         UUID payload = id;
-        RowSet<Row> page;
+        List<Row> page;
         do {
-            page = snapshot.rows("entry_media", from, ItemScan.time(period.to()), time, id, payload, EntryBudget.PAGE);
+            page = source.rows("entry_media", from, ItemScan.time(period.to()), time, id, payload, EntryBudget.PAGE);
             for (Row row : page) {
                 add(row, locationOf(row));
                 time = row.getOffsetDateTime(ItemScan.START);
@@ -103,7 +117,7 @@ final class Photos {
         for (int from = 0; from < stems.size(); from += NAMES_AT_ONCE) {
             List<Stem> some = stems.subList(from, Math.min(stems.size(), from + NAMES_AT_ONCE));
             int most = budget.rows();
-            RowSet<Row> rows = snapshot.rows(
+            List<Row> rows = source.rows(
                     "entry_media_named",
                     ItemScan.time(period.from()),
                     ItemScan.time(period.to()),
@@ -166,6 +180,9 @@ final class Photos {
     }
 
     private List<List<Told>> groups() {
+        for (int round = 0; round < ROUNDS; round++) {
+            loadRelatives();
+        }
         Map<MediaItem, Told> shown = new HashMap<>();
         found.forEach((key, item) -> {
             boolean isSidecar = item.shown.entry().source().equals(SIDECARS);
@@ -181,7 +198,6 @@ final class Photos {
         found.clear();
         known.clear();
         return PhotoMatcher.match(List.copyOf(shown.keySet())).stream()
-                .filter(group -> group.getFirst().time().isPresent())
                 .map(group -> group.stream()
                         .map(item -> Objects.requireNonNull(shown.get(item)))
                         .toList())

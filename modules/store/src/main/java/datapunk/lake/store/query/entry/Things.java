@@ -64,10 +64,11 @@ final class Things {
     /** The photos and videos of a period, in no order. */
     static List<List<Told>> photos(LakeSnapshot snapshot, Period period, Whereabouts whereabouts, EntryBudget budget) {
         Period wide = widened(period);
-        List<List<Told>> photos = Photos.around(snapshot, wide, budget);
+        List<List<Told>> photos = Photos.around(RowSource.of(snapshot), wide, budget);
         Set<String> ofOthers = snapshot.ofOthers(
                 photos.stream().map(photo -> photo.getFirst().entry().source()).toList());
         return photos.stream()
+                .filter(photo -> photo.getFirst().stored().isPresent())
                 .filter(photo -> !ofOthers.contains(photo.getFirst().entry().source()))
                 .filter(photo -> overlaps(photo.getFirst().entry(), wide))
                 .map(photo ->

@@ -1,5 +1,6 @@
 package datapunk.lake.store.query.entry;
 
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.geo.WallClock;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.store.query.scan.ItemScan;
@@ -32,7 +33,13 @@ record Told(Entry entry, OptionalLong stored, Details details, boolean wholeDay)
                 row.getOffsetDateTime(ItemScan.END) == null ? stored.orElse(0) : ItemScan.millis(row, ItemScan.END),
                 Details.brief(row.getString(ItemScan.TITLE)),
                 links == null || links.length == 0 ? "" : links[0]);
-        return new Told(entry, stored, Details.of(row, kind), false);
+        return new Told(
+                entry, stored, Details.of(row, kind, new ItemId(stored.orElse(ItemId.NO_TIME), entry.id())), false);
+    }
+
+    /** The ID of the item at its stored time. */
+    ItemId storedId() {
+        return new ItemId(stored.orElse(ItemId.NO_TIME), entry.id());
     }
 
     /** The same at another time, UTC milliseconds. */

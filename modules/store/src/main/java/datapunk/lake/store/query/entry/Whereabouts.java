@@ -3,8 +3,8 @@ package datapunk.lake.store.query.entry;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.geo.WallClock;
 import datapunk.lake.model.Fix;
+import datapunk.lake.store.query.scan.ItemScan;
 import datapunk.lake.store.query.scan.LakeSnapshot;
-import datapunk.lake.store.query.scan.LifeScan;
 import datapunk.lake.timeline.entry.DayZones;
 import datapunk.lake.timeline.entry.DayZones.Presence;
 import java.time.ZoneId;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class Whereabouts {
     private static final long CONTEXT = 3 * Fix.DAY;
 
-    private final LakeSnapshot snapshot;
+    private final RowSource source;
     private final Period period;
     private final ZoneId viewer;
     private @Nullable DayZones stays;
@@ -23,7 +23,11 @@ final class Whereabouts {
 
     /** The viewer's zone applies on days about which nothing is known. */
     Whereabouts(LakeSnapshot snapshot, Period period, ZoneId viewer) {
-        this.snapshot = snapshot;
+        this(RowSource.of(snapshot), period, viewer);
+    }
+
+    Whereabouts(RowSource source, Period period, ZoneId viewer) {
+        this.source = source;
         this.period = new Period(period.from() - CONTEXT, period.to() + CONTEXT);
         this.viewer = viewer;
     }
@@ -40,9 +44,12 @@ final class Whereabouts {
 
     /** The zone of a wall-clock time that has no position. */
     ZoneId zoneOf(long wallClock) {
-        return stays().ofWallClock(wallClock)
-                .or(() -> fixes().ofWallClock(wallClock))
-                .orElse(viewer);
+        return knownZoneOf(wallClock).orElse(viewer);
+    }
+
+    /** The same, unless only the viewer's zone is left. */
+    Optional<ZoneId> knownZoneOf(long wallClock) {
+        return stays().ofWallClock(wallClock).or(() -> fixes().ofWallClock(wallClock));
     }
 
     /** The zone that the user was in at an instant, if it is known. */
@@ -52,20 +59,21 @@ final class Whereabouts {
 
     private DayZones stays() {
         if (stays == null) {
-            stays = new DayZones(LifeScan.stays(snapshot, period).stream()
-                    .map(stay -> presence(
-                            Math.max(stay.start(), period.from()),
-                            Math.min(stay.end(), period.to()),
-                            stay.lon(),
-                            stay.lat()))
-                    .toList());
+            stays = new DayZones(
+                    source.rows("entry_stays", ItemScan.time(period.from()), ItemScan.time(period.to())).stream()
+                            .map(stay -> presence(
+                                    Math.max(stay.getLong(0), period.from()),
+                                    Math.min(stay.getLong(1), period.to()),
+                                    stay.getInteger(2),
+                                    stay.getInteger(3)))
+                            .toList());
         }
         return stays;
     }
 
     private DayZones fixes() {
         if (fixes == null) {
-            fixes = new DayZones(snapshot.rows("entry_positions", period.firstDay(), period.endDay()).stream()
+            fixes = new DayZones(source.rows("entry_positions", period.firstDay(), period.endDay()).stream()
                     .map(row -> presence(row.getLong(0), row.getLong(0), row.getInteger(1), row.getInteger(2)))
                     .toList());
         }

@@ -1,0 +1,132 @@
+package datapunk.lake.store.gallery;
+
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.store.Change;
+import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.bus.store.Period;
+import datapunk.lake.model.Fix;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.Owner;
+import datapunk.lake.model.correction.Correction;
+import datapunk.lake.model.correction.Correction.Delete;
+import datapunk.lake.store.consumer.ChangeConsumer;
+import datapunk.lake.store.consumer.ChangedDays;
+import datapunk.lake.store.day.ChangeBuilder;
+import datapunk.lake.store.day.Locks;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** Keeps the table of photos up to date: with the media items, and with the timeline that places them. */
+public final class PhotoConsumer implements ChangeConsumer {
+    /** Its name. */
+    public static final String NAME = "photos";
+
+    private static final int VERSION = 1;
+    /** A stay decides the zone of its local days, and a stored time can be wall-clock time. */
+    private static final long REACH = 2 * Fix.DAY;
+    /** After more changed rows the planner gets new statistics at once. */
+    private static final int MANY_ROWS = 5_000;
+
+    private final ChangedDays changedDays = new ChangedDays(NAME, VERSION, List.of(ObservationKind.MEDIA));
+
+    private interface Update {
+        void run(JdbcRows database, PhotoTable table) throws SQLException;
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public int version() {
+        return VERSION;
+    }
+
+    /** A photo's items arrive in any order, and the timeline is derived only at the end. */
+    @Override
+    public boolean waitsForTheEnd() {
+        return true;
+    }
+
+    @Override
+    public boolean advance(Connection connection, int shard, ChangeBuilder shown) throws SQLException {
+        SortedSet<Integer> days = new TreeSet<>();
+        changedDays.next(connection, shard, Integer.MAX_VALUE).values().forEach(days::addAll);
+        if (!days.isEmpty()) {
+            update(connection, shard, shown, (database, table) -> new Regrouping(database, table).run(days));
+        }
+        return false;
+    }
+
+    /** Places the photos of the days on which this transaction has changed stays or moves. */
+    public void followTimeline(Connection connection, Owner owner, ChangeBuilder shown) throws SQLException {
+        Change change = shown.build(owner, 0);
+        if (change.isEverything()) {
+            place(
+                    connection,
+                    owner.shard(),
+                    shown,
+                    List.of(new Period(Long.MIN_VALUE + REACH, ItemId.NO_TIME - REACH)));
+        } else if (change.kinds().contains(ObservationKind.STAY)) {
+            List<Integer> days = Arrays.stream(change.days()).boxed().toList();
+            place(connection, owner.shard(), shown, Regrouping.periods(days));
+        }
+    }
+
+    /** Removes the positions of a deleted period at once, even while an import is running. */
+    public void follow(Connection connection, int shard, List<Correction> corrections, ChangeBuilder shown)
+            throws SQLException {
+        for (Correction correction : corrections) {
+            if (correction instanceof Delete(long start, long end)) {
+                place(connection, shard, shown, List.of(new Period(start, end)));
+                advance(connection, shard, shown);
+            }
+        }
+    }
+
+    private static void place(Connection connection, int shard, ChangeBuilder shown, List<Period> periods)
+            throws SQLException {
+        Locks.consumer(connection, shard, NAME);
+        update(
+                connection,
+                shard,
+                shown,
+                (_, table) ->
+                        periods.forEach(period -> table.place(new Period(period.from() - REACH, period.to() + REACH))));
+    }
+
+    private static void update(Connection connection, int shard, ChangeBuilder shown, Update update)
+            throws SQLException {
+        var database = new JdbcRows(connection, shard);
+        var table = new PhotoTable(database);
+        try (var statement = connection.createStatement()) {
+            // A plan that was made for empty tables would be kept while they grow.
+            statement.execute("set local plan_cache_mode = force_custom_plan; set local jit = off");
+            update.run(database, table);
+            if (table.changes() > MANY_ROWS) {
+                statement.execute("analyze (skip_locked) photo, photo_part");
+            }
+        } catch (JdbcRows.Failure e) {
+            throw e.error();
+        } catch (FaultException e) {
+            // Makes this consumer fail and retry, instead of the import.
+            throw new IllegalStateException(
+                    "Cannot group the photos: " + e.fault().code());
+        }
+        if (table.changes() > 0) {
+            // Queries about photos depend on all days, so any one will do.
+            shown.derived(Set.of(ObservationKind.MEDIA), 0, 0);
+        }
+    }
+
+    @Override
+    public void restart(Connection connection, int shard) throws SQLException {
+        changedDays.restart(connection, shard);
+    }
+}

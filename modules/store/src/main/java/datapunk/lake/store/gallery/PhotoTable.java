@@ -1,0 +1,182 @@
+package datapunk.lake.store.gallery;
+
+import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.bus.store.Period;
+import datapunk.lake.geo.ZOrder;
+import datapunk.lake.pg.CopyWriter;
+import datapunk.lake.store.query.entry.MediaFile;
+import datapunk.lake.store.query.entry.Photo;
+import datapunk.lake.store.query.entry.Photo.Capture;
+import datapunk.lake.store.query.entry.Placement;
+import datapunk.lake.timeline.life.Position;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.sqlclient.Row;
+import java.sql.SQLException;
+import java.time.ZoneId;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Writes the rows of an account's photos. */
+final class PhotoTable {
+    private static final int PAGE = 2_000;
+
+    private final JdbcRows database;
+    private long changes;
+
+    PhotoTable(JdbcRows database) {
+        this.database = database;
+    }
+
+    /** How many rows were written or removed so far. */
+    long changes() {
+        return changes;
+    }
+
+    /** Removes the photos that have any of these items, and returns all items that they had. */
+    List<ItemId> remove(Collection<ItemId> items) {
+        List<Row> removed = database.own(
+                "remove",
+                items.stream().map(ItemId::time).toArray(Long[]::new),
+                items.stream().map(ItemId::item).toArray(UUID[]::new));
+        changes += removed.size();
+        return removed.stream().map(PhotoTable::id).toList();
+    }
+
+    /** The ID in the first two columns of a row. */
+    static ItemId id(Row row) {
+        return new ItemId(row.getLong(0), row.getUUID(1));
+    }
+
+    /** Adds photos, none of whose items belongs to a stored one. */
+    void add(List<Photo> photos) throws SQLException {
+        List<Placement> placements =
+                Placement.of(database, photos.stream().map(Photo::capture).toList());
+        var rows = new CopyWriter(database.connection(), "copy photo from stdin (format binary)");
+        for (int i = 0; i < photos.size(); i++) {
+            write(rows.row(24).int4(database.shard()), photos.get(i));
+            write(rows, placements.get(i));
+        }
+        rows.end();
+        var parts = new CopyWriter(database.connection(), "copy photo_part from stdin (format binary)");
+        for (Photo photo : photos) {
+            for (ItemId part : photo.parts()) {
+                write(parts.row(5).int4(database.shard()), part);
+                write(parts, photo.parts().getFirst());
+            }
+        }
+        parts.end();
+        changes += photos.size();
+    }
+
+    private static void write(CopyWriter row, ItemId id) throws SQLException {
+        row.int8(id.time()).uuid(id.item());
+    }
+
+    private static void write(CopyWriter row, Photo photo) throws SQLException {
+        write(row, photo.parts().getFirst());
+        row.text(photo.title());
+        if (photo.file().isPresent()) {
+            MediaFile file = photo.file().get();
+            write(row, file.id());
+            row.text(file.type())
+                    .int8(file.bytes())
+                    .int4(file.width())
+                    .int4(file.height())
+                    .int8(file.millis());
+        } else {
+            row.nullValue().nullValue().text("").int8(0).int4(0).int4(0).int8(0);
+        }
+        Capture capture = photo.capture();
+        row.int8(capture.time()).bool(capture.isWallClock()).bool(capture.isPositionDeleted());
+        write(row, capture.recordedZone().map(ZoneId::getId));
+    }
+
+    private static void write(CopyWriter row, Placement placement) throws SQLException {
+        row.int8(placement.time()).bool(placement.isFloating());
+        write(row, placement.day());
+        write(row, placement.zone().map(ZoneId::getId));
+        write(row, placement.position().map(Position::lon));
+        write(row, placement.position().map(Position::lat));
+        write(row, placement.position().map(PhotoTable::cell));
+        row.bool(placement.isInferred());
+        write(row, placement.place());
+    }
+
+    private static void write(CopyWriter row, Optional<?> value) throws SQLException {
+        switch (value.orElse(null)) {
+            case null -> row.nullValue();
+            case Integer number -> row.int4(number);
+            case Long number -> row.int8(number);
+            case Object text -> row.text(text.toString());
+        }
+    }
+
+    private static long cell(Position position) {
+        return ZOrder.codeOf(position.lon(), position.lat());
+    }
+
+    /** Places the photos of a period again, after the timeline has changed. Writes only what differs. */
+    void place(Period period) {
+        var after = new ItemId(period.from(), new UUID(0, 0));
+        List<Row> page;
+        do {
+            page = database.own("placed", after.time(), after.item(), period.to(), PAGE);
+            List<Placement> placements = Placement.of(
+                    database, page.stream().map(PhotoTable::capture).toList());
+            var changed = new JsonArray();
+            for (int i = 0; i < page.size(); i++) {
+                after = id(page.get(i));
+                if (!placements.get(i).equals(placement(page.get(i)))) {
+                    changed.add(json(after, placements.get(i)));
+                }
+            }
+            if (!changed.isEmpty()) {
+                database.own("place", changed.encode());
+                changes += changed.size();
+            }
+        } while (page.size() == PAGE);
+    }
+
+    private static Capture capture(Row row) {
+        return new Capture(
+                row.getLong(2),
+                row.getBoolean(3),
+                position(row).filter(_ -> !row.getBoolean(12)),
+                row.getBoolean(4),
+                Optional.ofNullable(row.getString(5)).map(ZoneId::of));
+    }
+
+    private static Placement placement(Row row) {
+        return new Placement(
+                row.getLong(6),
+                row.getBoolean(7),
+                Optional.ofNullable(row.getInteger(8)),
+                Optional.ofNullable(row.getString(9)).map(ZoneId::of),
+                position(row),
+                row.getBoolean(12),
+                Optional.ofNullable(row.getLong(13)));
+    }
+
+    private static Optional<Position> position(Row row) {
+        return Optional.ofNullable(row.getInteger(10)).map(lon -> new Position(lon, row.getInteger(11)));
+    }
+
+    private static JsonObject json(ItemId id, Placement placement) {
+        var json = new JsonObject()
+                .put("stored", id.time())
+                .put("id", id.item().toString())
+                .put("t", placement.time())
+                .put("floating", placement.isFloating())
+                .put("inferred", placement.isInferred());
+        placement.day().ifPresent(day -> json.put("day", day));
+        placement.zone().ifPresent(zone -> json.put("zone", zone.getId()));
+        placement
+                .position()
+                .ifPresent(at -> json.put("lon", at.lon()).put("lat", at.lat()).put("cell", cell(at)));
+        placement.place().ifPresent(place -> json.put("place", place));
+        return json;
+    }
+}

@@ -1,0 +1,75 @@
+package datapunk.lake.store.query.entry;
+
+import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.geo.WallClock;
+import datapunk.lake.model.media.TakeoutName;
+import datapunk.lake.timeline.life.Position;
+import java.time.ZoneId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A photo, video or sound file with its sidecar and copies.
+ *
+ * @param parts its items at their stored times; the one whose time counts is first
+ * @param file the one to show; empty if only a sidecar was imported
+ */
+public record Photo(List<ItemId> parts, String title, Optional<MediaFile> file, Capture capture) {
+    private static final Set<String> DEVELOPED =
+            Set.of("image/jpeg", "image/png", "image/webp", "image/gif", "image/heic", "image/heif", "image/avif");
+
+    /**
+     * When and where it was taken, according to its items alone.
+     *
+     * @param time milliseconds, or {@link ItemId#NO_TIME}
+     * @param isWallClock whether the time is what a clock showed, not UTC
+     */
+    public record Capture(
+            long time,
+            boolean isWallClock,
+            Optional<Position> position,
+            boolean isPositionDeleted,
+            Optional<ZoneId> recordedZone) {}
+
+    /** The photo that consists of these items, which are at their stored times. */
+    static Photo of(List<Told> items) {
+        Told first = items.getFirst();
+        long stored = first.stored().orElse(ItemId.NO_TIME);
+        boolean isWallClock = first.details().isWallClock() && first.stored().isPresent();
+        Optional<ZoneId> zone = isWallClock ? first.details().zoneOfPoint() : Optional.empty();
+        boolean isDeleted = items.stream().anyMatch(item -> item.details().isPositionDeleted());
+        var capture = new Capture(
+                zone.map(known -> WallClock.toInstant(stored, known)).orElse(stored),
+                isWallClock && zone.isEmpty(),
+                items.stream()
+                        .filter(_ -> !isDeleted)
+                        .flatMap(item -> item.details().position().stream())
+                        .findFirst(),
+                isDeleted,
+                items.stream()
+                        .flatMap(item -> item.details().recordedZone().stream())
+                        .findFirst());
+        return new Photo(
+                items.stream().map(Told::storedId).toList(), first.entry().title(), file(items), capture);
+    }
+
+    /** The file to show: a still before a live photo's video or a raw file, and the original before an edited copy. */
+    static Optional<MediaFile> file(List<Told> items) {
+        return items.stream()
+                .filter(item -> item.details().file().isPresent())
+                .min(Comparator.comparingInt(Photo::rank)
+                        .thenComparing(
+                                item -> TakeoutName.of(item.entry().title()).isEdited()))
+                .flatMap(item -> item.details().file());
+    }
+
+    private static int rank(Told item) {
+        String type = item.details().file().orElseThrow().type();
+        if (DEVELOPED.contains(type)) {
+            return 0;
+        }
+        return type.startsWith("image/") ? 1 : 2;
+    }
+}
