@@ -326,12 +326,26 @@ export interface Entry {
   text?: string
   person?: string
   at?: [lon: number, lat: number]
+  /** Where the user was when a photo without a position was taken. */
+  inferredAt?: [lon: number, lat: number]
+  /** Missing if only a photo's sidecar was imported. */
+  file?: MediaFile
   distanceMeters?: number
   movingSeconds?: number
   energyKcal?: number
   averageHeartRate?: number
   ascentMeters?: number
   sources: string[]
+}
+
+/** A photo, video or sound file. Its ID is for /api/media. */
+export interface MediaFile {
+  id: string
+  type: string
+  bytes: number
+  width?: number
+  height?: number
+  seconds?: number
 }
 
 /** What one source states of an entry. */

@@ -13,9 +13,13 @@
   import ShoppingBag from '@lucide/svelte/icons/shopping-bag'
   import { untrack } from 'svelte'
   import type { Entry } from '../api/types'
-  import { type Family, familyOf, nameOf, type Row, rowsOf } from '../logic/entries'
+  import { type Family, familyOf, isRoomy, nameOf, type Row, rowsOf } from '../logic/entries'
   import { entryClock, entryDay, entryZoneLabel } from '../logic/entry-time'
   import { shortDay } from '../logic/format'
+  import { photosAmong } from '../logic/photos'
+  import { listOf } from '../photos/lists.svelte'
+  import Strip from '../photos/Strip.svelte'
+  import { viewer } from '../photos/viewer.svelte'
   import { w } from '../words'
 
   interface Props {
@@ -28,20 +32,24 @@
     /** The entry that is open. */
     open: Entry | undefined
     onopen: (entry: Entry, row: HTMLElement) => void
+    /** The entries of each part of the day, if it has several. */
+    day?: Entry[][]
   }
   /** What was read, written, seen and done during a stay or way, in quiet rows. */
-  let { entries, isWay, zone, since, open, onopen }: Props = $props()
+  let { entries, isWay, zone, since, open, onopen, day }: Props = $props()
 
   /** So many are shown of an opened row at first. */
   const MOST = 50
+  const PHOTO_COLUMNS = 4
 
   const ICONS: Record<Family, typeof Mail> = {
     photo: Image, mail: Mail, note: NotebookText, event: CalendarCheck, task: ListChecks, workout: Dumbbell, sleep: Moon, watch: Music, web: Globe, purchase: ShoppingBag, install: AppWindow, measure: Gauge,
   }
-  let unfolded = $state<Family[]>([])
+  const roomy = $derived(isRoomy(day ?? [entries]))
+  let unfolded = $derived<Family[]>(roomy ? ['mail'] : [])
   let whole = $state<Family[]>([])
 
-  const rows = $derived(rowsOf(entries))
+  const rows = $derived(rowsOf(entries, roomy))
 
   // An entry that a link has opened may be in a folded row.
   $effect.pre(() => {
@@ -69,7 +77,18 @@
     return notes.length ? ` (${notes.join(', ')})` : ''
   }
   const toggle = (row: Row) => (unfolded = unfolded.includes(row.family) ? unfolded.filter((f) => f !== row.family) : [...unfolded, row.family])
+
+  function view(id: string) {
+    const all = photosAmong(day?.flat() ?? entries)
+    viewer.open(listOf(all), all.findIndex((photo) => photo.id === id))
+  }
 </script>
+
+{#snippet strip(row: Row)}
+  {@const photos = photosAmong(row.entries).filter((photo) => photo.file)}
+  {@const shown = photos.slice(0, PHOTO_COLUMNS * (roomy ? 3 : 1))}
+  {#if shown.length}<li class="strip"><Strip photos={shown} columns={PHOTO_COLUMNS} more={photos.length - shown.length} onopen={({ id }) => view(id)} /></li>{/if}
+{/snippet}
 
 {#snippet one(e: Entry, isInner: boolean)}
   {@const Icon = ICONS[familyOf(e)]}
@@ -85,6 +104,7 @@
     {@const [first] = row.entries}
     {#if row.entries.length === 1 && first}
       {@render one(first, false)}
+      {@render strip(row)}
     {:else}
       {@const Icon = ICONS[row.family]}
       {@const isOpen = unfolded.includes(row.family)}
@@ -93,6 +113,7 @@
           <time>{first ? entryClock(first, zone) : ''}</time><Icon size={18} strokeWidth={1.75} aria-hidden="true" /><span>{w.entries.many[row.family](row.entries.length)}{first ? timeNote(first) : ''}</span>
         </button>
       </li>
+      {@render strip(row)}
       {#if isOpen}
         {@const shown = whole.includes(row.family) ? row.entries : row.entries.slice(0, MOST)}
         {#each shown as e (e.id)}{@render one(e, true)}{/each}
@@ -105,6 +126,12 @@
 </ul>
 
 <style>
+  .strip {
+    max-width: 560px;
+    margin-block: 2px var(--s8);
+    margin-inline-start: calc(var(--clock) + 40px);
+  }
+
   button {
     display: grid;
     grid-template-columns: var(--clock) 40px 26px 1fr;

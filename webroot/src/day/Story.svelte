@@ -81,7 +81,7 @@
           {:else}<span>{w.day.gap(isKnown(parts[i + 1]) ? clock(p.to, p.zone) : undefined)}</span>{/if}
           <span class="long num">{spanText(lengthOf(p))}</span>
         </button>
-        {#if during[i]?.length}<Entries entries={during[i]} since={parts[0]?.from} isWay={p.kind === 'move'} zone={p.zone} open={entry} onopen={(e, row) => onentry(e, p.zone, row)} />{/if}
+        {#if during[i]?.length}<Entries entries={during[i]} day={during} since={parts[0]?.from} isWay={p.kind === 'move'} zone={p.zone} open={entry} onopen={(e, row) => onentry(e, p.zone, row)} />{/if}
       </li>
       {#if change(i)}
         <li class="{p.kind === 'gap' ? 'gap' : 'move'} {p.kind === 'move' ? p.move.mode : ''}"><p><time></time><i aria-hidden="true"></i><span>{w.day.zone(town(parts[i + 1]), change(i))}</span></p></li>

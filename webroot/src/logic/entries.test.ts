@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Entry } from '../api/types'
-import { entriesOf, factsOf, nameOf, rowsOf } from './entries'
+import { entriesOf, factsOf, isRoomy, nameOf, rowsOf } from './entries'
 import type { Part } from './story'
 
 const entry = (kind: string, start: number): Entry => ({ id: `${kind}${start}`, kind, start, sources: ['x'] })
@@ -10,6 +10,12 @@ describe('the entries of a day', () => {
   it('stand by themselves when they are few, and are folded when there are many', () => {
     const rows = rowsOf([entry('message', 1), entry('web_visit', 2), entry('search', 3), entry('media', 4), entry('media', 5), entry('web_visit', 6)])
     expect(rows.map((r) => [r.family, r.at, r.entries.length])).toEqual([['mail', 1, 1], ['web', 2, 3], ['photo', 4, 2]])
+  })
+
+  it('show the subjects of emails on a day with few rows', () => {
+    const mails = [1, 2, 3].map((at) => entry('message', at))
+    expect([isRoomy([mails]), isRoomy(Array.from({ length: 7 }, () => mails))]).toEqual([true, false])
+    expect([rowsOf(mails, true).length, rowsOf(mails).length]).toEqual([3, 1])
   })
 
   it('belong to the stay or way during which they began', () => {

@@ -19,6 +19,14 @@ export interface Row {
 /** So many of a family stand by themselves; more are folded. Photos are never told one by one. */
 const FEW = 2
 
+/** A day with at most this many rows has room for the subjects of its emails. */
+const FEW_ROWS = 12
+/** So many subjects need no heading. */
+const FEW_MAILS = 8
+
+/** Whether a day, given as the entries of each of its parts, has few rows. */
+export const isRoomy = (parts: Entry[][]): boolean => parts.reduce((rows, entries) => rows + 1 + rowsOf(entries).length, 0) <= FEW_ROWS
+
 /** Whether records of a kind are shown on their day. */
 export const isEntryKind = (kind: string): boolean => kind in FAMILIES
 
@@ -35,7 +43,7 @@ export function countsOf(kinds: Record<string, number>): [Family, number][] {
 export const nameOf = (person: string): string => person.replace(/ *<[^<>]*>$/, '') || person
 
 /** The rows of some entries in the order of time, folded where there are many of a family. */
-export function rowsOf(entries: Entry[]): Row[] {
+export function rowsOf(entries: Entry[], roomy = false): Row[] {
   const families = new Map<Family, Entry[]>()
   for (const entry of entries) {
     const family = familyOf(entry)
@@ -44,7 +52,7 @@ export function rowsOf(entries: Entry[]): Row[] {
     else families.set(family, [entry])
   }
   const rows = [...families].flatMap(([family, all]): Row[] =>
-    all.length > FEW || (family === 'photo' && all.length > 1) ? [{ family, at: all[0]?.start ?? 0, entries: all }] : all.map((e) => ({ family, at: e.start, entries: [e] })))
+    all.length > (roomy && family === 'mail' ? FEW_MAILS : FEW) || (family === 'photo' && all.length > 1) ? [{ family, at: all[0]?.start ?? 0, entries: all }] : all.map((e) => ({ family, at: e.start, entries: [e] })))
   return rows.sort((a, b) => a.at - b.at)
 }
 

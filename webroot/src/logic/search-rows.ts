@@ -19,6 +19,8 @@ export interface Row {
   hue?: number | undefined
   /** The page that shows it. Without one, its details open over the results. */
   to: Route | undefined
+  /** Its day, if `to` is another page. */
+  day?: Route | undefined
   /** The server's ID. */
   id?: string
   /** The number of identical records that the row stands for, if there are several. */
@@ -49,6 +51,12 @@ export const kindLabel = (kind: string): string => w.search.kinds[kind]?.[0] ?? 
 /** Whether a trip begins on a date. */
 export const startsTrip = (life: Life | null | undefined, date: string): boolean => life?.trip(dayOf(date))?.from === dayOf(date)
 
+/** The page of its own that an email or a contact has. */
+function ownPage({ id, kind, source }: Hit): Route | undefined {
+  if (kind === 'message' && source === 'mail') return { page: 'mail', id }
+  return kind === 'contact' ? { page: 'people', id } : undefined
+}
+
 function destination({ id, kind, source, date, place_id: place }: Hit, life: Life | null | undefined): Route | undefined {
   if (source === 'lake' && place) return { page: 'place', id: place }
   if (!date) return undefined
@@ -78,7 +86,7 @@ function rowOf(hit: Hit, life: Life | null | undefined): Row {
   const person = nameOf(hit.person ?? '')
   const reason = reasonOf(hit)
   return {
-    key: keyOf(hit), kind: hit.kind, id: hit.id, to: destination(hit, life),
+    key: keyOf(hit), kind: hit.kind, id: hit.id, to: ownPage(hit) ?? destination(hit, life), day: ownPage(hit) && destination(hit, life),
     title: title && title === hit.title ? { text: title, spans: hit.title_highlights } : unmarked(title || (hit.kind === 'message' ? w.entries.untitled.mail : kindLabel(hit.kind))),
     detail: [person === title ? '' : person, hit.date && longDay(dayOf(hit.date)), hit.town].filter(Boolean).join(', '),
     reason: reason === undefined ? undefined : unmarked(reason),

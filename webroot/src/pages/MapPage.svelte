@@ -1,5 +1,6 @@
 <script lang="ts">
   import Grid from '@lucide/svelte/icons/grid-3x3'
+  import Image from '@lucide/svelte/icons/image'
   import LocateFixed from '@lucide/svelte/icons/locate-fixed'
   import MapPin from '@lucide/svelte/icons/map-pin'
   import Minus from '@lucide/svelte/icons/minus'
@@ -21,6 +22,8 @@
   import SpotCard from '../places/SpotCard.svelte'
   import StreetsOffer from '../places/StreetsOffer.svelte'
   import LifeRibbon from '../parts/LifeRibbon.svelte'
+  import { hasPhotos } from '../photos/loaded.svelte'
+  import PhotoLayer from '../photos/PhotoLayer.svelte'
   import { devices } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'
   import { look } from '../state/look.svelte'
@@ -50,6 +53,8 @@
   $effect(() => void places.load())
 
   const life = $derived(lake.life)
+  /** The layer is in the URL, so that it is still on after a visit to the gallery. Without routes it is on at first. */
+  const showsPhotos = $derived(hasPhotos() && (router.route.id ? router.route.id === 'photos' : life === null && !lake.summary?.fixes))
   const isPhone = $derived(width <= 700)
   const range = $derived(router.route.range)
   const period = $derived<Period | undefined>(life && range ? { from: Math.max(life.first, dayOf(range.from)), to: Math.min(life.last, dayOf(range.to) - 1) } : undefined)
@@ -99,13 +104,16 @@
         idle: (is) => (idle = is),
         moved: (v) => { view = v; router.update({ view: v }) },
         picked: (at, id, p) => (spot = isFar && id ? undefined : { at, place: id, ...p }, isFar && id && router.navigate({ page: 'places', id })),
-      }} />
+      }}>
+        {#snippet overlay(drawn)}{#if showsPhotos}<PhotoLayer filter={range ?? {}} view={drawn} />{/if}{/snippet}
+      </MapView>
     {:else}<Loading />{/if}
     <div class="layers">
       {#each TILES as { name, icon: Icon } (name)}
         <button class="chip" aria-pressed={show === name} onclick={() => (chosen = show === name ? 'nothing' : name)} data-testid={name}><Icon size={18} strokeWidth={1.75} aria-hidden="true" />{w.map[name]}</button>
       {/each}
       <button class="chip" aria-pressed={hasPlaces} onclick={() => (hasPlaces = !hasPlaces)}><MapPin size={18} strokeWidth={1.75} aria-hidden="true" />{w.map.places}</button>
+      {#if hasPhotos()}<button class="chip" aria-pressed={showsPhotos} onclick={() => router.update({ id: showsPhotos ? 'routes' : 'photos' })} data-testid="photo-layer"><Image size={18} strokeWidth={1.75} aria-hidden="true" />{w.pages.photos}</button>{/if}
       <button class="chip" aria-pressed={hasNights} onclick={() => (hasNights = !hasNights)}><BedDouble size={18} strokeWidth={1.75} aria-hidden="true" />{w.map.nights}</button>
       {#if here}<button class="chip now" title={w.live.showNow} onclick={() => map?.fit(including(undefined, lonLat(here)), PADDING, Math.max(TOWN_VIEW, view?.zoom ?? 0))}><LocateFixed size={18} strokeWidth={1.75} aria-hidden="true" />{w.live.now}</button>{/if}
     </div>

@@ -11,6 +11,7 @@
   import MapView from '../map/MapView.svelte'
   import { EMPTY_SCENE, type LakeMap, type Scene } from '../map/scene'
   import Sheet from '../parts/Sheet.svelte'
+  import Highlights from '../photos/Highlights.svelte'
   import { placeDiscs } from '../places/discs'
   import { placeSummary } from '../places/summary'
   import { correct } from '../state/corrections.svelte'
@@ -95,6 +96,7 @@
       <p class="lead">{shown && placeSummary(shown)}</p>
       {#if place.address}<p class="dim">{place.address}</p>{/if}
       <Notes anchor={{ subject: 'place', lon: place.lon, lat: place.lat }} placeId={place.id} />
+      <Highlights filter={{ place: place.id }} columns={4} rows={2} />
       <h2>{w.place.every}</h2>
       <ol class="years">
         {#each years as y (y.year)}

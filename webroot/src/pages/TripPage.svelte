@@ -1,16 +1,21 @@
 <script lang="ts">
   import * as api from '../api/lake'
+  import { photoDays } from '../api/photos'
   import type { DiaryDay } from '../api/types'
   import { boundsOfDay, discsOf, waysOf } from '../day/scene'
   import Notes from '../edit/Notes.svelte'
   import { dayOf, dayRange, distanceText, isoOf, spanText, weekdayAndDay } from '../logic/format'
   import { boundsOf, type LonLat, viewOf } from '../logic/geo'
+  import { galleryHref } from '../logic/photos'
   import { dayTopic, modeName, tripTitle } from '../logic/titles'
   import { metresByMode, stopsOf } from '../logic/trail'
   import MapView from '../map/MapView.svelte'
   import { type Colour, type Disc, EMPTY_SCENE, type Scene } from '../map/scene'
   import Pager from '../parts/Pager.svelte'
   import Sheet from '../parts/Sheet.svelte'
+  import { Loaded } from '../photos/loaded.svelte'
+  import PhotoLayer from '../photos/PhotoLayer.svelte'
+  import TripDayPhotos from '../photos/TripDayPhotos.svelte'
   import { lake } from '../state/lake.svelte'
   import { look } from '../state/look.svelte'
   import { href, router } from '../state/router.svelte'
@@ -41,6 +46,9 @@
     return () => abort.abort()
   })
 
+  const period = $derived(trip && { from: isoOf(trip.from), to: isoOf(trip.to + 1) })
+  const photos = new Loaded(() => period, photoDays)
+
   const stops = $derived(life && trip && shownTrip?.from === trip?.from ? stopsOf(life, trip, days) : [])
   const all = $derived(stops.flatMap((s) => s.days.flatMap((d) => d.parts)))
   const towns = $derived(stops.filter((s) => !s.isReturn))
@@ -68,7 +76,7 @@
     const rings = longest ? [{ at: [longest.stay.lon, longest.stay.lat] as LonLat, radius: 12 }] : []
     return { ...EMPTY_SCENE, ...waysOf(all), discs, marks: { rings, lines: [] }, names: true, theme: look.theme }
   })
-  const padding = $derived(isPhone ? { top: 44, right: 48, bottom: Math.round(height * 0.56) + 24, left: 48 } : { top: 90, right: 150, bottom: 90, left: 110 })
+  const padding = $derived(isPhone ? { top: photos.value?.total ? 96 : 44, right: 48, bottom: Math.round(height * 0.56) + 24, left: 48 } : { top: 110, right: 150, bottom: 90, left: 110 })
   const view = $derived(bounds ? viewOf(bounds, mapWidth || width, height, padding, 13) : { lon: 10, lat: 30, zoom: 1 })
 
   const linkTo = (i: number) => {
@@ -84,6 +92,7 @@
       <p class="above"><span>{dayRange(trip.from, trip.to)}</span><Pager before={w.trip.before} next={w.trip.next} beforeHref={linkTo(index - 1)} nextHref={linkTo(index + 1)} /></p>
       <h1>{tripTitle(life, trip)}</h1>
       <p class="lead">{w.trip.summary(trip.nights, new Set(towns.map((s) => s.town)).size, ways)}</p>
+      {#if period && photos.value?.total}<p><a class="link" href={galleryHref(period)}>{w.entries.many.photo(photos.value.total)}</a></p>{/if}
       <Notes anchor={{ subject: 'trip', first_day: isoOf(trip.from), last_day: isoOf(trip.to) }} />
       <ol class="trail" aria-label={w.trip.days}>
         {#each stops as stop (stop.days[0]?.day)}
@@ -94,9 +103,10 @@
               {#if stop.arrival}<em class="dim">{stop.arrival.mode === 'plane' && stop.arrival.from ? w.trip.from(stop.arrival.from, spanText(stop.arrival.milliseconds)) : `${modeName(stop.arrival)}, ${spanText(stop.arrival.milliseconds)}`}</em>{/if}
             </div>
             {#each stop.days as d (d.day)}
-              <a href={href('day', isoOf(d.day))} onpointerenter={() => (pointed = d.day)} onpointerleave={() => (pointed = undefined)} onfocus={() => (pointed = d.day)} data-testid="trip-day">
+              <a class="day" href={href('day', isoOf(d.day))} onpointerenter={() => (pointed = d.day)} onpointerleave={() => (pointed = undefined)} onfocus={() => (pointed = d.day)} data-testid="trip-day">
                 <time class="num">{weekdayAndDay(d.day)}</time><span>{dayTopic(life, d.day, d.parts)}</span><em class="num">{distanceText(d.metres)}</em>
               </a>
+              {#if period && photos.value?.days.some(({ day }) => day === isoOf(d.day))}<TripDayPhotos day={d.day} trip={period} />{/if}
             {/each}
           </li>
         {/each}
@@ -106,7 +116,7 @@
     <Sheet label={w.trip.unknown}><p class="above"></p><h1>{w.trip.unknown}</h1><p><a class="link" href="#/trips">{w.trip.all}</a></p></Sheet>
   {/if}
   <div class="map-side" bind:clientWidth={mapWidth}>
-    {#if width && stops.length}<MapView {scene} start={view} subject={bounds && shownTrip?.from} label={w.trip.map} events={{ idle: (is) => (idle = is) }} />{/if}
+    {#if width && stops.length}<MapView {scene} start={view} subject={bounds && shownTrip?.from} label={w.trip.map} events={{ idle: (is) => (idle = is) }}>{#snippet overlay(drawn)}{#if period && photos.value?.total}<PhotoLayer filter={period} view={drawn} />{/if}{/snippet}</MapView>{/if}
   </div>
 </div>
 
@@ -158,15 +168,15 @@
     white-space: nowrap;
   }
 
-  a {
+  .day {
     display: grid;
     grid-template-columns: 60px 1fr auto;
     column-gap: var(--s8);
     padding: 2px var(--s24) 2px 48px;
   }
 
-  a:hover,
-  a:focus-visible {
+  .day:hover,
+  .day:focus-visible {
     background: var(--press);
   }
 

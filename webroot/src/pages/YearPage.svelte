@@ -8,6 +8,7 @@
   import Globe from '../map/Globe.svelte'
   import LifeRibbon from '../parts/LifeRibbon.svelte'
   import Marked from '../parts/Marked.svelte'
+  import Highlights from '../photos/Highlights.svelte'
   import { lake } from '../state/lake.svelte'
   import { href, router } from '../state/router.svelte'
   import { toasts } from '../state/toasts.svelte'
@@ -22,6 +23,7 @@
   let width = $state(0)
   let at = $state<number | undefined>()
 
+  const days = $derived({ from: isoOf(startOfYear(year)), to: isoOf(startOfYear(year + 1)) })
   const isPhone = $derived(width <= 700)
   const period = $derived(life && periodOf(life, year))
   const ribbonWidth = $derived(Math.max(200, width - (isPhone ? 40 + 38 : 48 + 48)))
@@ -108,6 +110,7 @@
         </ul>
       </section>
     </div>
+    {#if width}<Highlights filter={days} columns={isPhone ? 3 : 8} rows={isPhone ? 3 : 2} />{/if}
     {#if isPhone}<p class="actions">{@render picture()}</p>{/if}
   {:else if life !== undefined}
     <h1 class="large">{life ? w.year.unknown : w.live.noYear}</h1>

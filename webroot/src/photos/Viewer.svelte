@@ -1,1 +1,244 @@
-<script lang="ts"></script>
+<script lang="ts">
+  import ChevronLeft from '@lucide/svelte/icons/chevron-left'
+  import ChevronRight from '@lucide/svelte/icons/chevron-right'
+  import Download from '@lucide/svelte/icons/download'
+  import X from '@lucide/svelte/icons/x'
+  import type PhotoSwipe from 'photoswipe'
+  import { onMount, type Snippet, untrack } from 'svelte'
+  import { ApiError, errorText } from '../api/http'
+  import { entry } from '../api/lake'
+  import { mediaAccess, type Photo, photoOf, viewerZone } from '../api/photos'
+  import { bytes, dayOf, isoOf } from '../logic/format'
+  import { isVideo, reasonOf } from '../logic/photos'
+  import { lake } from '../state/lake.svelte'
+  import { router } from '../state/router.svelte'
+  import { toasts } from '../state/toasts.svelte'
+  import { w } from '../words'
+  import Caption from './Caption.svelte'
+  import { listOf, type PhotoList } from './lists.svelte'
+  import { openSlides } from './slides'
+  import { viewer } from './viewer.svelte'
+
+  /** Shows the photo that the URL names over the whole page. `actions` adds buttons beside the download. */
+  let { actions }: { actions?: Snippet<[Photo]> } = $props()
+
+  /** The controls fade after the mouse has rested for so many milliseconds. */
+  const REST = 2000
+  let root: HTMLElement
+  let slides: PhotoSwipe | undefined
+  let list = $state.raw<PhotoList | undefined>()
+  let problem = $state('')
+  let isQuiet = $state(false)
+  let restTimer: ReturnType<typeof setTimeout> | undefined
+  /** The ID in the URL that `list` was opened for or has moved to. */
+  let shownId: string | undefined
+
+  const photo = $derived(list?.at(viewer.index))
+
+  /** A link has no list, so the viewer pages through the photo's day. A new photo is an entry before it is in the gallery. */
+  async function resolve(id: string): Promise<[PhotoList, number]> {
+    try {
+      const found = await photoOf(id)
+      return await viewer.find(found.day ? { from: found.day, to: isoOf(dayOf(found.day) + 1) } : {}, found)
+    } catch (e) {
+      if (!(e instanceof ApiError && e.status === 404)) throw e
+      const found = await entry(id, viewerZone())
+      if (found.kind !== 'media') throw e
+      return [listOf([found]), 0]
+    }
+  }
+  async function show(id: string) {
+    shownId = id
+    problem = ''
+    list = viewer.list?.at(viewer.index)?.id === id ? viewer.list : undefined
+    if (list) return
+    try {
+      const [found, index] = await resolve(id)
+      if (id === shownId) [viewer.index, viewer.list, list] = [index, found, found]
+    } catch (e) {
+      if (id === shownId) problem = e instanceof ApiError && [400, 404].includes(e.status) ? w.photos.gone : errorText(e)
+    }
+  }
+  $effect(() => {
+    const id = router.route.photo
+    if (id && id !== shownId) untrack(() => void show(id))
+  })
+  $effect(() => {
+    const id = photo?.id
+    if (id && id !== shownId) untrack(() => router.route.photo && viewer.replace((shownId = id)))
+  })
+
+  function attachSlides(element: HTMLElement) {
+    const shown = list
+    if (!shown) return
+    let isOpen = true
+    const events = { changed: (index: number) => (viewer.index = index), closed: () => isOpen && viewer.close(), tapped: () => (isQuiet = !isQuiet) }
+    const opened = (slides = untrack(() => openSlides(element, shown, viewer.index, events)))
+    return () => {
+      isOpen = false
+      opened.destroy()
+    }
+  }
+
+  onMount(() => {
+    const opener = document.activeElement as HTMLElement | null
+    const behind = document.querySelectorAll<HTMLElement>('.frame, .skip')
+    for (const element of behind) element.inert = true
+    root.focus()
+    return () => {
+      shownId = undefined
+      clearTimeout(restTimer)
+      for (const element of behind) element.inert = false
+      opener?.focus({ preventScroll: true })
+    }
+  })
+
+  function wake(e?: PointerEvent) {
+    if (e && e.pointerType !== 'mouse') return
+    isQuiet = false
+    clearTimeout(restTimer)
+    restTimer = setTimeout(() => (isQuiet = !!photo && !isVideo(photo)), REST)
+  }
+
+  /** PhotoSwipe listens on the document too. The page behind listens on the window, and must not react. */
+  function onkeydown(e: KeyboardEvent) {
+    if (e.ctrlKey || e.metaKey) return
+    e.stopPropagation()
+    if (e.key === 'Tab') wake()
+    if (e.key === 'Escape' && !list) viewer.close()
+    if ((e.key === 'Home' || e.key === 'End') && list && !(e.target instanceof HTMLMediaElement)) slides?.goTo(e.key === 'Home' ? 0 : list.total - 1)
+  }
+
+  async function download(id: string) {
+    const access = await mediaAccess(id)
+    if (!access.downloadUrl) return toasts.error([reasonOf(access.code, access.reason ?? w.photos.unavailable), access.where && w.photos.wasAt(access.where)].filter(Boolean).join(' '))
+    Object.assign(document.createElement('a'), { href: access.downloadUrl, download: '' }).click()
+    if (access.previewOnly || access.positionRemoved) toasts.info(access.previewOnly ? w.photos.previewOnly : w.photos.positionRemoved)
+  }
+</script>
+
+<svelte:document {onkeydown} />
+
+<div class="viewer" class:quiet={isQuiet} role="dialog" aria-modal="true" aria-label={w.photos.viewer} tabindex="-1" data-theme="dark" data-testid="viewer" bind:this={root} onpointermove={wake}>
+  <header class="controls">
+    <button class="button plain icon tool" aria-label={w.photos.close} title={w.photos.close} onclick={() => viewer.close()}><X size={20} strokeWidth={1.75} /></button>
+    <p class="num" data-testid="photo-number">{list ? w.photos.number(viewer.index + 1, list.total) : ''}</p>
+    {#if photo}{@render actions?.(photo)}{/if}
+    {#if photo?.file}
+      {@const { id, bytes: size } = photo.file}
+      {@const label = w.photos.download(size ? bytes(size) : '')}
+      <button class="button plain icon tool" aria-label={label} title={label} data-testid="download" onclick={() => download(id).catch((e: unknown) => lake.report(e))}><Download size={20} strokeWidth={1.75} /></button>
+    {/if}
+  </header>
+  <div class="slides" {@attach attachSlides}></div>
+  {#if problem}<p class="problem" role="alert">{problem}</p>{/if}
+  {#if list && viewer.index > 0}
+    <button class="controls turn button plain icon tool" aria-label={w.photos.previous} title={w.photos.previous} onclick={() => slides?.prev()}><ChevronLeft size={24} strokeWidth={1.75} /></button>
+  {/if}
+  {#if list && viewer.index < list.total - 1}
+    <button class="controls turn next button plain icon tool" aria-label={w.photos.next} title={w.photos.next} onclick={() => slides?.next()}><ChevronRight size={24} strokeWidth={1.75} /></button>
+  {/if}
+  {#if photo}<div class="controls caption"><Caption {photo} /></div>{/if}
+</div>
+
+<style>
+  .viewer {
+    position: fixed;
+    z-index: 30;
+    inset: 0;
+    outline: 0;
+    background: #000;
+    color: var(--text);
+  }
+
+  .slides {
+    --pswp-root-z-index: 0;
+  }
+
+  .slides :global(.pswp__top-bar) {
+    display: none;
+  }
+
+  .controls {
+    position: absolute;
+    z-index: 1;
+    transition: opacity var(--slide);
+  }
+
+  header,
+  .caption {
+    display: flex;
+    pointer-events: none;
+  }
+
+  header > :global(*),
+  .caption > :global(*) {
+    pointer-events: auto;
+  }
+
+  header {
+    inset: 0 0 auto;
+    align-items: center;
+    gap: var(--s8);
+    padding: var(--s8) var(--s16) var(--s24);
+    background: linear-gradient(#000a, transparent);
+  }
+
+  header p {
+    margin-inline-end: auto;
+  }
+
+  .caption {
+    inset: auto 0 0;
+    align-items: end;
+    justify-content: space-between;
+    gap: var(--s8) var(--s24);
+    padding: var(--s24) var(--margin) max(var(--margin), env(safe-area-inset-bottom));
+    background: linear-gradient(transparent, #000c);
+  }
+
+  .turn,
+  .turn:hover {
+    top: calc(50% - 20px);
+    left: var(--s16);
+    background: #0006;
+  }
+
+  .next,
+  .next:hover {
+    right: var(--s16);
+    left: auto;
+  }
+
+  .quiet .controls:not(:has(:focus-visible), :focus-visible) {
+    opacity: 0;
+  }
+
+  .problem {
+    position: absolute;
+    inset: 45% var(--s24) auto;
+    text-align: center;
+  }
+
+  @media (hover: hover) {
+    .quiet .controls.controls:hover {
+      opacity: 1;
+    }
+  }
+
+  @media (hover: none) {
+    .turn {
+      display: none;
+    }
+
+    .quiet .controls {
+      visibility: hidden;
+    }
+  }
+
+  @media (max-width: 700px) {
+    .caption {
+      flex-wrap: wrap;
+    }
+  }
+</style>

@@ -1,8 +1,11 @@
 <script lang="ts">
+  import CalendarIcon from '@lucide/svelte/icons/calendar'
   import ScanSearch from '@lucide/svelte/icons/scan-search'
   import { similarTo } from '../logic/search-route'
   import { kindLabel, type Row } from '../logic/search-rows'
   import { formatRoute } from '../logic/url'
+  import Tile from '../photos/Tile.svelte'
+  import { viewer } from '../photos/viewer.svelte'
   import { w } from '../words'
   import Highlight from './Highlight.svelte'
 
@@ -21,6 +24,10 @@
 </script>
 
 <li class:selected>
+  {#if row.kind === 'media' && row.id}
+    {@const { id } = row}
+    <span class="photo"><Tile photo={{ id, title: row.title.text }} fileId={id} onclick={() => viewer.link(id)} /></span>
+  {/if}
   <a class="result" {href} onfocus={onselect} onclick={onselect} data-testid="find">
     <span class="what">
       {#if row.hue !== undefined}<i class="dot" style:--c="var(--town{row.hue})"></i>{/if}<b><bdi><Highlight value={row.title} /></bdi></b>
@@ -31,6 +38,9 @@
       {#if row.snippet?.text}<bdi><Highlight value={row.snippet} /></bdi>{/if}
     </span>
   </a>
+  {#if row.day}
+    <a class="button plain icon" href={formatRoute(row.day)} title={w.photos.openDay} aria-label={w.photos.openDayOf(row.title.text)} data-testid="find-day"><CalendarIcon size={18} strokeWidth={1.75} /></a>
+  {/if}
   {#if row.id}
     <a class="button plain icon" href={formatRoute(similarTo(row.id))} title={w.search.similar} aria-label="{w.search.similar}: {row.title.text}"><ScanSearch size={18} strokeWidth={1.75} /></a>
   {/if}
@@ -38,8 +48,7 @@
 
 <style>
   li {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) var(--control);
+    display: flex;
     border-radius: var(--r);
     scroll-margin: var(--s40);
   }
@@ -53,8 +62,21 @@
     box-shadow: var(--shadow);
   }
 
+  .photo {
+    flex: none;
+    width: 72px;
+    height: 54px;
+    margin: var(--s4) 0 var(--s4) var(--s12);
+  }
+
+  li:not(:has(.icon)) {
+    padding-inline-end: var(--control);
+  }
+
   .result {
     display: grid;
+    flex: 1;
+    min-width: 0;
     grid-template-columns: repeat(2, minmax(0, 1fr));
     align-items: start;
     gap: 0 var(--s24);
@@ -107,8 +129,12 @@
   }
 
   @media (max-width: 700px) {
-    li {
-      grid-template-columns: minmax(0, 1fr) auto;
+    li:not(:has(.icon)) {
+      padding-inline-end: 0;
+    }
+
+    .photo {
+      margin-inline: 0 var(--s12);
     }
 
     li.selected {

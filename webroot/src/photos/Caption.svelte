@@ -1,0 +1,70 @@
+<script lang="ts">
+  import { type Photo, photoOf, viewerZone } from '../api/photos'
+  import { fullDay, isoOf } from '../logic/format'
+  import { whenOf, whereOf } from '../logic/photos'
+  import { places } from '../state/places.svelte'
+  import { href } from '../state/router.svelte'
+  import { w } from '../words'
+  import SmallMap from './SmallMap.svelte'
+
+  /** When and where the photo in the viewer was taken. */
+  let { photo }: { photo: Photo } = $props()
+
+  let loaded = $state.raw<Photo | undefined>()
+  $effect(() => {
+    const stop = new AbortController()
+    // While an import is running there may be no details yet. The caption then lacks the town.
+    photoOf(photo.id, stop.signal).then((found) => (loaded = found), () => {})
+    return () => stop.abort()
+  })
+  const shown = $derived(loaded?.id === photo.id ? loaded : photo)
+  $effect(() => void (shown.place && places.load()))
+
+  const when = $derived(whenOf(shown, viewerZone()))
+  const day = $derived(shown.day ?? (when && isoOf(when.day)))
+  const at = $derived(whereOf(shown))
+  const place = $derived(places.all?.find(({ id }) => id === shown.place))
+  const town = $derived(shown.town && !place?.name.includes(shown.town) ? shown.town : '')
+</script>
+
+<div class="text" aria-live="polite">
+  <h2><bdi>{shown.title || w.entries.untitled.photo}</bdi></h2>
+  <p data-testid="photo-caption">
+    {when ? `${fullDay(when.day)}, ${when.clock}` : w.photos.undated}{place || town ? '. ' : ''}{#if place}<a href={href('place', place.id)}>{place.name}</a>{town && ', '}{/if}{town}
+    {#if shown.inferredAt}<span class="small" title={w.photos.inferred} data-testid="inferred">{w.photos.inferredMark}</span>{/if}
+  </p>
+</div>
+{#if day}<a class="button" href={href('day', day)}>{w.photos.openDay}</a>{/if}
+{#if at}<SmallMap {at} isInferred={!shown.at} />{/if}
+
+<style>
+  .text {
+    flex: 1;
+    min-width: 0;
+  }
+
+  h2 {
+    overflow: hidden;
+    font: 620 var(--t20);
+    white-space: nowrap;
+    text-overflow: ellipsis;
+  }
+
+  p a {
+    text-decoration: underline;
+    text-underline-offset: 4px;
+  }
+
+  span {
+    padding: 0 6px;
+    border: 1px dashed var(--dim);
+    border-radius: 4px;
+    white-space: nowrap;
+  }
+
+  @media (max-width: 700px) {
+    .text {
+      flex-basis: 100%;
+    }
+  }
+</style>

@@ -1,0 +1,35 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte'
+  import type { HTMLButtonAttributes } from 'svelte/elements'
+  import type { Photo } from '../api/photos'
+  import { labelOf } from '../logic/photos'
+  import Thumbnail from './Thumbnail.svelte'
+
+  /** A thumbnail as a button that fills its parent. */
+  let { photo, fileId, children, ...button }: { photo: Photo; fileId?: string; children?: Snippet } & HTMLButtonAttributes = $props()
+</script>
+
+<button aria-label={labelOf(photo)} aria-haspopup="dialog" data-testid="photo" {...button}><Thumbnail {photo} {...fileId ? { fileId } : {}} />{@render children?.()}</button>
+
+<style>
+  button {
+    position: relative;
+    display: block;
+    width: 100%;
+    height: 100%;
+    padding: 0;
+    border: 0;
+    border-radius: 4px;
+    background: none;
+    cursor: pointer;
+    transition: filter var(--ease);
+  }
+
+  button:hover {
+    filter: brightness(1.08);
+  }
+
+  button:focus-visible {
+    z-index: 1;
+  }
+</style>

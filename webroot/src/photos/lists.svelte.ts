@@ -1,0 +1,63 @@
+import { SvelteMap } from 'svelte/reactivity'
+import { type Photo, photoDays, type PhotoDays, type PhotoFilter, photoPage } from '../api/photos'
+import { dayRuns, PAGE_SIZE, requestsFor, type Run } from '../logic/gallery'
+
+/** Photos in some order, which may not all be loaded. */
+export interface PhotoList {
+  readonly total: number
+  at(index: number): Photo | undefined
+  /** Loads a photo. It is undefined if the list has become shorter. */
+  load(index: number): Promise<Photo | undefined>
+}
+
+export const listOf = (photos: Photo[]): PhotoList => ({ total: photos.length, at: (index) => photos[index], load: (index) => Promise.resolve(photos[index]) })
+
+const KEPT_PAGES = 40
+
+/** The photos that pass a filter, loaded page by page. */
+export class Gallery implements PhotoList {
+  readonly total: number
+  readonly days: Run[]
+  readonly #filter: PhotoFilter
+  readonly #order: 'newest' | 'oldest'
+  readonly #pages = new SvelteMap<number, Photo[]>()
+  readonly #loading: Record<number, Promise<void>> = {}
+
+  constructor(filter: PhotoFilter, counts: PhotoDays, order: 'newest' | 'oldest') {
+    this.total = counts.total
+    this.days = dayRuns(counts, order === 'newest')
+    this.#filter = filter
+    this.#order = order
+  }
+
+  /** The photos of a filter, oldest first. */
+  static async of(filter: PhotoFilter): Promise<Gallery> {
+    return new Gallery(filter, await photoDays(filter), 'oldest')
+  }
+
+  at(index: number): Photo | undefined {
+    return this.#pages.get(Math.floor(index / PAGE_SIZE))?.[index % PAGE_SIZE]
+  }
+
+  async load(index: number): Promise<Photo | undefined> {
+    const page = Math.floor(index / PAGE_SIZE)
+    if (!this.#pages.has(page)) await (this.#loading[page] ??= this.#fetch(page).finally(() => delete this.#loading[page]))
+    return this.at(index)
+  }
+
+  /** The index of a photo, which is searched for on its day; -1 if it is not there. */
+  async indexOf(photo: Photo): Promise<number> {
+    const { first = 0, count = 0 } = this.days.find((day) => day.key === (photo.day ?? '')) ?? {}
+    for (let index = first; index < first + count; index++) {
+      if ((this.at(index) ?? (await this.load(index)))?.id === photo.id) return index
+    }
+    return -1
+  }
+
+  async #fetch(page: number): Promise<void> {
+    const parts = await Promise.all(requestsFor(this.days, page).map((request) => photoPage({ ...this.#filter, order: this.#order, ...request })))
+    const [farthest] = [...this.#pages.keys()].sort((a, b) => Math.abs(b - page) - Math.abs(a - page))
+    if (this.#pages.size >= KEPT_PAGES && farthest !== undefined) this.#pages.delete(farthest)
+    this.#pages.set(page, parts.flat())
+  }
+}
