@@ -77,6 +77,7 @@ final class SummaryAnswer {
         sources(out);
         out.writeNumberField("countries", row.getInteger(3));
         out.writeBooleanField("sample", row.getBoolean(4));
+        out.writeBooleanField("located", total > 0 || row.getBoolean(5));
     }
 
     private void sources(JsonGenerator out) throws IOException {

@@ -5,6 +5,7 @@ import datapunk.lake.bus.store.EntryQuestions;
 import datapunk.lake.bus.store.LifePart;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.Question.Series.Step;
+import datapunk.lake.bus.store.VitalQuestions;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.problem.AddressCheck;
@@ -25,6 +26,7 @@ import java.util.stream.Collectors;
 /** The addresses of all questions about the lake, and how their parameters are read. */
 public final class QuestionRoutes {
     private static final Pattern TILE_INDEX = Pattern.compile("\\d{1,6}");
+    private static final Pattern DATE = Pattern.compile("\\d{4}-\\d{2}-\\d{2}");
 
     private static final List<Route> ROUTES = List.of(
             new Route("/api/summary", (owner, params) -> new Question.Summary(owner)),
@@ -42,6 +44,10 @@ public final class QuestionRoutes {
             new Route("/api/devices", (owner, params) -> new Question.Devices(owner)),
             new Route("/api/sources", (owner, params) -> new Question.Sources(owner)),
             new Route("/api/series", QuestionRoutes::series),
+            new Route("/api/vitals", (owner, params) -> new VitalQuestions.Kinds(owner, params.zone())),
+            new Route("/api/vitals/days", (owner, params) -> new VitalQuestions.Days(owner, params.zone())),
+            new Route("/api/vitals/series", QuestionRoutes::vitals),
+            new Route("/api/vitals/workouts", QuestionRoutes::workouts),
             new Route("/api/life", (owner, params) -> new Question.Overview(owner)),
             new Route("/api/places/:id", QuestionRoutes::place),
             life(LifePart.STAYS),
@@ -253,6 +259,32 @@ public final class QuestionRoutes {
                         .findAny()
                         .orElseThrow(() -> Params.malformed("by", "must be none, minute, quarter, hour or day.")),
                 params.zone());
+    }
+
+    private static Question vitals(Owner owner, Params params) {
+        for (String name : List.of("from", "to")) {
+            if (!params.text(name).map(DATE.asMatchPredicate()::test).orElse(true)) {
+                throw Params.malformed(name, "must be a date such as 2020-01-02.");
+            }
+        }
+        String by = params.text("by").orElse("day");
+        return new VitalQuestions.Values(
+                owner,
+                params.text("kind")
+                        .map(kind -> ObservationKind.of(kind)
+                                .filter(VitalQuestions::isSeries)
+                                .orElseThrow(() -> kindUnknown(VitalQuestions::isSeries))),
+                PeriodParser.of(params),
+                Arrays.stream(VitalQuestions.Interval.values())
+                        .filter(interval -> interval.name().equalsIgnoreCase(by))
+                        .findAny()
+                        .orElseThrow(() -> Params.malformed("by", "must be day, month or year.")),
+                params.zone());
+    }
+
+    private static Question workouts(Owner owner, Params params) {
+        return new VitalQuestions.Workouts(
+                owner, PeriodParser.of(params), params.integer("limit", 20, 1, 200), after(params), params.zone());
     }
 
     private static RuntimeException kindUnknown(Predicate<ObservationKind> wanted) {

@@ -1,22 +1,30 @@
 package datapunk.lake.store.query.scan;
 
+import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.table.MeasurementTable;
 import datapunk.lake.pg.RowBytes;
 import datapunk.lake.store.block.BlockRows;
 import datapunk.lake.store.block.DaySlice;
 import datapunk.lake.store.rollup.Rollup;
+import datapunk.lake.store.rollup.RollupConsumer;
 import io.vertx.sqlclient.Row;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /** Reads the measurements of some days: as they are, or summed up from rollups where these are up to date. */
 public final class SeriesScan {
     private static final int CONTENT = 4;
     private static final int AT = 4;
+    private static final int IS_COARSE = 9;
+    /** Days whose raw measurements are in memory together. A day can have one per second. */
+    private static final int DAYS_AT_ONCE = 8;
 
     private SeriesScan() {}
 
@@ -74,6 +82,45 @@ public final class SeriesScan {
                     new SourceDay<>(day.feed(), day.day(), Rollup.of(DaySlice.whole(table), kind, minutes)));
         }
         return found;
+    }
+
+    /**
+     * Visits the days of the user's own devices in no particular order, by quarter hour. A counter's day goes to {@code raw}
+     * instead if it has longer measurements, because a rollup does not record what time they cover.
+     */
+    public static void visitOwn(
+            LakeSnapshot snapshot,
+            ObservationKind kind,
+            Period period,
+            Consumer<SourceDay<Rollup>> quarters,
+            Consumer<SourceDay<MeasurementTable>> raw) {
+        List<SourceDay<Long>> missing = new ArrayList<>();
+        Set<SourceDay<Long>> coarse = new HashSet<>();
+        for (Row row :
+                snapshot.rows("series_own_days", kind.code(), period.firstDay(), period.endDay(), kind.isCounter())) {
+            var day = new SourceDay<>(row.getString(1), row.getInteger(2), row.getLong(0));
+            if (row.getBoolean(3)) {
+                quarters.accept(new SourceDay<>(day.feed(), day.day(), rollup(row, RollupConsumer.QUARTER)));
+            } else {
+                missing.add(day);
+            }
+            if (row.getBoolean(IS_COARSE)) {
+                coarse.add(day);
+            }
+        }
+        for (int i = 0; i < missing.size(); i += DAYS_AT_ONCE) {
+            List<SourceDay<Long>> batch = missing.subList(i, Math.min(missing.size(), i + DAYS_AT_ONCE));
+            Map<DayKey, MeasurementTable> tables = read(snapshot, batch);
+            for (SourceDay<Long> day : batch) {
+                var table = tables.getOrDefault(new DayKey(day.day(), day.content()), new MeasurementTable(0));
+                if (coarse.contains(day)) {
+                    raw.accept(new SourceDay<>(day.feed(), day.day(), table));
+                } else {
+                    Rollup rollup = Rollup.of(DaySlice.whole(table), kind, RollupConsumer.QUARTER);
+                    quarters.accept(new SourceDay<>(day.feed(), day.day(), rollup));
+                }
+            }
+        }
     }
 
     private static Rollup rollup(Row row, int minutes) {

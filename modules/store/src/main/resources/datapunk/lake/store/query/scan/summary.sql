@@ -16,4 +16,5 @@ select (select min(first.day * 86400000::bigint + first.t)
         where s.shard_key = $1),
        (select count(distinct b.day) from block b where b.shard_key = $1),
        coalesce((select t.countries from timeline t where t.shard_key = $1), 0),
-       exists (select from import i where i.shard_key = $1 and i.sample and i.status <> 'undone')
+       exists (select from import i where i.shard_key = $1 and i.sample and i.status <> 'undone'),
+       exists (select from item i where i.shard_key = $1 and i.geom is not null)

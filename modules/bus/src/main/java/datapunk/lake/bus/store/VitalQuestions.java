@@ -1,0 +1,100 @@
+package datapunk.lake.bus.store;
+
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.Owner;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Queries for health data. Days are local: in the time zone that the user was in, or in {@code zone} if that is unknown.
+ */
+public final class VitalQuestions {
+    /** Daily totals are measures. Stays decide where local days begin. */
+    private static final Scope SCOPE = Scope.of(
+            Period.ALWAYS,
+            Arrays.stream(ObservationKind.values())
+                    .filter(kind -> switch (kind) {
+                        case SLEEP, WORKOUT, MEASURE, STAY, MOVE, FIX -> true;
+                        default -> kind.isMeasured();
+                    })
+                    .collect(Collectors.toSet()));
+
+    private VitalQuestions() {}
+
+    /** Whether a kind has one value per day. */
+    public static boolean isSeries(ObservationKind kind) {
+        return kind.isMeasured() || kind == ObservationKind.SLEEP;
+    }
+
+    /** The length of one point of a series. */
+    public enum Interval {
+        DAY,
+        MONTH,
+        YEAR
+    }
+
+    /** The kinds of health data that exist, each with its first and last day. */
+    public record Kinds(Owner owner, String zone) implements Question {
+        @Override
+        public Scope scope() {
+            return SCOPE;
+        }
+
+        @Override
+        public String words() {
+            return "kinds of health data";
+        }
+    }
+
+    /** The days that have measurements. */
+    public record Days(Owner owner, String zone) implements Question {
+        @Override
+        public Scope scope() {
+            return SCOPE;
+        }
+
+        @Override
+        public String words() {
+            return "days with measurements";
+        }
+    }
+
+    /**
+     * The values of one kind, or of all kinds.
+     *
+     * @param dates the local days, given as the UTC days with the same dates
+     */
+    public record Values(Owner owner, Optional<ObservationKind> kind, Period dates, Interval by, String zone)
+            implements Question {
+        @Override
+        public Scope scope() {
+            return SCOPE;
+        }
+
+        @Override
+        public String words() {
+            return kind.map(ObservationKind::code).orElse("health data") + " by local "
+                    + by.name().toLowerCase(Locale.ROOT) + ", " + dates.words();
+        }
+    }
+
+    /**
+     * A page of the workouts that start in a period, newest first.
+     *
+     * @param after cursor of the previous page
+     */
+    public record Workouts(Owner owner, Period period, int limit, Optional<String> after, String zone)
+            implements Question {
+        @Override
+        public Scope scope() {
+            return SCOPE;
+        }
+
+        @Override
+        public String words() {
+            return "workouts, " + period.words();
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package datapunk.lake.store.query.vitals;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Adds up one day of a counter such as steps. The source with the highest total counts in full. A sample of another
+ * source counts only if no higher source counted anything during it, so nothing is counted twice.
+ */
+final class DayCounter {
+    private static final long MINUTE = 60_000;
+
+    /** Start and end are minutes since the epoch. */
+    private record Sample(long start, long end, double value) {}
+
+    private final Map<String, List<Sample>> sources = new TreeMap<>();
+
+    /** Adds what a source counted between two instants in milliseconds. */
+    void add(String source, long start, long end, double value) {
+        long first = Math.floorDiv(start, MINUTE);
+        sources.computeIfAbsent(source, _ -> new ArrayList<>())
+                .add(new Sample(first, Math.max(first + 1, Math.ceilDiv(end, MINUTE)), value));
+    }
+
+    double total() {
+        if (sources.size() == 1) {
+            return sum(sources.values().iterator().next());
+        }
+        long origin = sources.values().stream()
+                .flatMap(List::stream)
+                .mapToLong(Sample::start)
+                .min()
+                .orElse(0);
+        List<List<Sample>> ranked = new ArrayList<>(sources.values());
+        ranked.sort(Comparator.comparingDouble(DayCounter::sum).reversed());
+        var covered = new BitSet();
+        double total = 0;
+        for (List<Sample> source : ranked) {
+            var own = new BitSet();
+            for (Sample sample : source) {
+                int from = (int) (sample.start() - origin);
+                int to = (int) (sample.end() - origin);
+                int next = covered.nextSetBit(from);
+                if (sample.value() != 0 && (next < 0 || next >= to)) {
+                    total += sample.value();
+                    own.set(from, to);
+                }
+            }
+            covered.or(own);
+        }
+        return total;
+    }
+
+    private static double sum(List<Sample> samples) {
+        return samples.stream().mapToDouble(Sample::value).sum();
+    }
+}
