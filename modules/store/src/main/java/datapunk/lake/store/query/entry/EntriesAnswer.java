@@ -77,6 +77,11 @@ public final class EntriesAnswer {
                         .sum();
     }
 
+    /** Writes a thing in brief that is not a photo, so that it needs no inferred position. */
+    static void brief(JsonGenerator out, List<Told> thing, Whereabouts whereabouts) throws IOException {
+        brief(out, thing, whereabouts, Positions.NONE);
+    }
+
     /** Writes a thing in brief. What the most telling source does not state comes from the others. */
     static void brief(JsonGenerator out, List<Told> thing, Whereabouts whereabouts, Positions positions)
             throws IOException {

@@ -17,6 +17,9 @@ import java.util.TreeMap;
 
 /** Where the user was at some instants, by their stays and moves. Nothing is known about a deleted period. */
 public final class Positions {
+    /** Knows no position. */
+    static final Positions NONE = new Positions((_, _) -> List.of(), List.of());
+
     private record Segment(long start, long end, Path path) {}
 
     private final NavigableMap<Long, Segment> stays = new TreeMap<>();
