@@ -23,6 +23,7 @@ import datapunk.lake.ingest.reread.RereadableFinder;
 import datapunk.lake.ingest.source.InputSource;
 import datapunk.lake.ingest.source.WalkFunction;
 import datapunk.lake.ingest.transform.SecretFilter;
+import datapunk.lake.ingest.transform.SecretVerticle;
 import datapunk.lake.ingest.transform.TransformVerticle;
 import datapunk.lake.ingest.transform.Transformer;
 import datapunk.lake.ingest.validate.ValidateVerticle;
@@ -150,6 +151,7 @@ public final class IngestModule implements LakeModule {
         return deploy(new GatherVerticle(bus, new BatchGatherer()))
                 .compose(_ -> deploy(new EnrichVerticle(bus, new Enricher(localityOfCell, CELL_CACHE_BITS))))
                 .compose(_ -> deploy(new TransformVerticle(bus, new Transformer(config.maskSecrets()))))
+                .compose(_ -> deploy(new SecretVerticle(bus, config.maskSecrets())))
                 .compose(_ -> deploy(new ValidateVerticle(bus, validator)))
                 .compose(_ -> deploy(new ImportVerticle(
                         bus, jobs, resumer, rereadable, config.stores().buckets())))

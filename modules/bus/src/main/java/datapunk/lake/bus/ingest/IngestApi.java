@@ -60,6 +60,10 @@ public final class IngestApi {
     public static final Call<ListRereadable, RereadableImports> LIST_REREADABLE =
             new Call<>("ingest.imports.rereadable", Duration.ofSeconds(30));
 
+    /** Finds the secrets in texts that are about to be displayed. Finds none if masking is turned off. */
+    public static final Call<FindSecrets, FoundSecrets> FIND_SECRETS =
+            new Call<>("ingest.secrets.find", Duration.ofSeconds(30));
+
     /** Progress of running imports, at most five times a second for each. */
     public static final Topic<ImportProgress> PROGRESSED = new Topic<>("ingest.import.progressed");
 
@@ -233,6 +237,26 @@ public final class IngestApi {
     /** Records that have passed each stage. */
     public record StageCounts(
             long read, long validate, long transform, long enrich, long cache, long persist, long index) {}
+
+    /** Requests the secrets in some texts. */
+    public record FindSecrets(List<TitledText> texts) implements BusMessage {
+        public FindSecrets {
+            texts = List.copyOf(texts);
+        }
+    }
+
+    /** A text and its title, which may be empty. A single word under the title "Wifi password" is a secret. */
+    public record TitledText(String title, String text) {}
+
+    /** The secrets of each text. They are in no order and may overlap. */
+    public record FoundSecrets(List<List<TextRange>> ranges) implements BusMessage {
+        public FoundSecrets {
+            ranges = List.copyOf(ranges);
+        }
+    }
+
+    /** A part of a text in UTF-16 code units; {@code to} is exclusive. */
+    public record TextRange(int from, int to) {}
 
     /** An import has ended. */
     public record ImportFinished(Owner owner, Ledger ledger) implements BusMessage {}

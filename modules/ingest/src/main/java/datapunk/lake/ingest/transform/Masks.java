@@ -1,5 +1,6 @@
 package datapunk.lake.ingest.transform;
 
+import datapunk.lake.bus.ingest.IngestApi.TextRange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -30,6 +31,11 @@ final class Masks {
     /** Replaces a number in JSON, which becomes a text. */
     void addNumber(int from, int to) {
         parts.add(new Part(from, to, '"' + MASK + '"'));
+    }
+
+    /** The parts, in the order in which they were added. */
+    List<TextRange> ranges() {
+        return parts.stream().map(part -> new TextRange(part.from, part.to)).toList();
     }
 
     /** The text with its parts replaced; the same object when there are none. */

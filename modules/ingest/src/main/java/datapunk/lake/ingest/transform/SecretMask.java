@@ -54,13 +54,18 @@ final class SecretMask {
 
     /** The same for a text with a title. A single word below "Wifi password" is one. */
     static String body(String title, String body) {
-        Secret secret = isWord(body) ? SecretNames.after(title, title.length()) : null;
-        if (secret == null || OrdinaryText.isCommon(body) || !isSecret(body, secret, 0, body.length())) {
+        if (!isSecretUnder(title, body)) {
             return text(body);
         }
         var masks = new Masks();
         masks.add(0, body.length());
         return masks.applyTo(body);
+    }
+
+    /** Whether a whole text is the secret that its title names. */
+    static boolean isSecretUnder(String title, String body) {
+        Secret secret = isWord(body) ? SecretNames.after(title, title.length()) : null;
+        return secret != null && !OrdinaryText.isCommon(body) && isSecret(body, secret, 0, body.length());
     }
 
     private static boolean isWord(String text) {
