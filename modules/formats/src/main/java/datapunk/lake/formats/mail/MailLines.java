@@ -47,6 +47,13 @@ final class MailLines {
         this.isMailbox = isMailbox;
     }
 
+    /** Lines that include a byte order mark at the start, if there is one. */
+    static MailLines verbatim(InputStream in) {
+        var lines = new MailLines(in, false);
+        lines.begun = true;
+        return lines;
+    }
+
     /** Goes to the next line of this message. @return false when the message has ended */
     boolean next() throws IOException {
         if (again && !atSeparator) {
@@ -170,6 +177,11 @@ final class MailLines {
     /** Byte offset of this line in the content. */
     long position() {
         return offset + from;
+    }
+
+    /** Byte offset after what has been read of this message. */
+    long end() {
+        return atSeparator ? position() : offset + next;
     }
 
     /** Lines so far that begin with {@code From }, whether they separate messages or not. */

@@ -13,6 +13,8 @@ final class MailPart {
     private final boolean isBase64;
     private long size;
     private int padding;
+    private long start = -1;
+    private long end = -1;
 
     /**
      * @param type its media type
@@ -30,6 +32,8 @@ final class MailPart {
     /** Adds the line here. */
     void add(MailLines lines) {
         int length = lines.to() - lines.from();
+        start = start < 0 ? lines.position() : start;
+        end = lines.position() + length;
         if (kept.size() < most) {
             kept.write(lines.bytes(), lines.from(), length);
             if (lines.isLineEnded()) {
@@ -84,6 +88,16 @@ final class MailPart {
     /** Its size in bytes; that of a file in base64 is exact, others are as long as they are written. */
     long size() {
         return isBase64 ? size * 3 / 4 - Math.min(padding, 2) : size;
+    }
+
+    /** Byte offset of its encoded content, or -1 if it has none. */
+    long start() {
+        return start;
+    }
+
+    /** Byte offset after its encoded content, without the last line break. */
+    long end() {
+        return end;
     }
 
     /** Number of bytes that are kept. */

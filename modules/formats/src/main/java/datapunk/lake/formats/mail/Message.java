@@ -20,6 +20,8 @@ final class Message {
     private static final int MOST_PARTS = 1000;
     /** Most bytes of texts that are kept; HTML and its encoding take several bytes for each character. */
     private static final int MOST_BYTES = 1 << 20;
+    /** Most bytes of heap for the headers of all parts, roughly. */
+    private static final int MOST_HEADER_BYTES = 16 << 20;
     /** Longest text of a message in characters. */
     private static final int LONGEST_TEXT = 100_000;
 
@@ -41,6 +43,8 @@ final class Message {
     /** Bytes of texts that may still be kept. */
     private int room = MOST_BYTES;
 
+    private long headerBytes;
+    private boolean tooComplex;
     private boolean ended = true;
     private int mailsWithin;
 
@@ -96,7 +100,11 @@ final class Message {
 
     /** Begins a part with these headers. @return null when it is a container or one too many */
     private @Nullable MailPart begin(Headers partHeaders, int within) {
-        if (parts.size() >= MOST_PARTS) {
+        for (Headers.Header header : partHeaders == headers ? List.<Headers.Header>of() : partHeaders.all()) {
+            headerBytes += 100 + header.name().length() + header.value().length();
+        }
+        if (parts.size() >= MOST_PARTS || headerBytes > MOST_HEADER_BYTES) {
+            tooComplex = true;
             return null;
         }
         String type = partHeaders.value("Content-Type");
@@ -105,6 +113,7 @@ final class Message {
             containers.add(new Container(boundary, type.equals("multipart/alternative") ? ++alternatives : within));
             return null;
         }
+        tooComplex |= type.startsWith("multipart/");
         boolean html = type.equals("text/html");
         boolean words = html || type.equals("text/plain") || type.indexOf('/') < 0;
         boolean file = partHeaders.value("Content-Disposition").equals("attachment")
@@ -198,6 +207,16 @@ final class Message {
             all.append(all.isEmpty() || text.isEmpty() ? "" : "\n\n").append(text);
         }
         return all.length() <= LONGEST_TEXT ? all.toString() : all.substring(0, LONGEST_TEXT);
+    }
+
+    /** Whether it has more parts or deeper nesting than is read. */
+    boolean isTooComplex() {
+        return tooComplex;
+    }
+
+    /** Its texts and files, in order. */
+    List<MailPart> parts() {
+        return parts;
     }
 
     /** The files that belong to it. */

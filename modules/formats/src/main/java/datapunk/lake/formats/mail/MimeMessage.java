@@ -1,0 +1,92 @@
+package datapunk.lake.formats.mail;
+
+import datapunk.lake.formats.ReadOptions;
+import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.text.TextDecoder;
+import datapunk.lake.model.SourceRecord;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+
+/** The structure of one email, for display. It is parsed as in an import, and contents are read on demand. */
+public final class MimeMessage {
+    private static final TextDecoder DECODER = new TextDecoder(ReadOptions.NONE, new Unreported());
+
+    private final MailBytes bytes;
+    private final Message message;
+    private final long end;
+
+    private MimeMessage(MailBytes bytes, Message message, long end) {
+        this.bytes = bytes;
+        this.message = message;
+        this.end = end;
+    }
+
+    /**
+     * Parses an email or an Apple Mail file. Empty if the bytes are no email.
+     *
+     * @param messageId selects the email if the bytes hold several without separators; empty if none has this ID
+     */
+    public static Optional<MimeMessage> read(MailBytes bytes, String messageId) throws IOException {
+        try (InputStream in = bytes.open(0, bytes.length())) {
+            var file = new Emlx(in);
+            var lines = new MailLines(file.message(), false, file.offset());
+            for (boolean first = true, more = true; more; first = false) {
+                var found = new MimeMessage(bytes, Message.read(lines, DECODER), lines.end());
+                Headers headers = found.message.headers();
+                more = lines.nextMessage();
+                if ((first && !more)
+                        || (!messageId.isEmpty() && headers.text("Message-ID").equals(messageId))) {
+                    return headers.all().isEmpty() ? Optional.empty() : Optional.of(found);
+                }
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** The people in a decoded header such as {@code To}, each as {@code Name <address>} or as one of the two. */
+    public static List<String> people(String header) {
+        return Addresses.parse(
+                new String(header.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1), DECODER);
+    }
+
+    /** Its texts and files, in order. */
+    public List<MimePart> parts() {
+        boolean single = !message.headers().value("Content-Type").startsWith("multipart/");
+        return message.parts().stream()
+                .map(part -> new MimePart(bytes, part, single ? end : part.end()))
+                .toList();
+    }
+
+    /** Whether its end is missing. */
+    public boolean isTruncated() {
+        return message.isCut();
+    }
+
+    /** Whether it has more parts or deeper nesting than is read. */
+    public boolean isTooComplex() {
+        return message.isTooComplex();
+    }
+
+    /** The email as an {@code .eml} file. */
+    public InputStream open() throws IOException {
+        return bytes.openUnquoted(message.position(), end);
+    }
+
+    /** The import has already reported any guesses. */
+    private static final class Unreported implements Sink {
+        @Override
+        public void record(SourceRecord record) {}
+
+        @Override
+        public void count(String name, long count) {}
+
+        @Override
+        public void reject(String reason, String field, long position, String fragment) {}
+
+        @Override
+        public void partial(String why) {}
+    }
+}
