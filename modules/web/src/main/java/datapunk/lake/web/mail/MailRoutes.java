@@ -1,12 +1,116 @@
 package datapunk.lake.web.mail;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.mail.MailApi;
+import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.model.Owner;
+import datapunk.lake.web.api.Params;
+import datapunk.lake.web.api.PeriodParser;
+import datapunk.lake.web.auth.Caller;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Optional;
+import java.util.OptionalInt;
 
-/** Routes for email and contacts. */
+/** Routes for email and contacts. Responses are never cached, because threads are derived in the background. */
 public final class MailRoutes {
-    private MailRoutes() {}
+    private static final int PAGE = 50;
+    private static final int LARGEST_PAGE = 200;
+
+    private final Bus bus;
+
+    private MailRoutes(Bus bus) {
+        this.bus = bus;
+    }
 
     /** Adds the routes, which need sign-in. */
-    public static void add(Router router, Bus bus) {}
+    public static void add(Router router, Bus bus) {
+        var routes = new MailRoutes(bus);
+        router.get("/api/mail/threads").handler(routes::threads);
+        router.get("/api/mail/labels")
+                .handler(ctx -> send(ctx, bus.ask(MailApi.LABELS, new MailApi.ListLabels(owner(ctx)))));
+        router.get("/api/mail/threads/:id").handler(ctx -> send(ctx, bus.ask(MailApi.THREAD, email(ctx))));
+        router.get("/api/mail/messages/:id").handler(ctx -> send(ctx, bus.ask(MailApi.MESSAGE, email(ctx))));
+        router.get("/api/mail/messages/:id/original").handler(ctx -> routes.download(ctx, OptionalInt.empty()));
+        router.get("/api/mail/messages/:id/parts/:part")
+                .handler(ctx -> routes.download(ctx, OptionalInt.of(part(ctx))));
+        router.get("/api/people").handler(routes::people);
+        router.get("/api/people/:id").handler(routes::person);
+    }
+
+    private void threads(RoutingContext ctx) {
+        var params = new Params(ctx.queryParams());
+        var filter = new MailApi.Filter(
+                params.text("label"),
+                params.text("person").map(text -> person("person", text)),
+                PeriodParser.of(params));
+        Optional<ItemId> after = params.text("after").map(text -> id("after", text));
+        send(ctx, bus.ask(MailApi.THREADS, new MailApi.ListThreads(owner(ctx), filter, after, limit(params))));
+    }
+
+    private void download(RoutingContext ctx, OptionalInt part) {
+        bus.ask(MailApi.FILE, new MailApi.OpenFile(email(ctx), part))
+                .compose(file -> Download.send(ctx, file))
+                .onFailure(ctx::fail);
+    }
+
+    private void people(RoutingContext ctx) {
+        var params = new Params(ctx.queryParams());
+        var request = new MailApi.ListPeople(owner(ctx), params.text("q").orElse(""), offset(params), limit(params));
+        send(ctx, bus.ask(MailApi.PEOPLE, request));
+    }
+
+    private void person(RoutingContext ctx) {
+        var params = new Params(ctx.queryParams());
+        String person = person("id", Params.path(ctx, "id"));
+        send(ctx, bus.ask(MailApi.PERSON, new MailApi.ReadPerson(owner(ctx), person, offset(params), limit(params))));
+    }
+
+    private static Owner owner(RoutingContext ctx) {
+        return Caller.of(ctx).owner();
+    }
+
+    private static MailApi.Email email(RoutingContext ctx) {
+        return new MailApi.Email(owner(ctx), id("id", Params.path(ctx, "id")));
+    }
+
+    private static ItemId id(String name, String text) {
+        return ItemId.parse(text)
+                .orElseThrow(() ->
+                        Params.malformed(name, "must be the ID of an email, not \"" + Params.brief(text) + "\"."));
+    }
+
+    private static String person(String name, String text) {
+        if (ItemId.parse(text).isEmpty() && !text.matches("[^\\s\\p{Cntrl}<>]{1,320}@[^\\s\\p{Cntrl}<>@]{1,320}")) {
+            throw Params.malformed(
+                    name, "must be an email address or the ID of a contact, not \"" + Params.brief(text) + "\".");
+        }
+        return text;
+    }
+
+    private static int part(RoutingContext ctx) {
+        String text = Params.path(ctx, "part");
+        if (!text.matches("\\d{1,9}")) {
+            throw Params.malformed("part", "must be the number of an attachment, not \"" + Params.brief(text) + "\".");
+        }
+        return Integer.parseInt(text);
+    }
+
+    private static int limit(Params params) {
+        return params.integer("limit", PAGE, 1, LARGEST_PAGE);
+    }
+
+    private static int offset(Params params) {
+        return params.integer("offset", 0, 0, Integer.MAX_VALUE);
+    }
+
+    private static void send(RoutingContext ctx, Future<MailApi.Json> response) {
+        response.compose(json -> ctx.response()
+                        .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
+                        .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
+                        .end(json.body().buffer()))
+                .onFailure(ctx::fail);
+    }
 }

@@ -1,0 +1,99 @@
+package datapunk.lake.mail;
+
+import datapunk.lake.bus.Body;
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.ingest.IngestApi;
+import datapunk.lake.bus.mail.MailApi;
+import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.mail.index.MailIndex;
+import datapunk.lake.mail.query.People;
+import datapunk.lake.mail.query.Threads;
+import datapunk.lake.mail.render.Secrets;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.Owner;
+import datapunk.lake.pg.Database;
+import datapunk.lake.pg.Purpose;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.json.JsonObject;
+import io.vertx.sqlclient.Pool;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** Answers the calls of {@link MailApi} and passes changes on to the index. */
+final class MailVerticle extends VerticleBase {
+    private static final int CONNECTIONS = 3;
+    private static final int PARSERS = 2;
+
+    private final Bus bus;
+    private final Database database;
+    private final Secrets secrets;
+    private final Tasks requests = new Tasks(Executors.newVirtualThreadPerTaskExecutor());
+    private final Tasks parsers = new Tasks(Executors.newFixedThreadPool(
+            PARSERS, Thread.ofPlatform().name("mail-parser-", 0).daemon().factory()));
+    private Runnable stopIndex = () -> {};
+
+    MailVerticle(Bus bus, Database database, boolean maskSecrets) {
+        this.bus = bus;
+        this.database = database;
+        this.secrets = new Secrets(texts -> maskSecrets
+                ? bus.ask(IngestApi.FIND_SECRETS, new IngestApi.FindSecrets(texts))
+                        .await()
+                        .ranges()
+                : Collections.nCopies(texts.size(), List.of()));
+    }
+
+    @Override
+    public Future<?> start() {
+        Pool pool = database.pool(vertx, Purpose.MAIL, CONNECTIONS);
+        var index = new MailIndex(
+                vertx, pool, database.writers(1), vertx.createSharedWorkerExecutor("mail-index", 1, 1, TimeUnit.HOURS));
+        var people = new People(pool);
+        var threads = new Threads(pool, people);
+        var reader = new MessageReader(bus, threads, secrets, parsers);
+
+        bus.answer(MailApi.THREADS, request -> indexed(index, request.owner(), () -> threads.list(request)));
+        bus.answer(MailApi.LABELS, request -> indexed(index, request.owner(), () -> threads.labels(request.owner())));
+        bus.answer(MailApi.THREAD, request -> indexed(index, request.owner(), () -> threads.thread(request)));
+        bus.answer(MailApi.MESSAGE, request -> json(requests, () -> reader.read(request)));
+        bus.answer(MailApi.FILE, request -> requests.run(() -> reader.file(request)));
+        // These hold all contacts in memory, so they share the limit of the parsers.
+        bus.answer(MailApi.PEOPLE, request -> json(parsers, () -> secrets.mask(people.list(request))));
+        bus.answer(MailApi.PERSON, request -> json(parsers, () -> secrets.mask(people.read(request))));
+
+        Runnable unsubscribe = bus.subscribe(StoreApi.CHANGED, change -> {
+            if (change.kinds().contains(ObservationKind.MESSAGE)) {
+                index.changed(change.owner());
+            }
+        });
+        stopIndex = () -> {
+            unsubscribe.run();
+            index.stop();
+        };
+        // If this fails, the first request or change starts the update instead.
+        bus.ask(StoreApi.LIST_ACCOUNTS, new StoreApi.ListAccounts())
+                .onSuccess(all -> all.accounts().forEach(account -> index.changed(account.owner())));
+        return Future.succeededFuture();
+    }
+
+    private Future<MailApi.Json> indexed(MailIndex index, Owner owner, Supplier<JsonObject> query) {
+        return index.catchUp(owner)
+                .compose(isCurrent ->
+                        json(requests, () -> secrets.mask(query.get()).put("indexing", !isCurrent)));
+    }
+
+    private static Future<MailApi.Json> json(Tasks tasks, Supplier<JsonObject> query) {
+        return tasks.run(() -> new MailApi.Json(Body.wrap(query.get().toBuffer().getBytes())));
+    }
+
+    @Override
+    public Future<?> stop() {
+        stopIndex.run();
+        requests.executor().shutdown();
+        parsers.executor().shutdown();
+        return database.close();
+    }
+}

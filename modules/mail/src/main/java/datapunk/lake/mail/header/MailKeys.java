@@ -1,0 +1,80 @@
+package datapunk.lake.mail.header;
+
+import datapunk.lake.model.hash.Hash64;
+import java.util.List;
+import java.util.UUID;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** The hashes by which emails are threaded and filtered. They are stored, so changing one needs a migration. */
+public final class MailKeys {
+    /** The tag of every email. */
+    public static final long ALL = 0;
+
+    private static final Pattern ID = Pattern.compile("<[^<>]+>");
+
+    private MailKeys() {}
+
+    /** The tag of an address in lower case, which is positive. */
+    public static long address(String address) {
+        return (Hash64.of(address) >>> 1) | 1;
+    }
+
+    /** The tag of a label, which is negative. */
+    public static long label(String label) {
+        return Hash64.of(label) | Long.MIN_VALUE;
+    }
+
+    /** The tags of an email. */
+    public static long[] tags(StoredHeaders headers, List<String> people) {
+        LongStream addresses = people.stream()
+                .map(person -> Mailbox.parse(person).address())
+                .filter(address -> !address.isEmpty())
+                .mapToLong(MailKeys::address);
+        LongStream labels = headers.labels().stream().mapToLong(MailKeys::label);
+        return LongStream.concat(LongStream.of(ALL), LongStream.concat(addresses, labels))
+                .distinct()
+                .toArray();
+    }
+
+    /** The keys that an email shares with others of its thread; at least one. */
+    public static long[] thread(StoredHeaders headers, UUID item) {
+        String own = headers.messageId();
+        // Old programs add the address of the parent's author to In-Reply-To, before or after the ID.
+        List<String> references = ids(headers.all("References")).toList();
+        Stream<String> parent =
+                references.isEmpty() || ids(headers.all("In-Reply-To")).count() == 1
+                        ? headers.all("In-Reply-To").stream()
+                                .map(MailKeys::withoutAuthor)
+                                .flatMap(value -> ids(List.of(value)))
+                                .limit(1)
+                        : Stream.empty();
+        long[] keys = Stream.of(
+                        ids(List.of(own.contains("<") ? own : "<" + own + ">")).limit(1),
+                        references.stream(),
+                        parent,
+                        headers.all("X-GM-THRID").stream())
+                .flatMap(ids -> ids)
+                .filter(id -> !id.contains("•••")) // masked IDs are no longer distinct
+                .mapToLong(Hash64::of)
+                .distinct()
+                .toArray();
+        return keys.length > 0 ? keys : new long[] {item.getMostSignificantBits()};
+    }
+
+    /** Removes the author from {@code Message from Ada <ada@example.org> of "1 May" <id@example.org>}. */
+    private static String withoutAuthor(String value) {
+        return value.startsWith("Message from ") ? value.substring(Math.max(0, value.lastIndexOf('<'))) : value;
+    }
+
+    /** A folded header may have white space within an ID. */
+    private static Stream<String> ids(List<String> values) {
+        return values.stream()
+                .flatMap(value -> ID.matcher(value).results())
+                .map(MatchResult::group)
+                .map(id -> id.replace(" ", "").replace("\t", ""))
+                .filter(id -> id.length() > 2);
+    }
+}

@@ -1,0 +1,113 @@
+package datapunk.lake.mail.index;
+
+import datapunk.lake.bus.store.Change;
+import datapunk.lake.mail.header.MailKeys;
+import datapunk.lake.mail.header.StoredHeaders;
+import io.vertx.core.json.JsonObject;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+
+/** Applies the next changed days of one account in one transaction, together with the watermark. */
+final class IndexUpdate {
+    private static final int BATCH = 2_000;
+    private static final int THREADS_AT_ONCE = 500;
+    private static final long DAY = 86_400_000L;
+
+    private final Statements sql;
+    private final int shard;
+    private final Threading threading;
+    private final List<Email> pending = new ArrayList<>();
+
+    private record Day(int stream, long generation, int day, int items) {
+        long first() {
+            return day == Change.TIMELESS ? Long.MIN_VALUE : day * DAY;
+        }
+
+        long last() {
+            return day == Change.TIMELESS ? Long.MIN_VALUE : first() + DAY - 1;
+        }
+    }
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Email(long time, String id, String payload, long[] keys, long[] tags) {}
+
+    IndexUpdate(Connection connection, int shard) {
+        this.sql = new Statements(connection);
+        this.shard = shard;
+        this.threading = new Threading(sql, shard);
+    }
+
+    /** Returns whether anything was applied. */
+    boolean run() throws SQLException {
+        List<Boolean> emptied = new ArrayList<>();
+        sql.forEach("lock", row -> emptied.add(row.getBoolean(1)), shard);
+        if (emptied.contains(true)) {
+            sql.run("clear", shard, shard, shard, shard);
+            return true;
+        }
+        List<Day> days = nextDays();
+        if (days.isEmpty()) {
+            return false;
+        }
+        long[] firsts = days.stream().mapToLong(Day::first).toArray();
+        long[] lasts = days.stream().mapToLong(Day::last).toArray();
+        List<Long> threads = new ArrayList<>();
+        sql.forEach("remove", row -> threads.add(row.getLong(1)), firsts, lasts, shard);
+        for (int i = 0; i < threads.size(); i += THREADS_AT_ONCE) {
+            threading.split(threads.subList(i, Math.min(i + THREADS_AT_ONCE, threads.size())));
+        }
+        Day last = days.getLast();
+        sql.forEach("added", row -> add(row, last.stream()), firsts, lasts, shard, last.stream());
+        flush(last.stream());
+        sql.run("advance", last.generation(), last.day(), shard);
+        return true;
+    }
+
+    private List<Day> nextDays() throws SQLException {
+        List<Day> days = new ArrayList<>();
+        sql.forEach(
+                "days", row -> days.add(new Day(row.getInt(1), row.getLong(2), row.getInt(3), row.getInt(4))), shard);
+        int size = 0;
+        for (long items = 0; size < days.size() && items < BATCH; size++) {
+            items += days.get(size).items();
+        }
+        return days.subList(0, size);
+    }
+
+    private void add(ResultSet row, int stream) throws SQLException {
+        var headers = new StoredHeaders(new JsonObject(row.getString(5)));
+        String id = row.getString(2);
+        long[] tags = MailKeys.tags(headers, List.of((String[]) row.getArray(4).getArray()));
+        pending.add(
+                new Email(row.getLong(1), id, row.getString(3), MailKeys.thread(headers, UUID.fromString(id)), tags));
+        if (pending.size() == BATCH) {
+            flush(stream);
+        }
+    }
+
+    private void flush(int stream) throws SQLException {
+        if (pending.isEmpty()) {
+            return;
+        }
+        sql.run(
+                "insert",
+                shard,
+                stream,
+                pending.stream().mapToLong(Email::time).toArray(),
+                pending.stream().map(Email::id).toArray(String[]::new),
+                pending.stream().map(Email::payload).toArray(String[]::new),
+                threading.assign(pending.stream().map(Email::keys).toList()),
+                pending.stream().map(email -> literal(email.keys())).toArray(String[]::new),
+                pending.stream().map(email -> literal(email.tags())).toArray(String[]::new));
+        pending.clear();
+    }
+
+    private static String literal(long[] values) {
+        return Arrays.toString(values).replace('[', '{').replace(']', '}');
+    }
+}

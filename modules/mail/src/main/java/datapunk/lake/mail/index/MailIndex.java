@@ -1,0 +1,142 @@
+package datapunk.lake.mail.index;
+
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.model.Owner;
+import datapunk.lake.pg.Queries;
+import datapunk.lake.pg.SqlFaults;
+import datapunk.lake.pg.WriteConnections;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import io.vertx.sqlclient.Pool;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/**
+ * Keeps the derived tables up to date. While an import is running it waits, unless somebody is reading email. Its state
+ * is confined to one event loop.
+ */
+public final class MailIndex {
+    private static final Logger LOG = Logger.getLogger(MailIndex.class.getName());
+    private static final Duration AFTER_CHANGE = Duration.ofSeconds(1);
+    private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
+
+    /** A request waits this long for an update, and then gets what there is. */
+    private static final Duration REQUEST_WAIT = Duration.ofSeconds(2);
+
+    private final Vertx vertx;
+    private final Queries queries;
+    private final WriteConnections connections;
+    private final WorkerExecutor worker;
+    private final Map<Owner, Long> timers = new HashMap<>();
+    private final Map<Owner, Future<Boolean>> running = new HashMap<>();
+    private boolean isStopped;
+
+    private record Backlog(boolean isBehind, boolean isImporting) {}
+
+    /** An index that writes on this worker. */
+    public MailIndex(Vertx vertx, Pool pool, WriteConnections connections, WorkerExecutor worker) {
+        this.vertx = vertx;
+        this.queries = new Queries(pool, MailIndex.class);
+        this.connections = connections;
+        this.worker = worker;
+    }
+
+    /** Updates the tables soon. */
+    public void changed(Owner owner) {
+        schedule(owner, AFTER_CHANGE);
+    }
+
+    /** Updates the tables now, and returns whether they are current after a short wait. */
+    public Future<Boolean> catchUp(Owner owner) {
+        return backlog(owner)
+                .compose(backlog -> backlog.isBehind()
+                        ? update(owner)
+                                .timeout(REQUEST_WAIT.toMillis(), TimeUnit.MILLISECONDS)
+                                .recover(error -> error instanceof TimeoutException
+                                        ? Future.succeededFuture(false)
+                                        : Future.failedFuture(error))
+                        : Future.succeededFuture(true));
+    }
+
+    /** Starts no further transaction. */
+    public void stop() {
+        isStopped = true;
+        timers.values().forEach(vertx::cancelTimer);
+    }
+
+    private void schedule(Owner owner, Duration delay) {
+        if (!isStopped) {
+            timers.computeIfAbsent(owner, _ -> vertx.setTimer(delay.toMillis(), _ -> check(owner)));
+        }
+    }
+
+    private void check(Owner owner) {
+        timers.remove(owner);
+        backlog(owner).onFailure(_ -> schedule(owner, AFTER_FAILURE)).onSuccess(backlog -> {
+            if (backlog.isBehind() && (backlog.isImporting() || running.containsKey(owner))) {
+                changed(owner);
+            } else if (backlog.isBehind()) {
+                update(owner);
+            }
+        });
+    }
+
+    private Future<Backlog> backlog(Owner owner) {
+        return queries.list("backlog", row -> new Backlog(row.getBoolean(0), row.getBoolean(1)), owner.shard())
+                .map(List::getFirst);
+    }
+
+    /** Joins the update that is running, or starts one. */
+    private Future<Boolean> update(Owner owner) {
+        Future<Boolean> current = running.get(owner);
+        if (current != null) {
+            return current;
+        }
+        Promise<Boolean> done = Promise.promise();
+        running.put(owner, done.future());
+        step(owner, done, System.nanoTime() + REQUEST_WAIT.toNanos());
+        return done.future().andThen(result -> {
+            running.remove(owner);
+            if (result.failed() && !isStopped) {
+                boolean isAway = result.cause() instanceof FaultException e
+                        && e.fault().code().equals(SqlFaults.AWAY);
+                LOG.log(isAway ? Level.FINE : Level.WARNING, "event=mail-index-failed", result.cause());
+                schedule(owner, AFTER_FAILURE);
+            }
+        });
+    }
+
+    /** Applies one batch after another. During an import it pauses once nobody is waiting any more. */
+    private void step(Owner owner, Promise<Boolean> done, long waitedUntil) {
+        worker.executeBlocking(() -> apply(owner), false)
+                .compose(_ -> backlog(owner))
+                .onFailure(done::fail)
+                .onSuccess(backlog -> {
+                    if (!backlog.isBehind()) {
+                        done.complete(true);
+                    } else if (isStopped || (backlog.isImporting() && System.nanoTime() - waitedUntil > 0)) {
+                        changed(owner);
+                        done.complete(false);
+                    } else {
+                        step(owner, done, waitedUntil);
+                    }
+                });
+    }
+
+    private boolean apply(Owner owner) {
+        try {
+            return connections.transaction(connection -> new IndexUpdate(connection, owner.shard()).run());
+        } catch (SQLException e) {
+            throw SqlFaults.of(e);
+        }
+    }
+}

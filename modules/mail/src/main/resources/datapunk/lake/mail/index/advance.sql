@@ -1,0 +1,1 @@
+update mail_state set gen = ?, day = ? where shard_key = ?

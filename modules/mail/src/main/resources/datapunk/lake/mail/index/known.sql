@@ -1,0 +1,3 @@
+select u.key, k.thread
+from unnest(?::bigint[]) u(key)
+cross join lateral (select thread from mail_key where shard_key = ? and key = u.key limit 1) k
