@@ -8,6 +8,7 @@
   import PhotoPreview from '../photos/PhotoPreview.svelte'
   import { devices } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'
+  import { href } from '../state/router.svelte'
   import { w } from '../words'
   import Curve from './Curve.svelte'
 
@@ -104,7 +105,10 @@
       </details>
     {/each}
   {:else}<p class="dim">{w.entries.loading}</p>{/if}
-  <div class="actions"><button type="button" class="button" onclick={onclose}>{w.close}</button></div>
+  <div class="actions">
+    {#if statements?.some((s) => s.source === 'mail')}<a class="button primary" href={href('mail', entry.id)}>{w.mail.read}</a>{/if}
+    <button type="button" class="button" onclick={onclose}>{w.close}</button>
+  </div>
 </div>
 
 <style>

@@ -53,6 +53,8 @@
     </div>
   {/if}
   <div class="actions">
+    {#if record?.source === 'mail'}<a class="button primary" href={href('mail', id)}>{w.mail.read}</a>{/if}
+    {#if record?.kind === 'contact'}<a class="button primary" href={href('people', id)}>{w.people.open}</a>{/if}
     {#if record && date}<a class="button" href={href('day', date)}>{w.search.openDay}</a>{/if}
     {#if record?.source === 'lake' && date && startsTrip(lake.life, date)}<a class="button" href={href('trip', date)}>{w.search.openTrip}</a>{/if}
     {#if record}<a class="button" href={formatRoute(similarTo(id))}>{w.search.similar}</a>{/if}

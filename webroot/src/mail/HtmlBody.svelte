@@ -1,0 +1,69 @@
+<script lang="ts">
+  import { w } from '../words'
+
+  interface Props {
+    /** Sanitised by the server. */
+    html: string
+    title: string
+    imageUrl: (part: number) => Promise<string>
+    onerror: (e: unknown) => void
+  }
+  /**
+   * HTML email in a frame that can run no script and request nothing. The frame has this page's origin only so that
+   * the page can measure it and fill in its images. Never add allow-scripts.
+   */
+  let { html, title, imageUrl, onerror }: Props = $props()
+
+  const POLICY = "default-src 'none'; img-src data: blob:; style-src 'unsafe-inline'; form-action 'none'; base-uri 'none'"
+  const STYLE = `html { background: #fff; color: #1a2027; font: 16px/1.5 system-ui, sans-serif; overflow-wrap: break-word }
+    body { display: flow-root; margin: 12px; height: auto !important; min-height: 0 !important }
+    img { max-width: 100%; object-fit: contain } img[src] { height: auto } pre { white-space: pre-wrap }
+    blockquote[type=cite] { margin: 0; padding-inline-start: 12px; border-inline-start: 2px solid #ddd8cd }
+    summary { color: #59636f; cursor: pointer }`
+  /** Taller content scrolls. This also ends the growth of content that is sized relative to the frame. */
+  const TALLEST = 30_000
+
+  const srcdoc = $derived(
+    `<!doctype html><meta http-equiv="Content-Security-Policy" content="${POLICY}"><meta http-equiv="x-dns-prefetch-control" content="off"><meta name="referrer" content="no-referrer"><${'style'}>${STYLE}</${'style'}><body dir="auto">${html}`,
+  )
+  let height = $state(48)
+  let observer: ResizeObserver | undefined
+
+  function foldQuotations(page: Document) {
+    for (const quotation of page.querySelectorAll('blockquote[type=cite]:not(blockquote *)')) {
+      const text = quotation.textContent.trim()
+      if (text.length <= 300 || text === page.body.textContent.trim()) continue
+      const details = page.createElement('details')
+      quotation.replaceWith(details)
+      details.append(Object.assign(page.createElement('summary'), { textContent: w.mail.quoted }), quotation)
+    }
+  }
+
+  function onload({ currentTarget }: Event) {
+    const page = (currentTarget as HTMLIFrameElement).contentDocument
+    if (!page) return
+    foldQuotations(page)
+    for (const image of page.querySelectorAll<HTMLImageElement>('img[data-part]')) imageUrl(Number(image.dataset.part)).then((url) => (image.src = url), onerror)
+    const root = page.documentElement
+    const measure = () => (height = Math.min(TALLEST, Math.ceil(root.getBoundingClientRect().height) + (page.defaultView?.innerHeight ?? 0) - root.clientHeight))
+    observer?.disconnect()
+    observer = new ResizeObserver(() => requestAnimationFrame(measure))
+    observer.observe(root)
+    measure()
+  }
+
+  $effect(() => () => observer?.disconnect())
+</script>
+
+<iframe {title} sandbox="allow-same-origin allow-popups allow-popups-to-escape-sandbox" referrerpolicy="no-referrer" {srcdoc} style:height="{height}px" {onload} data-testid="mail-html"></iframe>
+
+<style>
+  iframe {
+    display: block;
+    width: 100%;
+    border: 0;
+    border-radius: var(--r);
+    background: #fff;
+    color-scheme: light;
+  }
+</style>
