@@ -4,7 +4,10 @@ import datapunk.lake.app.cli.edit.DayEdits;
 import datapunk.lake.app.cli.options.DateArgument;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.UsageException;
+import datapunk.lake.app.client.DayClient;
+import datapunk.lake.app.output.DayText;
 import datapunk.lake.app.output.LifeText;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -36,11 +39,22 @@ final class LifeCommands {
                         "unassigned",
                         lake.life("unassigned", day, day.plusDays(1)).getJsonArray("unassigned"));
                 DayEdits edits = DayEdits.of(lake, day, diary);
+                var client = new DayClient(lake, day, edits.zone());
+                JsonArray health = client.health();
+                JsonArray entries = diary.getJsonArray("diary").isEmpty() ? client.entries() : new JsonArray();
                 if (options.json) {
+                    if (!health.isEmpty()) {
+                        diary.put("health", health);
+                    }
+                    if (!entries.isEmpty()) {
+                        diary.put("entries", entries);
+                    }
                     System.out.println(diary.mergeIn(edits.json()).encode());
                     return 0;
                 }
                 LifeText.day(day, diary, Instant.now()).forEach(options.terminal()::say);
+                DayText.health(health).forEach(options.terminal()::say);
+                DayText.entries(entries, edits.zone()).forEach(options.terminal()::say);
                 edits.lines().forEach(options.terminal()::say);
                 return 0;
             }

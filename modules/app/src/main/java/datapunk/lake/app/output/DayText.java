@@ -1,0 +1,77 @@
+package datapunk.lake.app.output;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.text.DecimalFormat;
+import java.text.DecimalFormatSymbols;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** The health values and entries that {@code lake day} prints. */
+public final class DayText {
+    private static final int MAX_ENTRIES = 50;
+    private static final int TITLE_WIDTH = 70;
+    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);
+
+    private DayText() {}
+
+    /** One line per series of {@code /api/vitals/series}, after an empty line. */
+    public static List<String> health(JsonArray series) {
+        List<String> lines = new ArrayList<>();
+        for (int i = 0; i < series.size(); i++) {
+            JsonObject one = series.getJsonObject(i);
+            JsonObject point = one.getJsonArray("points").getJsonObject(0);
+            String name = point.containsKey("inBedDays") ? "Time in bed" : name(one.getString("kind"));
+            lines.add(String.format(Locale.ROOT, "  %-24s%s", name, value(one.getString("unit"), point)));
+        }
+        return section(lines);
+    }
+
+    /** One line per entry of {@code /api/entries}, after an empty line. */
+    public static List<String> entries(JsonArray entries, ZoneId zone) {
+        List<String> lines = new ArrayList<>();
+        for (int i = 0; i < Math.min(entries.size(), MAX_ENTRIES); i++) {
+            JsonObject entry = entries.getJsonObject(i);
+            String time = entry.getBoolean("wholeDay", false)
+                    ? ""
+                    : CLOCK.format(Instant.ofEpochMilli(entry.getLong("start")).atZone(zone));
+            String title = TextFormat.line(entry.getString("title", ""), TITLE_WIDTH);
+            lines.add(String.format(Locale.ROOT, "  %-7s%-11s%s", time, name(entry.getString("kind")), title)
+                    .stripTrailing());
+        }
+        if (entries.size() > MAX_ENTRIES) {
+            lines.add("  " + TextFormat.number(entries.size() - MAX_ENTRIES) + " more. Use --json to list all.");
+        }
+        return section(lines);
+    }
+
+    private static List<String> section(List<String> lines) {
+        if (!lines.isEmpty()) {
+            lines.addFirst("");
+        }
+        return lines;
+    }
+
+    private static String name(String kind) {
+        return kind.substring(0, 1).toUpperCase(Locale.ROOT) + kind.substring(1).replace('_', ' ');
+    }
+
+    private static String value(String unit, JsonObject point) {
+        double value = point.getDouble("value");
+        if (unit.equals("s")) {
+            long minutes = Math.round(value / 60);
+            return minutes / 60 + " h " + minutes % 60 + " min";
+        }
+        boolean isWhole = point.containsKey("total") || unit.equals("1/min");
+        var format = new DecimalFormat(isWhole ? "#,##0" : "#,##0.##", DecimalFormatSymbols.getInstance(Locale.ROOT));
+        String min = format.format(point.getDouble("min"));
+        String max = format.format(point.getDouble("max"));
+        return format.format(value)
+                + (unit.equals("1") ? "" : unit.equals("1/min") ? "/min" : " " + unit)
+                + (min.equals(max) ? "" : " (" + min + " to " + max + ")");
+    }
+}
