@@ -38,7 +38,7 @@
     add: () => import('./pages/AddPage.svelte'),
     devices: () => import('./pages/DevicesPage.svelte'),
     settings: () => import('./pages/SettingsPage.svelte'),
-    health: () => import('./pages/HealthPage.svelte'),
+    status: () => import('./pages/StatusPage.svelte'),
     cache: () => import('./pages/CachePage.svelte'),
     cluster: () => import('./pages/ClusterPage.svelte'),
     pipeline: () => import('./pages/PipelinePage.svelte'),
@@ -76,7 +76,7 @@
     document.getElementById('main')?.focus()
   }
 
-  const GO: Record<string, Page> = { l: 'life', m: 'map', p: 'places', t: 'trips', y: 'years', a: 'add', s: 'settings', h: 'health', c: 'cache' }
+  const GO: Record<string, Page> = { l: 'life', m: 'map', p: 'places', t: 'trips', y: 'years', f: 'photos', e: 'mail', o: 'people', v: 'vitals', a: 'add', s: 'settings', h: 'status', c: 'cache' }
 
   function onKeydown(e: KeyboardEvent) {
     if (e.key === 'z' && (e.ctrlKey || e.metaKey) && !isTyping(e.target)) {

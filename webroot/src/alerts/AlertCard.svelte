@@ -25,7 +25,7 @@
   const firing = $derived(alert.state === 'firing')
   const critical = $derived(alert.severity === 'critical')
   const Icon = $derived(!firing ? BellOff : critical ? OctagonAlert : TriangleAlert)
-  const page = $derived(PAGES[alert.rule] ?? 'health')
+  const page = $derived(PAGES[alert.rule] ?? 'status')
   const status = $derived(alert.silenced_until ? s.silencedUntil(dateTime(alert.silenced_until)) : firing ? s.severities[alert.severity] : s.dismissed)
 
   async function mute(minutes?: number) {

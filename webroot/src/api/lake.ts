@@ -36,7 +36,9 @@ export async function signOut(): Promise<void> {
 export const browsers = async (): Promise<Browser[]> => (await getJson<{ sessions: Browser[] }>('/api/sessions')).sessions
 export const signOutBrowser = (id: string) => send(`/api/sessions/${id}`, { method: 'DELETE' })
 export const signOutEverywhere = () => send('/api/sessions', { method: 'DELETE' })
-export const summary = () => getJson<Summary>('/api/summary')
+/** `located`: whether any record has a position. */
+export type LakeSummary = Summary & { located: boolean }
+export const summary = () => getJson<LakeSummary>('/api/summary')
 export const sources = async (): Promise<Source[]> => (await getJson<{ sources: Source[] }>('/api/sources')).sources
 
 export const histogram = async (by: Granularity, p: Period = {}, signal?: AbortSignal): Promise<Bin[]> =>
@@ -73,10 +75,6 @@ export const entry = (id: string, zone: string, signal?: AbortSignal) => getJson
 /** A kind of measurements, each with its time (UTC milliseconds) and value, by source. */
 export const measured = async (kind: string, p: Period, signal?: AbortSignal): Promise<[number, number][][]> =>
   (await getJson<{ sources: { rows: [number, number][] }[] }>(`/api/series${query({ kind, by: 'none', ...p })}`, signal)).sources.map((s) => s.rows)
-
-/** What was counted in a period, such as steps. What a phone and a watch counted at the same time counts once. */
-export const counted = async (kind: string, p: Period, signal?: AbortSignal): Promise<number> =>
-  (await getJson<{ all?: number[][] }>(`/api/series${query({ kind, by: 'quarter', ...p })}`, signal)).all?.reduce((sum, row) => sum + (row[2] ?? 0), 0) ?? 0
 
 /** The points of a period. */
 export const points = (p: Period, signal?: AbortSignal) => getJson<Table>(`/api/points${query({ ...p, limit: 50_000 })}`, signal)

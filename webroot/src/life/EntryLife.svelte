@@ -1,23 +1,42 @@
 <script lang="ts">
   import Plus from '@lucide/svelte/icons/plus'
-  import * as api from '../api/lake'
-  import { count, dayOf, hereOn, isoOf, longDay, today, weekdayName } from '../logic/format'
+  import { vitalSeries } from '../api/vitals'
+  import { type DayNumber, dayOf, hereOn, isoOf, longDay, today, weekdayName } from '../logic/format'
   import RecentMail from '../mail/RecentMail.svelte'
   import Rich from '../parts/Rich.svelte'
   import RecentPhotos from '../photos/RecentPhotos.svelte'
   import { lake } from '../state/lake.svelte'
   import { href } from '../state/router.svelte'
   import { w } from '../words'
+  import { KnownDays } from './days.svelte'
+  import type { KnownDay } from './known-days'
+  import LatestHealth from './LatestHealth.svelte'
 
-  /** A life of which no place is known, as after a mailbox: the days on which something was written, seen or done. */
+  /** A life of which no place is known, as after a mailbox: the days on which something was written, seen, done or measured. */
   const MOST = 60
-  let days = $state.raw<{ day: string; count: number }[] | undefined>()
+  const known = new KnownDays()
   let most = $state(MOST)
+  let steps = $state.raw(new Map<DayNumber, number>())
+
+  const days = $derived(known.all?.filter((d) => d.day <= today()))
+  const listed = $derived(days?.slice(0, most) ?? [])
+  const lastMeasured = $derived(days?.find((d) => d.isMeasured)?.day)
 
   $effect(() => {
-    void lake.dataVersion
-    api.entryDays(hereOn(today()).zone).then((all) => (days = all.filter((d) => d.day <= isoOf(today()))), (e: unknown) => lake.report(e))
+    const [last, first] = [listed[0]?.day, listed.at(-1)?.day]
+    if (lastMeasured === undefined || first === undefined || last === undefined) return
+    const stop = new AbortController()
+    vitalSeries({ kind: 'steps', from: isoOf(first), to: isoOf(last + 1), zone: hereOn(last).zone }, stop.signal).then(
+      ([series]) => (steps = new Map(series?.points.map((p) => [dayOf(p.date), p.value]))),
+      (e: unknown) => lake.report(e),
+    )
+    return () => stop.abort()
   })
+
+  function contentOf({ day, entries, isMeasured }: KnownDay): string {
+    const counted = steps.get(day)
+    return [counted === undefined ? isMeasured && w.vitals.data : w.entries.steps(counted), entries && w.told.entries(entries)].filter(Boolean).join(', ')
+  }
 </script>
 
 <div class="page" data-idle={!!days} data-testid="entry-days">
@@ -27,9 +46,11 @@
     <p class="actions"><a class="button primary" href="#/add"><Plus size={18} strokeWidth={1.75} aria-hidden="true" />{w.bar.addData}</a></p>
     <RecentPhotos />
     <RecentMail />
+    {#if lastMeasured !== undefined}<LatestHealth day={lastMeasured} />{/if}
+    {#if days.length}<h2>{w.told.days}</h2>{/if}
     <ol class="rows">
-      {#each days.slice(0, most) as d (d.day)}
-        <li><a href={href('day', d.day)}><span><b>{longDay(dayOf(d.day))}</b> <span class="dim">{weekdayName(dayOf(d.day))}</span></span><span class="num">{count(d.count)}</span></a></li>
+      {#each listed as d (d.day)}
+        <li><a href={href('day', isoOf(d.day))}><span><b>{longDay(d.day)}</b> <span class="dim">{weekdayName(d.day)}</span></span><span class="content num">{contentOf(d)}</span></a></li>
       {/each}
     </ol>
     {#if days.length > most}<button class="link" onclick={() => (most += 10 * MOST)}>{w.entries.more(days.length - most)}</button>{/if}
@@ -45,6 +66,10 @@
 
   .lead {
     margin-top: var(--s16);
+  }
+
+  .content {
+    text-align: end;
   }
 
   .actions {

@@ -1,6 +1,7 @@
 import type { Entry, Move } from '../api/types'
+import type { Series } from '../api/vitals'
 import { w } from '../words'
-import { familyOf } from './entries'
+import { countsOf, familyOf } from './entries'
 import { type DayNumber, distanceText } from './format'
 import { locale } from './locale'
 import { type Life, type Trip, UNKNOWN } from './life'
@@ -73,6 +74,16 @@ export function todayTitle(life: Life | null | undefined, day: DayNumber, parts:
 export function workoutTitle(entries: Entry[]): string | undefined {
   const [longest] = entries.filter((e) => familyOf(e) === 'workout').toSorted((a, b) => (b.distanceMeters ?? 0) - (a.distanceMeters ?? 0))
   return longest && w.entries.workout(longest.title || w.entries.untitled.workout, longest.distanceMeters)
+}
+
+/** A day without a timeline, by its longest workout, or else by its steps and most frequent entries; undefined if it is empty. */
+export function contentTitle(entries: Entry[], values: Series[]): string | undefined {
+  const kinds: Record<string, number> = {}
+  for (const { kind } of entries) kinds[kind] = (kinds[kind] ?? 0) + 1
+  const families = countsOf(kinds).filter(([family]) => family !== 'measure' && family !== 'sleep').sort((a, b) => b[1] - a[1])
+  const steps = values.find((s) => s.kind === 'steps')?.points[0]?.value
+  const topics = [...(steps ? [w.entries.steps(steps)] : []), ...families.map(([family, n]) => w.entries.many[family](n))]
+  return workoutTitle(entries) ?? (topics.length ? w.list(topics.slice(0, 2)) : values.length || entries.length ? w.vitals.data : undefined)
 }
 
 /** A town in an address. */

@@ -13,7 +13,7 @@ describe('a link contains the whole state', () => {
     { page: 'search', search: { like: 'a/b=c', record: 'd+e' } },
     { page: 'day', id: '2019-04-04', entry: 'a/b=c' },
     { page: 'add', id: '0f8a2c1e-77aa' },
-    { page: 'health' },
+    { page: 'status' },
     { page: 'cache' },
     { page: 'cache', why: '/api/tiles/5/16/10.mvt?from=2020-01-01&to=2020-02-01' },
     { page: 'sessions' },

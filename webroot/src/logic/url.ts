@@ -13,7 +13,7 @@ export interface View {
 }
 
 /** Pages without more in their address than a name and an id. */
-const PAGES = ['life', 'map', 'day', 'places', 'place', 'trips', 'trip', 'years', 'memories', 'photos', 'mail', 'people', 'vitals', 'search', 'add', 'devices', 'settings', 'health', 'cache', 'cluster', 'pipeline', 'traces', 'alerts', 'indexes', 'sessions', 'about', 'parts'] as const
+const PAGES = ['life', 'map', 'day', 'places', 'place', 'trips', 'trip', 'years', 'memories', 'photos', 'mail', 'people', 'vitals', 'search', 'add', 'devices', 'settings', 'status', 'cache', 'cluster', 'pipeline', 'traces', 'alerts', 'indexes', 'sessions', 'about', 'parts'] as const
 export type Page = (typeof PAGES)[number]
 
 /** The filters and settings of the search page. As in a range, the day `to` is not included. */
@@ -79,7 +79,7 @@ function parseSearch(q: URLSearchParams): SearchOptions | undefined {
 
 const WITH_OPTIONS: Page[] = ['photos', 'mail', 'people', 'vitals']
 
-const OLD_NAMES: Record<string, Page> = { import: 'add' }
+const OLD_NAMES: Record<string, Page> = { import: 'add', health: 'status' }
 
 /** Parses a hash such as `#/map@13.4,52.5,10?from=2020-01-01&to=2020-02-01`. An unknown page becomes the life. */
 export function parseRoute(hash: string): Route {

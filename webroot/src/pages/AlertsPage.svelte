@@ -36,7 +36,7 @@
 {/snippet}
 
 <div class="page" data-idle={Boolean(overview.latest ?? overview.error)}>
-  <p><a class="link" href="#/health">{w.settings.system}</a></p>
+  <p><a class="link" href="#/status">{w.settings.system}</a></p>
   {#if overview.forbidden}
     <h1>{s.forbidden}</h1>
   {:else if !overview.latest}

@@ -18,7 +18,7 @@
 </script>
 
 <div class="page" data-idle={Boolean(status ?? cluster.error)}>
-  <p><a class="link" href="#/health">{w.settings.system}</a></p>
+  <p><a class="link" href="#/status">{w.settings.system}</a></p>
   {#if cluster.forbidden}
     <h1>{s.forbidden}</h1>
   {:else if !status}

@@ -1,13 +1,14 @@
 <script lang="ts">
-  import CalendarIcon from '@lucide/svelte/icons/calendar'
   import { tick, untrack } from 'svelte'
-  import { outliers } from '../api/edits'
   import { ApiError } from '../api/http'
   import * as api from '../api/lake'
   import { type Device, devices as recorders } from '../api/settings'
-  import type { DiaryDay, Entry, UnassignedDay } from '../api/types'
+  import type { Bounds, Entry } from '../api/types'
   import { boundsOfDay, discsOf, ringAt, waysOf } from '../day/scene'
   import Actions from '../day/Actions.svelte'
+  import { DayData } from '../day/data.svelte'
+  import DayDock from '../day/DayDock.svelte'
+  import DayPager from '../day/DayPager.svelte'
   import Entries from '../day/Entries.svelte'
   import EntryCard from '../day/EntryCard.svelte'
   import Here from '../day/Here.svelte'
@@ -21,35 +22,28 @@
   import Notes from '../edit/Notes.svelte'
   import { areMixed, tellersOf } from '../logic/devices'
   import { entriesOf } from '../logic/entries'
-  import { type DayNumber, dayOf, fullDay, hereOn, isoOf, longDay, weekdayName } from '../logic/format'
+  import { type DayNumber, dayOf, fullDay, isoOf } from '../logic/format'
   import { including, type LonLat, viewOf } from '../logic/geo'
-  import { startOfYear, yearOf } from '../logic/life'
   import { dayAt, lastKnown, lonLat, type OpenWay, openWayOf, stayAt, withOpenWay } from '../logic/live'
-  import { monthAxis, yearColumn } from '../logic/ribbon'
   import { type Part, partsOf } from '../logic/story'
-  import { dayTitle, todayTitle, tripTitle, workoutTitle } from '../logic/titles'
-  import { type Track, trackOf } from '../logic/track'
+  import { contentTitle, dayTitle, todayTitle, tripTitle, workoutTitle } from '../logic/titles'
   import MapView from '../map/MapView.svelte'
   import { EMPTY_SCENE, nearestFor, ownDot, type Scene } from '../map/scene'
-  import Calendar from '../parts/Calendar.svelte'
-  import LifeRibbon from '../parts/LifeRibbon.svelte'
-  import Pager from '../parts/Pager.svelte'
   import Sheet from '../parts/Sheet.svelte'
   import DayMarkers from '../photos/DayMarkers.svelte'
-  import { isTyping } from '../logic/keys'
   import { devices } from '../state/devices.svelte'
-  import { diary } from '../state/diary.svelte'
   import { lake } from '../state/lake.svelte'
   import { look } from '../state/look.svelte'
   import { href, router } from '../state/router.svelte'
   import { toasts } from '../state/toasts.svelte'
+  import DayValues from '../vitals/DayValues.svelte'
   import { w } from '../words'
 
   const life = $derived(lake.life)
   const day = $derived<DayNumber>(dayOf(router.route.id ?? isoOf(0)))
-  let shown = $state.raw<{ day: DayNumber; diary: DiaryDay | undefined; track?: Track; loose?: UnassignedDay } | undefined>()
+  const data = new DayData(() => day)
+  const { shown, span, entries, values } = $derived(data)
   let moment = $state<number | undefined>()
-  let calendarOpen = $state(false)
   /** Where somebody clicked on the map to say that they were there. */
   let picked = $state.raw<LonLat | undefined>()
   let width = $state(0)
@@ -57,41 +51,7 @@
   let mapWidth = $state(0)
   let idle = $state(false)
 
-  $effect(() => {
-    const wanted = day
-    void lake.dataVersion
-    diary.day(wanted).then(
-      async (found) => {
-        const [loose] = found ? [] : await api.unassigned({ from: isoOf(wanted), to: isoOf(wanted + 1) })
-        const track = loose && trackOf({ fixes: await api.points({ from: loose.start, to: loose.end }) }, devices.others, await outliers(loose.start, loose.end))
-        if (wanted !== untrack(() => day)) return
-        const before = untrack(() => shown)
-        const isSame = JSON.stringify(found) === JSON.stringify(before?.diary) && Date.parse(found?.end ?? '') < Date.now()
-        shown = { day: wanted, diary: isSame ? before?.diary : found, ...(loose && track && { track, loose }) }
-        if (before?.day === wanted) return
-        moment = undefined
-        for (const near of [wanted - 1, wanted + 1]) if (untrack(() => life)?.has(near)) void diary.day(near).catch(() => {})
-      },
-      (e: unknown) => lake.report(e),
-    )
-  })
-
-  /** What was read, written, seen and done on the day that is shown. */
-  let told = $state.raw<{ day: DayNumber; entries: Entry[]; steps: number } | undefined>()
-  $effect(() => {
-    if (!shown) return
-    const [of, { start, end, zone }] = [shown.day, shown.diary ?? shown.loose ?? hereOn(shown.day)]
-    const stop = new AbortController()
-    Promise.all([api.entries({ from: start, to: end }, zone, stop.signal), api.counted('steps', { from: start, to: end }, stop.signal)]).then(
-      ([entries, steps]) => (told = { day: of, entries, steps }),
-      (e: unknown) => stop.signal.aborted || lake.report(e),
-    )
-    return () => stop.abort()
-  })
-  const entries = $derived(told && told.day === shown?.day ? told.entries : [])
-
   const editor = new DayEditor()
-  const span = $derived(shown && (shown.diary ?? shown.loose ?? hereOn(shown.day)))
   $effect(() => span && editor.load(span))
 
   const story = $derived(shown?.diary)
@@ -123,7 +83,12 @@
   const track = $derived(shown?.track)
   /** Until the day arrives, the previous one must not show under its date. */
   const isLoading = $derived(shown?.day !== day)
-  const title = $derived(!shown || isLoading ? w.day.loading : parts.length || !(track || here || entries.length) ? (here ? todayTitle : dayTitle)(life, shown.day, parts) : (workoutTitle(entries) ?? (here ? here.town || w.atSea : w.day.noPlaces)))
+  const title = $derived.by(() => {
+    if (!shown || isLoading) return w.day.loading
+    if (parts.length) return (here ? todayTitle : dayTitle)(life, shown.day, parts)
+    if (here) return workoutTitle(entries) ?? (here.town || w.atSea)
+    return data.isComplete ? (contentTitle(entries, values) ?? (track ? w.day.noPlaces : w.day.nothing)) : w.day.loading
+  })
   const hours = $derived(shown?.diary ? Math.round((Date.parse(shown.diary.end) - Date.parse(shown.diary.start)) / 3_600_000) : 24)
   const isPhone = $derived(width <= 700)
 
@@ -135,18 +100,17 @@
   const marks = $derived(picked ? { rings: [{ at: picked, radius: 9 }], lines: [] } : ringAt(parts, discs, moment))
   const scene = $derived<Scene>({ ...EMPTY_SCENE, ...(!isLoading && { ...ways, discs, marks }), names: true, theme: look.theme, tiles: { show: 'ways', url: `${location.origin}/api/ways/{z}/{x}/{y}.mvt`, faint: true } })
   const padding = $derived(isPhone ? { top: 44, right: 96, bottom: Math.round(height * 0.56) + 24, left: 32 } : { top: 56, right: 130, bottom: 48, left: 90 })
-  const lived = $derived(track ? track.bounds : boundsOfDay(parts))
+  const lived = $derived((track ? track.bounds : boundsOfDay(parts)) ?? entries.reduce<Bounds | undefined>((all, e) => (e.at ? including(all, e.at) : all), undefined))
   const bounds = $derived(editor.focus?.bounds ?? (here ? including(lived, lonLat(here)) : lived))
   const view = $derived(bounds ? viewOf(bounds, mapWidth || width, height - (isPhone ? 0 : 180), padding, editor.focus ? 16 : nearestFor(ways.ways.length + discs.length)) : { lon: 10, lat: 30, zoom: 1.5 })
 
-  const dockWidth = $derived(Math.max(100, mapWidth - 48))
-  const year = $derived(yearOf(day))
-  const yearRow = $derived({
-    place: (d: DayNumber): [number, number] => [yearColumn(d), 0], start: () => startOfYear(year), px: dockWidth / 366, row: 24, low: 14, high: 20, left: 0, top: 20, gap: 0.5, cells: false,
+  /** There is no map without positions, unless one is being added. The layout stays as it is until a day has loaded. */
+  let hasMap = $state(false)
+  $effect(() => {
+    if (bounds || editor.panel) hasMap = true
+    else if (data.isComplete && !isLoading) hasMap = false
   })
-  const column = $derived(yearColumn(day) * yearRow.px)
   const go = (to: DayNumber) => router.navigate({ page: 'day', id: isoOf(to) })
-  const linkTo = (to: DayNumber) => (!life || (to >= life.first && to <= life.last) ? href('day', isoOf(to)) : undefined)
 
   function pointAtHour(e: PointerEvent) {
     const b = (e.currentTarget as Element).getBoundingClientRect()
@@ -183,7 +147,7 @@
     row?.scrollIntoView({ block: 'center' })
     opener = row ?? undefined
   }
-  const linked = $derived(told?.day === day && shown?.day === day ? router.route.entry : undefined)
+  const linked = $derived(data.isComplete && !isLoading ? router.route.entry : undefined)
   $effect(() => {
     const id = linked
     if (id) untrack(() => reveal(id, span?.zone ?? 'UTC')).catch((e: unknown) => (e instanceof ApiError && e.status === 404 ? toasts.error(w.search.entryGone) : lake.report(e)))
@@ -200,6 +164,7 @@
   })
   $effect(() => {
     void day
+    moment = undefined
     editor.close()
   })
   function pick(at: LonLat, id: string | undefined) {
@@ -209,35 +174,21 @@
   }
 
   const point = (p: Part) => (moment = p.from + (p.to - p.from) / 2)
-
-  function onkeydown(e: KeyboardEvent) {
-    if (editor.panel || isTyping(e.target) || e.ctrlKey || e.metaKey || e.altKey || (e.target as HTMLElement).closest('[role=application], .maplibregl-canvas, .calendar, .grip')) return
-    const to = { ArrowLeft: day - 1, ArrowRight: day + 1 }[e.key]
-    if (to === undefined || !life?.has(to)) return
-    e.preventDefault()
-    go(to)
-  }
 </script>
 
-<svelte:window {onkeydown} />
+{#snippet hourRibbon(width: number)}
+  {#if parts.length && !isLoading}
+    <svg class="hours" {width} height="66" viewBox="0 0 {width} 66" role="img" aria-label={w.day.ribbon} onpointermove={pointAtHour} onpointerdown={pointAtHour}><Hours {parts} {width} home={homeTown} moment={marked} /></svg>
+  {/if}
+{/snippet}
 
-<div class="with-map" bind:clientWidth={width} bind:clientHeight={height} data-idle={idle && !isLoading}>
-  <Sheet label={fullDay(day)}>
-    <p class="above">
-      <span><b>{weekdayName(day)}</b> {longDay(day)}</span>
-      <Pager before={w.day.before} next={w.day.next} beforeHref={linkTo(day - 1)} nextHref={linkTo(day + 1)}>
-        <button class="button plain icon" aria-label={w.day.pick} title={w.day.pick} aria-expanded={calendarOpen} onclick={() => (calendarOpen = !calendarOpen)}><CalendarIcon size={20} strokeWidth={1.75} /></button>
-      </Pager>
-    </p>
-    {#if calendarOpen && life}
-      <div class="card pick"><Calendar {life} {day} onpick={(d) => { calendarOpen = false; go(d) }} /></div>
-    {/if}
+<div class="with-map" class:wide={!hasMap && life === null} bind:clientWidth={width} bind:clientHeight={height} data-idle={!isLoading && data.isComplete && (hasMap ? idle : !bounds)}>
+  <Sheet label={fullDay(day)} alone={!hasMap && (life === null || (data.isComplete && !isLoading))}>
+    <DayPager {day} hasKeys={!editor.panel} onopen={go} />
     <h1 class:dim={isLoading} data-day={shown && isoOf(shown.day)}>{title}</h1>
     {#if hours !== 24 && parts.length && !isLoading}<p class="lead">{w.day.hours(hours)}</p>{/if}
     {#if trip && life}<p class="dim trip"><a class="link" href={href('trip', isoOf(trip.from))}>{w.day.partOf(tripTitle(life, trip))}</a></p>{/if}
-    {#if isPhone && parts.length && !editor.panel && !isLoading}
-      <svg class="hours" width="100%" height="66" viewBox="0 0 {width - 40} 66" role="img" aria-label={w.day.ribbon} onpointermove={pointAtHour} onpointerdown={pointAtHour}><Hours {parts} width={width - 40} home={homeTown} moment={marked} /></svg>
-    {/if}
+    {#if isPhone && !editor.panel}{@render hourRibbon(width - 40)}{/if}
     {#if isLoading}
       <div class="skeleton"></div>
     {:else if editor.panel && span}
@@ -246,18 +197,19 @@
       <Story {parts} home={homeTown} {moment} onpoint={point} open={acting} onopen={act} {tellers} {entries} entry={entry?.entry} onentry={openEntry} />
       {#if here}<Here {here} />{/if}
       {#if tellers.length > 1}<Tellers {tellers} {parts} />{/if}
-    {:else if shown}
-      {@const { start, zone } = shown.diary ?? shown.loose ?? hereOn(shown.day)}
+      <DayValues {values} />
+    {:else if shown && span}
+      {@const { start, zone } = span}
       {#if shown.loose}
         <p class="dim">{w.day.onlyPoints(shown.loose.points)}</p>
-      {:else if told?.day === shown.day && !entries.length && !told.steps && !here}
+      {:else if data.isComplete && !bounds && (life || lake.summary?.fixes)}
         <p class="dim">{w.day.nearest}</p>
       {/if}
       {#if here}<Here {here} />{/if}
+      <DayValues {values} />
       {#if entries.length}<Entries {entries} since={Date.parse(start)} isWay={false} {zone} open={entry?.entry} onopen={(e, row) => openEntry(e, zone, row)} />{/if}
     {/if}
     {#if shown && span && !editor.panel && !isLoading}
-      {#if told?.steps && told.day === shown.day}<p class="dim steps num">{w.entries.steps(told.steps)}</p>{/if}
       <DayTools {editor} {span} {parts} />
       <Notes anchor={{ subject: 'day', date: isoOf(shown.day) }} />
     {/if}
@@ -269,18 +221,8 @@
     <div class="beside" style:--top="{actingTop}px">{#key entry}<EntryCard entry={entry.entry} zone={entry.zone} asked={shown?.diary?.zone ?? entry.zone} onclose={close} />{/key}</div>
   {/if}
   <div class="map-side" bind:clientWidth={mapWidth}>
-    {#if width && shown}<div class="map" class:whole={!life}><MapView {scene} start={view} subject={bounds && `${shown.day} ${editor.focus?.id}`} dots={ownDot(here)} label={w.day.map} events={{ idle: (is) => (idle = is), picked: pick }}>{#snippet overlay(drawn)}{#if editor.panel}<EditLayer {editor} view={drawn} />{:else}<DayMarkers {entries} view={drawn} />{/if}{/snippet}</MapView><p class="legend small dim">{w.day.otherDays}</p></div>{/if}
-    {#if !isPhone && life}
-      <section class="dock" aria-label={w.day.ribbon}>
-        <LifeRibbon {life} from={Math.max(life.first, startOfYear(year))} to={Math.min(life.last, startOfYear(year + 1) - 1)} layout={yearRow} columns={366} width={dockWidth} height={46} at={day} onopen={go}>
-          {#each monthAxis(yearRow.px) as m, k (k)}<text class:on={k === 0} x={m.x} y="12">{k ? m.name : year}</text>{/each}
-        </LifeRibbon>
-        <svg width={dockWidth} height="42" viewBox="0 0 {dockWidth} 42" aria-hidden="true"><path class="wedge" d="M{column} 0L0 42H{dockWidth}L{column + yearRow.px} 0z" /></svg>
-        {#if parts.length && !isLoading}
-          <svg class="hours" width={dockWidth} height="66" viewBox="0 0 {dockWidth} 66" role="img" aria-label={w.day.ribbon} onpointermove={pointAtHour}><Hours {parts} width={dockWidth} home={homeTown} moment={marked} /></svg>
-        {/if}
-      </section>
-    {/if}
+    {#if width && shown && hasMap}<div class="map" class:whole={!life}><MapView {scene} start={view} subject={bounds && `${shown.day} ${editor.focus?.id}`} dots={ownDot(here)} label={w.day.map} events={{ idle: (is) => (idle = is), picked: pick }}>{#snippet overlay(drawn)}{#if editor.panel}<EditLayer {editor} view={drawn} />{:else}<DayMarkers {entries} view={drawn} />{/if}{/snippet}</MapView>{#if life}<p class="legend small dim">{w.day.otherDays}</p>{/if}</div>{/if}
+    {#if !isPhone && life}<DayDock {life} {day} width={Math.max(100, mapWidth - 48)} onopen={go} hours={hourRibbon} />{/if}
   </div>
 </div>
 
@@ -296,17 +238,6 @@
 
   .skeleton {
     height: 160px;
-  }
-
-  .steps {
-    margin: var(--s16) 0;
-  }
-
-  .pick {
-    position: absolute;
-    z-index: 3;
-    inset-inline-end: var(--s24);
-    padding: var(--s12) var(--s16) var(--s16);
   }
 
   .beside {
@@ -347,37 +278,15 @@
     pointer-events: none;
   }
 
-  .dock {
-    position: absolute;
-    inset: auto 0 0;
-    height: 180px;
-    padding: var(--s8) var(--s24);
-    border-top: 1px solid var(--line);
-    background: var(--ground);
-  }
-
-  .dock svg {
-    display: block;
-  }
-
-  .wedge {
-    fill: var(--text);
-    opacity: 0.07;
-  }
-
   .hours {
     display: block;
     touch-action: pan-y;
   }
 
-  text {
-    fill: var(--dim);
-    font: var(--t13);
-  }
-
-  .on {
-    fill: var(--text);
-    font-weight: 620;
+  @media (min-width: 1100px) {
+    .wide {
+      --side: 640px;
+    }
   }
 
   @media (max-width: 700px) {

@@ -31,7 +31,7 @@
 </script>
 
 <div class="page" data-idle={Boolean(overview ?? error)}>
-  <p><a class="link" href="#/health">{w.settings.system}</a></p>
+  <p><a class="link" href="#/status">{w.settings.system}</a></p>
   {#if indexes.overview.forbidden}
     <h1>{s.forbidden}</h1>
   {:else if !overview}

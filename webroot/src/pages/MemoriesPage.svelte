@@ -2,6 +2,7 @@
   import Search from '@lucide/svelte/icons/search'
   import { dayMonth, isoOf, today } from '../logic/format'
   import { sameDate, UNKNOWN, yearOf } from '../logic/life'
+  import { sectionsOf } from '../parts/sections'
   import TripRow from '../parts/TripRow.svelte'
   import { lake } from '../state/lake.svelte'
   import { href, router } from '../state/router.svelte'
@@ -12,6 +13,7 @@
   import('./SearchPage.svelte').catch(() => {})
 
   const life = $derived(lake.life)
+  const sections = $derived(sectionsOf(lake.summary, life).filter((page) => ['photos', 'mail', 'people', 'vitals'].includes(page)))
   const now = today()
   const others = $derived(
     life ? sameDate(life, now).flatMap(({ year, day }) => (day === undefined || day === now || life.night(day) === UNKNOWN ? [] : [{ year, day, town: life.towns[life.night(day)] }])).reverse() : [],
@@ -21,6 +23,9 @@
 <div class="page" data-idle={life !== undefined}>
   <h1 class="visually-hidden">{w.pages.memories}</h1>
   <button class="field" onclick={() => router.navigate({ page: 'search' })}><Search size={18} strokeWidth={1.75} aria-hidden="true" />{w.bar.search}</button>
+  {#if sections.length}
+    <p class="sections-of-data">{#each sections as page (page)}<a class="button" href={href(page)}>{w.pages[page]}</a>{/each}</p>
+  {/if}
   {#if life}
     <h2>{w.memories.otherYears(dayMonth(now))}</h2>
     <ol class="rows">
@@ -37,7 +42,7 @@
     <h2>{w.memories.years}</h2>
     <p class="years num">{#each { length: yearOf(life.last) - yearOf(life.first) + 1 }, i}<a href={href('years', yearOf(life.last) - i)}>{yearOf(life.last) - i}</a>{/each}</p>
     <h2>{w.memories.places}<a class="link" href="#/places">{w.place.all}</a></h2>
-  {:else if life === null}
+  {:else if life === null && !sections.length}
     <p class="empty">{w.start.text} <a class="link" href="#/add">{w.bar.addData}</a></p>
   {/if}
 </div>
@@ -64,6 +69,13 @@
   .trip {
     display: block;
     padding: var(--s8) 0;
+  }
+
+  .sections-of-data {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+    gap: var(--s8);
+    margin-top: var(--s16);
   }
 
   .empty {

@@ -39,7 +39,7 @@
 </script>
 
 <div class="page" data-idle={Boolean(status ?? pipeline.error)}>
-  <p><a class="link" href="#/health">{w.settings.system}</a></p>
+  <p><a class="link" href="#/status">{w.settings.system}</a></p>
   {#if pipeline.forbidden}
     <h1>{s.forbidden}</h1>
   {:else if !status}

@@ -93,7 +93,7 @@
   {#if matter && amiss}
     <p class="actions">
       {#if matter === 'away'}<button class="button primary" onclick={() => void health.load()}>{amiss.action}</button>
-      {:else}<a class="button primary" href={matter === 'ingest' ? '#/add' : '#/health'}>{amiss.action}</a>{/if}
+      {:else}<a class="button primary" href={matter === 'ingest' ? '#/add' : '#/status'}>{amiss.action}</a>{/if}
     </p>
   {/if}
   <div class="columns">
@@ -152,7 +152,7 @@
         </tbody>
       </table>
       <nav aria-label={s.system}>
-        <a class="button" href="#/health">{s.health}</a>
+        <a class="button" href="#/status">{s.health}</a>
         {#if lake.isOwner}<SystemLinks />{/if}
         <a class="button plain" href="#/about">{s.about}</a>
       </nav>

@@ -38,7 +38,7 @@
   {/await}
 {:else}
   <div class="page" data-idle={Boolean(list.latest ?? list.error)}>
-    <p><a class="link" href="#/health">{w.settings.system}</a></p>
+    <p><a class="link" href="#/status">{w.settings.system}</a></p>
     <h1>{list.forbidden ? s.forbidden : s.title}</h1>
     {#if list.latest?.enabled}
       <p class="lead dim">{s.lead(millis(list.latest.slow_millis))}</p>

@@ -1,9 +1,13 @@
 <script lang="ts">
+  import Camera from '@lucide/svelte/icons/camera'
+  import HeartPulse from '@lucide/svelte/icons/heart-pulse'
   import Images from '@lucide/svelte/icons/images'
+  import Mail from '@lucide/svelte/icons/mail'
   import MapIcon from '@lucide/svelte/icons/map'
   import Plus from '@lucide/svelte/icons/plus'
   import Rows3 from '@lucide/svelte/icons/chart-no-axes-gantt'
   import Settings from '@lucide/svelte/icons/settings'
+  import Users from '@lucide/svelte/icons/users'
   import AlertBadge from '../alerts/AlertBadge.svelte'
   import { formatRoute, type Page } from '../logic/url'
   import { imports } from '../state/imports.svelte'
@@ -11,43 +15,47 @@
   import { router } from '../state/router.svelte'
   import { w } from '../words'
   import Mark from './Mark.svelte'
+  import MoreMenu from './MoreMenu.svelte'
   import SearchField from './SearchField.svelte'
+  import { sectionsOf, shownInBar } from './sections'
 
   /** Where each page belongs in the bar, and in the tabs of phones. */
   const HOME: Record<Page, Page> = {
     life: 'life', day: 'life', map: 'map', places: 'places', place: 'places', trips: 'trips', trip: 'trips', years: 'years',
     photos: 'photos', mail: 'mail', people: 'people', vitals: 'vitals',
-    memories: 'memories', search: 'memories', add: 'add', devices: 'settings', settings: 'settings', health: 'settings', cache: 'settings', cluster: 'settings', pipeline: 'settings', traces: 'settings', alerts: 'settings', indexes: 'settings', sessions: 'settings', about: 'settings', parts: 'settings',
+    memories: 'memories', search: 'memories', add: 'add', devices: 'settings', settings: 'settings', status: 'settings', cache: 'settings', cluster: 'settings', pipeline: 'settings', traces: 'settings', alerts: 'settings', indexes: 'settings', sessions: 'settings', about: 'settings', parts: 'settings',
   }
-  const TAB: Partial<Record<Page, Page>> = { places: 'memories', trips: 'memories', years: 'memories' }
+  const ICONS: Partial<Record<Page, typeof MapIcon>> = { map: MapIcon, photos: Camera, mail: Mail, people: Users, vitals: HeartPulse }
 
+  let width = $state(0)
   const here = $derived(HOME[router.route.page])
-  const tab = $derived(TAB[here] ?? here)
-  const links = $derived([
-    { page: 'life', name: w.bar.life, href: '#/life' },
-    { page: 'map', name: w.bar.map, href: formatRoute(router.lastMap) },
-    { page: 'places', name: w.bar.places, href: '#/places' },
-    { page: 'trips', name: w.bar.trips, href: '#/trips' },
-    { page: 'years', name: w.bar.years, href: '#/years' },
-  ])
+  const sections = $derived(sectionsOf(lake.summary, lake.life))
+  const linkTo = (page: Page) => ({ page, name: w.pages[page], href: formatRoute(page === 'map' ? router.lastMap : { page }), isCurrent: here === page })
+  const links = $derived(sections.map(linkTo))
+  const inBar = $derived(shownInBar(links.length, width))
+  /** The second tab of a phone is the map, or else the first section with data. Memories lists the others. */
   const tabs = $derived([
-    { page: 'life', name: w.bar.life, href: '#/life', icon: Rows3 },
-    { page: 'map', name: w.bar.map, href: formatRoute(router.lastMap), icon: MapIcon },
-    { page: 'memories', name: w.bar.memories, href: '#/memories', icon: Images },
-    { page: 'add', name: w.bar.add, href: '#/add', icon: Plus },
-    { page: 'settings', name: w.bar.you, href: '#/settings', icon: Settings },
+    { ...linkTo('life'), icon: Rows3 },
+    ...sections.flatMap((page) => (ICONS[page] ? [{ ...linkTo(page), icon: ICONS[page] }] : [])).slice(0, 1),
+    { ...linkTo('memories'), icon: Images },
+    { ...linkTo('add'), name: w.bar.add, icon: Plus },
+    { ...linkTo('settings'), name: w.bar.you, icon: Settings },
   ])
+  const tab = $derived(tabs.some((t) => t.isCurrent) ? here : 'memories')
   const current = (is: boolean) => (is ? 'page' : undefined)
   const isNew = $derived(lake.isEmpty)
 </script>
 
+<svelte:window bind:innerWidth={width} />
+
 {#snippet sample()}{#if lake.summary?.sample}<a class="sample small" href="#/add" data-testid="sample-mark">{w.bar.sample}</a>{/if}{/snippet}
 
-<header class:new={isNew}>
+<header class:new={isNew} class:tight={width <= 900 || (links.length > 5 && width < 1400)}>
   <a class="mark" href="#/life" aria-label="Datapunk Lake"><Mark />{#if isNew}<b>Datapunk Lake</b>{/if}</a>
   {#if !isNew}
     <nav aria-label={w.bar.main}>
-      {#each links as l (l.page)}<a href={l.href} aria-current={current(here === l.page)}>{l.name}</a>{/each}
+      {#each links.slice(0, inBar) as l (l.page)}<a href={l.href} aria-current={current(l.isCurrent)}>{l.name}</a>{/each}
+      {#if inBar < links.length}<MoreMenu links={links.slice(inBar)} />{/if}
     </nav>
     {@render sample()}
     <SearchField />
@@ -59,7 +67,7 @@
   {#if lake.isOwner}<AlertBadge />{/if}
   <a class="button plain icon tool settings" href="#/settings" aria-label={w.bar.settings} aria-current={current(here === 'settings')}><Settings size={20} strokeWidth={1.75} /></a>
 </header>
-<nav class="tabs" aria-label={w.bar.main}>
+<nav class="tabs" style:--count={tabs.length} aria-label={w.bar.main}>
   {@render sample()}
   {#if lake.isOwner}<AlertBadge strip />{/if}
   {#each tabs as { page, name, href, icon: Icon } (page)}
@@ -89,6 +97,8 @@
     align-items: center;
     gap: var(--s4);
     margin-inline-end: auto;
+    padding-inline-end: var(--s8);
+    white-space: nowrap;
   }
 
   header nav a {
@@ -166,23 +176,21 @@
     display: none;
   }
 
-  @media (max-width: 900px) {
-    .add {
-      width: var(--control);
-      padding: 0;
-    }
+  .tight .add {
+    width: var(--control);
+    padding: 0;
+  }
 
-    .add span {
-      display: none;
-    }
+  .tight .add span {
+    display: none;
+  }
 
-    header nav a {
-      padding: 6px var(--s8);
-    }
+  .tight nav a:not([aria-current]) {
+    padding: 6px var(--s8);
+  }
 
-    header nav [aria-current] {
-      margin: 0 var(--s8);
-    }
+  .tight nav [aria-current] {
+    margin: 0 var(--s8);
   }
 
   @media (max-width: 700px) {
@@ -192,7 +200,7 @@
 
     .tabs {
       display: grid;
-      grid-template-columns: repeat(5, 1fr);
+      grid-template-columns: repeat(var(--count), 1fr);
       border-top: 1px solid var(--line);
       background: var(--ground);
     }

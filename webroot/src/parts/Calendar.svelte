@@ -8,14 +8,21 @@
   import { weekColumn } from '../logic/ribbon'
   import { w } from '../words'
 
+  interface Props {
+    life: Life | null | undefined
+    day: DayNumber
+    /** Whether a day can be chosen. */
+    has?: (day: DayNumber) => boolean
+    onpick: (day: DayNumber) => void
+  }
   /** A month in which each day has the colour of its night. */
-  let { life, day, onpick }: { life: Life; day: DayNumber; onpick: (day: DayNumber) => void } = $props()
+  let { life, day, has = (d) => !!life?.has(d), onpick }: Props = $props()
 
   const DAY = 86_400_000
   let month = $state(untrack(() => new Date(day * DAY).getUTCMonth() + 12 * yearOf(day)))
   const first = $derived(Date.UTC(Math.floor(month / 12), month % 12, 1) / DAY)
   const length = $derived(new Date(Date.UTC(Math.floor(month / 12), (month % 12) + 1, 0)).getUTCDate())
-  const hue = (d: DayNumber) => life.towns[life.night(d)]?.hue
+  const hue = (d: DayNumber) => life?.towns[life.night(d)]?.hue
 
   const STEPS: Record<string, number> = { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -7, ArrowDown: 7 }
   function key(e: KeyboardEvent) {
@@ -40,7 +47,7 @@
   {#each { length: weekColumn(first, locale.firstWeekday) }, i}<span data-i={i}></span>{/each}
   {#each { length }, i}
     {@const d = first + i}
-    <button class="day" class:on={d === day} disabled={!life.has(d)} data-day={d} aria-label={fullDay(d)} aria-current={d === day ? 'date' : undefined}
+    <button class="day" class:on={d === day} disabled={!has(d)} data-day={d} aria-label={fullDay(d)} aria-current={d === day ? 'date' : undefined}
       style:--c={hue(d) === undefined ? 'transparent' : `var(--town${hue(d)})`} onclick={() => onpick(d)}>{i + 1}</button>
   {/each}
 </div>

@@ -8,10 +8,12 @@
   interface Props {
     label: string
     height?: Height
+    /** Set if there is no map: the story then fills a phone's screen. */
+    alone?: boolean
     children: Snippet
   }
   /** The story beside a map. On a phone it lies over the map, and one pulls it to one of three heights. */
-  let { label, height = $bindable('half'), children }: Props = $props()
+  let { label, height = $bindable('half'), alone = false, children }: Props = $props()
 
   const PULL = 40
   let pulled = $state(0)
@@ -40,12 +42,16 @@
   }
 </script>
 
-<section class="story-side {height}" class:pulling={!!pulled} style:--pulled="{pulled}px" aria-label={label} data-testid="sheet">
+<section class="story-side {height}" class:alone class:pulling={!!pulled} style:--pulled="{pulled}px" aria-label={label} data-testid="sheet">
   <button class="grip" aria-label={w.day.sheet} onpointerdown={down} onpointermove={move} onpointerup={up} onkeydown={key}></button>
   <div class="inner">{@render children()}</div>
 </section>
 
 <style>
+  .alone {
+    border: 0;
+  }
+
   .grip {
     display: none;
   }
@@ -77,6 +83,17 @@
 
     .full {
       --from: 24px;
+    }
+
+    .story-side.alone {
+      top: 0;
+      border-radius: 0;
+      box-shadow: none;
+      transition: none;
+    }
+
+    .alone .grip {
+      display: none;
     }
 
     .grip {

@@ -2,11 +2,13 @@
   import MapIcon from '@lucide/svelte/icons/map'
   import X from '@lucide/svelte/icons/x'
   import type { LonLat } from '../logic/geo'
+  import StreetsPreset from '../settings/StreetsPreset.svelte'
+  import { lake } from '../state/lake.svelte'
   import { hasStreets } from '../streets/maps'
   import { streets } from '../state/streets.svelte'
   import { w } from '../words'
 
-  /** One quiet line where streets are missing. Closed, it does not come back in this browser. */
+  /** Offers streets where they are missing. Closed, it does not come back in this browser. */
   let { at, zoom }: { at: LonLat; zoom: number } = $props()
 
   const KEY = 'lake-streets-offer'
@@ -22,7 +24,10 @@
 {#if !isClosed && zoom >= NEAR && streets.loaded && !hasStreets(streets.all, at)}
   <section class="card" data-testid="no-streets">
     <MapIcon size={20} strokeWidth={1.75} aria-hidden="true" />
-    <p>{w.map.noStreets} <a class="link" href="#/settings/streets">{w.map.addStreets}</a></p>
+    <div>
+      <p>{w.map.noStreets} <a class="link" href="#/settings/streets">{w.map.addStreets}</a></p>
+      {#if lake.isOwner}<StreetsPreset />{/if}
+    </div>
     <button class="button plain icon tool" aria-label={w.close} onclick={close}><X size={18} /></button>
   </section>
 {/if}
@@ -30,8 +35,17 @@
 <style>
   section {
     display: flex;
-    align-items: center;
+    align-items: start;
+    max-width: 480px;
     gap: var(--s12);
     padding: var(--s4) var(--s4) var(--s4) var(--s16);
+  }
+
+  section > :global(svg) {
+    margin-top: 10px;
+  }
+
+  p {
+    padding-top: var(--s8);
   }
 </style>

@@ -13,6 +13,7 @@
   import { uploads } from '../upload/uploads.svelte'
   import { w } from '../words'
   import Section from './Section.svelte'
+  import StreetsPreset from './StreetsPreset.svelte'
 
   /** Street maps: files that the lake keeps, or a server that it asks. */
   const s = w.settings.streets
@@ -55,6 +56,11 @@
 <Section title={s.title} items={streets.loaded ? streets.all.maps : undefined} {row} none={s.none}>
   <div {@attach scroll} data-testid="streets">
     {#if lake.isOwner}
+      {#if streets.all.server}
+        <p class="line"><span>{s.from(streets.all.server.host)} <span class="dim">{s.notice}</span></span><button class="link" disabled={busy} onclick={() => change(forgetTileServer, s.forgotten)}>{s.forget}</button></p>
+      {:else if streets.loaded}
+        <div class="preset"><StreetsPreset /></div>
+      {/if}
       <p class="line"><button class="button" onclick={() => input?.click()}><Plus size={18} strokeWidth={1.75} />{s.add}</button></p>
       <input bind:this={input} type="file" accept=".pmtiles" multiple hidden aria-label={s.add} onchange={(e) => { uploads.add(named(e.currentTarget.files ?? [])); e.currentTarget.value = '' }} data-testid="street-files" />
       <details open={isWanted}>
@@ -63,23 +69,25 @@
           {#each OFFERS as o (o.name)}<li><a class="link" href={o.url} target="_blank" rel="noreferrer noopener">{o.name}</a> {s.offers[o.name]}<code>{o.command}</code></li>{/each}
           <li class="dim">{s.mbtiles}</li>
         </ul>
-        <h3>{s.server}</h3>
-        {#if streets.all.server}
-          <p class="line"><span>{s.from(streets.all.server.host)} <span class="dim">{s.notice}</span></span><button class="link" disabled={busy} onclick={() => change(forgetTileServer, s.forgotten)}>{s.forget}</button></p>
-        {:else}
+        {#if !streets.all.server}
+          <h3>{s.server}</h3>
           <form onsubmit={useServer}>
             <input class="input" type="url" bind:value={address} placeholder="https://…/{'{z}/{x}/{y}'}.mvt" aria-label={s.address} aria-invalid={!!problem} required />
             <button class="button" disabled={busy}>{s.use}</button>
           </form>
           <p class="dim">{s.notice}</p>
         {/if}
-        <p class="wrong" role="alert">{problem}</p>
       </details>
+      <p class="wrong" role="alert">{problem}</p>
     {/if}
   </div>
 </Section>
 
 <style>
+  .preset {
+    padding: 0 var(--s12);
+  }
+
   li {
     padding: var(--s8) 0;
     text-wrap: pretty;

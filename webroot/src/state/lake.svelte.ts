@@ -2,7 +2,7 @@ import type { PositionFrame } from '../api/devices'
 import { ApiError, errorText, generations, onStale, secret } from '../api/http'
 import * as api from '../api/lake'
 import { backoff, connectLive } from '../api/live'
-import type { Frame, Session, Summary } from '../api/types'
+import type { Frame, Session } from '../api/types'
 import { Life } from '../logic/life'
 import { codeIn } from '../logic/url'
 import { w } from '../words'
@@ -23,7 +23,7 @@ const OWNER_ACCOUNT = 1
 class Lake {
   status = $state<'connecting' | 'signed-out' | 'ready'>('connecting')
   session = $state.raw<Session | undefined>()
-  summary = $state.raw<Summary | undefined>()
+  summary = $state.raw<api.LakeSummary | undefined>()
   /** The life of the person: undefined while it loads, null until their days have been worked out. */
   life = $state.raw<Life | null | undefined>()
   /** Whether everything is worked out and there is not one stay, as after a single track. The map shows the points then. */

@@ -6,7 +6,7 @@ export const system: typeof import('./en-system').system = {
     degraded: (part) => `*Eingeschränkt:* ${part}`,
     down: (part) => `*Ausgefallen:* ${part}`,
     away: '*Der Server ist nicht erreichbar*',
-    loading: 'Systemstatus',
+    loading: 'Status',
     running: (version, time) => `Version ${version}, läuft seit ${time}.`,
     version: (version) => `Version ${version}.`,
     parts: {

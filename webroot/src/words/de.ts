@@ -55,13 +55,8 @@ export const de: Words = {
   live,
 
   bar: {
+    more: 'Mehr',
     main: 'Hauptmenü',
-    life: 'Leben',
-    map: 'Karte',
-    places: 'Orte',
-    trips: 'Reisen',
-    years: 'Jahre',
-    memories: 'Rückblick',
     add: 'Import',
     addData: 'Daten hinzufügen',
     you: 'Optionen',
@@ -74,7 +69,7 @@ export const de: Words = {
   pages: {
     life: 'Leben', day: 'Tag', map: 'Karte', places: 'Orte', place: 'Ort', trips: 'Reisen', trip: 'Reise', years: 'Jahre', memories: 'Rückblick',
     photos: 'Fotos', mail: 'E-Mail', people: 'Personen', vitals: 'Gesundheit',
-    search: 'Suche', add: 'Daten hinzufügen', settings: 'Einstellungen', devices: 'Geräte', health: 'Systemstatus', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Warnungen', indexes: 'Indizes', sessions: 'Angemeldete Browser', about: 'Info', parts: 'Komponenten',
+    search: 'Suche', add: 'Daten hinzufügen', settings: 'Einstellungen', devices: 'Geräte', status: 'Status', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Warnungen', indexes: 'Indizes', sessions: 'Angemeldete Browser', about: 'Info', parts: 'Komponenten',
   } satisfies Record<Page, string>,
   failed: { title: 'Diese Seite konnte nicht geladen werden', text: 'Prüfe deine Verbindung.', broken: 'Ein Fehler ist aufgetreten', brokenText: 'Diese Seite kann wegen eines Programmfehlers nicht angezeigt werden. Deine Daten sind nicht betroffen.' },
   away: {
@@ -131,6 +126,8 @@ export const de: Words = {
   told: {
     title: (days) => (days === 0 ? 'Noch keine Tage' : `*${many(days, 'Tag', 'Tage')}* mit Aktivität`),
     text: 'Noch keine Standortdaten. Importiere die Zeitachse deines Handys, um eine Karte zu sehen.',
+    days: 'Tage',
+    entries: (n) => many(n, 'Eintrag', 'Einträge'),
   },
 
   start: {

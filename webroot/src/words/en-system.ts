@@ -7,7 +7,7 @@ export const system = {
     degraded: (part: string) => `*Needs attention:* ${part}`,
     down: (part: string) => `*Unavailable:* ${part}`,
     away: '*The server is unavailable*',
-    loading: 'System health',
+    loading: 'Status',
     running: (version: string, time: string) => `Version ${version}, running for ${time}.`,
     version: (version: string) => `Version ${version}.`,
     parts: {

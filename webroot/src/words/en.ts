@@ -48,12 +48,7 @@ export const en = {
 
   bar: {
     main: 'Main',
-    life: 'Life',
-    map: 'Map',
-    places: 'Places',
-    trips: 'Trips',
-    years: 'Years',
-    memories: 'Memories',
+    more: 'More',
     add: 'Add',
     addData: 'Add data',
     you: 'Settings',
@@ -67,7 +62,7 @@ export const en = {
   pages: {
     life: 'Life', day: 'Day', map: 'Map', places: 'Places', place: 'Place', trips: 'Trips', trip: 'Trip', years: 'Years', memories: 'Memories',
     photos: 'Photos', mail: 'Email', people: 'People', vitals: 'Health',
-    search: 'Search', add: 'Add data', settings: 'Settings', devices: 'Devices', health: 'System health', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Alerts', indexes: 'Indexes', sessions: 'Signed-in browsers', about: 'About', parts: 'Components',
+    search: 'Search', add: 'Add data', settings: 'Settings', devices: 'Devices', status: 'Status', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Alerts', indexes: 'Indexes', sessions: 'Signed-in browsers', about: 'About', parts: 'Components',
   } satisfies Record<Page, string>,
   failed: { title: 'This page could not be loaded', text: 'Check your connection.', broken: 'Something went wrong', brokenText: 'This page could not be displayed because of a bug. Your data is not affected.' },
   away: {
@@ -124,6 +119,8 @@ export const en = {
   told: {
     title: (days: number) => (days === 0 ? 'No days yet' : `*${many(days, 'day')}* with activity`),
     text: 'No location data yet. Add your phone’s timeline to see a map.',
+    days: 'Days',
+    entries: (n: number) => many(n, 'entry', 'entries'),
   },
 
   start: {

@@ -1,0 +1,25 @@
+import { entryDays } from '../api/lake'
+import { measuredDays } from '../api/vitals'
+import { hereOn, today } from '../logic/format'
+import { lake } from '../state/lake.svelte'
+import { type KnownDay, mergeDays } from './known-days'
+
+/** The days that have entries or measurements, for a lake without a timeline. Create it while a component initialises. */
+export class KnownDays {
+  /** Newest first; undefined until they are loaded. */
+  all = $state.raw<KnownDay[] | undefined>()
+
+  constructor(isNeeded: () => boolean = () => true) {
+    $effect(() => {
+      void lake.dataVersion
+      if (!isNeeded()) return
+      const { zone } = hereOn(today())
+      let isCurrent = true
+      Promise.all([entryDays(zone), measuredDays(zone)]).then(
+        ([entries, measured]) => isCurrent && (this.all = mergeDays(entries, measured)),
+        (e: unknown) => lake.report(e),
+      )
+      return () => (isCurrent = false)
+    })
+  }
+}

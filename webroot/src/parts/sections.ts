@@ -1,0 +1,29 @@
+import type { LakeSummary } from '../api/lake'
+import type { Life } from '../logic/life'
+import type { Page } from '../logic/url'
+
+/** Kinds of records that give the Health page something to show. A phone's battery level alone does not. */
+const HEALTH = /^(steps|sleep|workout|weight|height|distance|floors|measure|respiration|.*heart_rate.*|.*_energy|.*_pressure|body_.*|blood_.*)$/
+
+/** The sections of the navigation that have data, in order. */
+export function sectionsOf(summary: Pick<LakeSummary, 'features' | 'located'> | undefined, life: Pick<Life, 'trips'> | null | undefined): Page[] {
+  const kinds = Object.entries(summary?.features ?? {}).flatMap(([kind, n]) => (n ? [kind] : []))
+  const sections: [Page, boolean][] = [
+    ['life', true],
+    ['map', !!life || !!summary?.located],
+    ['places', !!life],
+    ['trips', !!life?.trips.length],
+    ['years', !!life],
+    ['photos', kinds.includes('media')],
+    ['mail', kinds.includes('message')],
+    ['people', kinds.includes('contact')],
+    ['vitals', kinds.some((kind) => HEALTH.test(kind))],
+  ]
+  return sections.flatMap(([page, hasData]) => (hasData ? [page] : []))
+}
+
+/** How many sections the bar shows in a window of this width. The others go into a menu, which never has only one. */
+export function shownInBar(sections: number, width: number): number {
+  const room = width >= 1280 ? sections : width >= 1000 ? 6 : width >= 850 ? 4 : 3
+  return sections <= room + 1 ? sections : room
+}

@@ -1,0 +1,68 @@
+import { expect, test } from 'vitest'
+import type { Entry } from '../api/types'
+import type { Point, Series } from '../api/vitals'
+import { mergeDays, neighbours } from '../life/known-days'
+import { dayOf } from '../logic/format'
+import { contentTitle } from '../logic/titles'
+import { formatRoute, parseRoute } from '../logic/url'
+import { sectionsOf, shownInBar } from '../parts/sections'
+import { inSlots, overall, routeInto, shownOf } from './period'
+import { detailText, ofDay, valueText } from './units'
+
+const point = (date: string, value: number, more: Partial<Point> = {}): Point => ({ date, days: 1, value, min: value, max: value, ...more })
+const series = (kind: string, unit: string, ...points: Point[]): Series => ({ kind, unit, points })
+const plain = (text: string) => text.replaceAll('\u00a0', ' ')
+const [FIRST, LAST] = ['2021-06-15', '2024-02-10']
+
+test('the page opens on the last month with data, and keeps other periods within the data', () => {
+  expect(shownOf({}, FIRST, LAST)).toMatchObject({ by: 'day', from: '2024-02-01', to: '2024-03-01', slots: { length: 29 } })
+  expect(shownOf({ by: 'month', at: '1999-01' }, FIRST, LAST)).toMatchObject({ from: '2021-01-01', to: '2022-01-01', slots: { length: 12 } })
+  expect(shownOf({ by: 'year' }, FIRST, LAST).slots).toEqual(['2021-01-01', '2022-01-01', '2023-01-01', '2024-01-01'])
+  expect(shownOf({ by: 'week', at: '2023-13' }, FIRST, LAST)).toEqual(shownOf({}, FIRST, LAST))
+})
+
+test('a click leads from a year to its months, to its days, to the day', () => {
+  expect((['year', 'month', 'day'] as const).map((by) => formatRoute(routeInto(by, '2023-01-01')))).toEqual(['#/vitals?by=month&at=2023-01', '#/vitals?by=day&at=2023-01', '#/day/2023-01-01'])
+})
+
+test('gaps stay gaps and do not lower the average', () => {
+  const points = [point('2023-01-01', 100, { days: 30 }), point('2023-03-01', 500, { days: 10 })]
+  expect(inSlots(['2023-01-01', '2023-02-01', '2023-03-01'], points).map((p) => p?.value)).toEqual([100, undefined, 500])
+  expect(overall(points)).toEqual({ days: 40, value: 200 })
+})
+
+test('values have their unit, range or total', () => {
+  expect(plain(valueText(series('sleep', 's'), 27_000))).toBe('7 h 30 min')
+  expect(plain(valueText(series('distance', 'm'), 5240))).toBe('5.2 km')
+  expect(plain(detailText(series('heart_rate', '1/min'), point(LAST, 70, { min: 52, max: 141 })))).toBe('52–141 bpm')
+  expect(detailText(series('steps', '1'), point(LAST, 5000, { days: 2, total: 10_000 }))).toBe('10,000 in 2 days')
+  expect(detailText(series('sleep', 's'), point(LAST, 9, { total: 9, inBedDays: 1 }))).toBe('time in bed')
+  expect(ofDay(['distance', 'battery', 'weight', 'steps'].map((kind) => series(kind, ''))).map((s) => s.kind)).toEqual(['steps', 'weight', 'distance'])
+})
+
+test('a day without a timeline is titled by its content', () => {
+  const of = (...kinds: string[]) => kinds.map((kind): Entry => ({ id: kind, kind, start: 0, sources: [] }))
+  expect(contentTitle(of('media', 'message', 'message', 'note'), [])).toBe('2 messages and 1 photo')
+  expect(contentTitle(of('sleep'), [series('steps', '1', point(LAST, 7953))])).toBe('7,953 steps')
+  expect(contentTitle([], [series('weight', 'kg', point(LAST, 70))])).toBe('Health data')
+  expect(contentTitle([], [])).toBeUndefined()
+})
+
+test('days with measurements count as days, and paging skips the others', () => {
+  const days = mergeDays([{ day: '2023-01-05', count: 3 }], ['2023-01-09', '2023-01-05', '2023-01-01'])
+  expect(days.map((d) => d.entries)).toEqual([0, 3, 0])
+  expect(neighbours(days, dayOf('2023-01-05'))).toEqual([dayOf('2023-01-01'), dayOf('2023-01-09')])
+  expect(neighbours(days, dayOf('2023-01-09'))).toEqual([dayOf('2023-01-05'), undefined])
+})
+
+test('the navigation has only sections with data', () => {
+  expect(sectionsOf({ located: false, features: { heart_rate: 5, message: 0 } }, null)).toEqual(['life', 'vitals'])
+  expect(sectionsOf({ located: true, features: { media: 1, battery: 9 } }, null)).toEqual(['life', 'map', 'photos'])
+  expect(sectionsOf({ located: true, features: { contact: 1 } }, { trips: [] })).toEqual(['life', 'map', 'places', 'years', 'people'])
+  expect([1440, 1024, 768].map((width) => shownInBar(9, width))).toEqual([9, 6, 3])
+  expect(shownInBar(4, 768)).toBe(4)
+})
+
+test('the old address of the Status page still works', () => {
+  expect(parseRoute('#/health')).toEqual({ page: 'status' })
+})
