@@ -36,16 +36,23 @@
   section {
     display: flex;
     align-items: start;
-    max-width: 480px;
+    max-width: min(480px, 100vw - 24px);
     gap: var(--s12);
     padding: var(--s4) var(--s4) var(--s4) var(--s16);
   }
 
   section > :global(svg) {
+    flex: none;
     margin-top: 10px;
   }
 
   p {
     padding-top: var(--s8);
+  }
+
+  @media (max-width: 700px) {
+    section > :global(svg) {
+      display: none;
+    }
   }
 </style>

@@ -45,4 +45,10 @@
     gap: var(--s8);
     padding-block: var(--s8);
   }
+
+  button {
+    height: auto;
+    min-height: var(--control);
+    white-space: normal;
+  }
 </style>

@@ -17,7 +17,7 @@ export const entries: typeof import('./en-entries').entries = {
   },
   names: { photo: 'Fotos', mail: 'E-Mails', note: 'Notizen', event: 'Kalender', task: 'Aufgaben', workout: 'Trainings', sleep: 'Schlaf', watch: 'Videos und Musik', web: 'Webverlauf', purchase: 'Käufe', install: 'Apps', measure: 'Andere Messungen' },
   untitled: { photo: 'Foto', mail: '(Kein Betreff)', note: 'Notiz', event: 'Termin', task: 'Aufgabe', workout: 'Training', sleep: 'Schlaf', watch: 'Video oder Song', web: 'Webseite', purchase: 'Kauf', install: 'App', measure: 'Messung' },
-  slept: (ms) => `${spanText(ms)} geschlafen`,
+  slept: (ms) => `${spanText(ms)} im Bett`,
   workout: (sport, metres) => (metres ? `${sport}, ${distanceText(metres)}` : sport),
   effort: (rate, kcal) => [`Puls ${count(rate)}`, ...(kcal ? [`${count(kcal)} kcal`] : [])].join(', '),
   steps: (n) => plural(Math.round(n), 'Schritt', 'Schritte'),

@@ -18,7 +18,7 @@ export const entries = {
   },
   names: { photo: 'Photos', mail: 'Emails', note: 'Notes', event: 'Calendar', task: 'Tasks', workout: 'Workouts', sleep: 'Sleep', watch: 'Videos and music', web: 'Web history', purchase: 'Purchases', install: 'Apps', measure: 'Other measurements' },
   untitled: { photo: 'Photo', mail: '(No subject)', note: 'Note', event: 'Event', task: 'Task', workout: 'Workout', sleep: 'Sleep', watch: 'Video or song', web: 'Web page', purchase: 'Purchase', install: 'App', measure: 'Measurement' },
-  slept: (ms: number) => `Slept ${spanText(ms)}`,
+  slept: (ms: number) => `In bed for ${spanText(ms)}`,
   workout: (sport: string, metres: number | undefined) => (metres ? `${sport}, ${distanceText(metres)}` : sport),
   effort: (rate: number, kcal: number | undefined) => [`Heart rate ${count(rate)}`, ...(kcal ? [`${count(kcal)} kcal`] : [])].join(', '),
   steps: (n: number) => plural(Math.round(n), 'step'),

@@ -1,0 +1,118 @@
+package datapunk.lake.app.browser;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import com.microsoft.playwright.options.AriaRole;
+import java.util.ArrayList;
+import datapunk.lake.app.e2e.Await;
+import org.junit.jupiter.api.BeforeAll;
+import java.nio.file.Files;
+import datapunk.lake.app.e2e.HealthExports;
+import java.io.IOException;
+import datapunk.lake.app.client.LakeClient;
+import java.util.List;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+
+import com.microsoft.playwright.Locator;
+
+/** A lake without any position: health data, and two emails on a day of their own. */
+class HealthPageIT extends BrowserTestCase {
+    private static final String EMAIL = """
+            From ada@example.org Thu Feb  1 10:00:00 2024
+            From: Ada <ada@example.org>
+            Date: Thu, 1 Feb 2024 10:0%1$d:00 +0100
+            Message-ID: <%1$d@example.org>
+            Subject: Letter %1$d
+
+            Hello
+
+            """;
+
+    HealthPageIT() {
+        super(data -> RestartableLake.withoutToken(data, 11));
+    }
+
+    @BeforeAll
+    void fill(@TempDir Path folder) throws IOException {
+        List<Path> files = new ArrayList<>(HealthExports.write(folder));
+        files.add(Files.writeString(folder.resolve("mail.mbox"), EMAIL.formatted(1) + EMAIL.formatted(2)));
+        try (LakeClient client = lake.client()) {
+            String id = client.startImport(files);
+            Await.until(
+                    "the exports are imported",
+                    () -> client.ledger(id).getString("status").equals("done"));
+        }
+    }
+
+    /** Clicks the middle of one of a chart's bars, counted from 1. */
+    private static void clickBar(BrowserSession session, int bar, int bars) {
+        Locator plot = session.awaitIdle().byTestId("series-steps").locator(".u-over");
+        plot.click(new Locator.ClickOptions().setPosition(plot.boundingBox().width * (bar - 0.5) / bars, 80));
+    }
+
+    private static void awaitPeriod(BrowserSession session, String name) {
+        session.byTestId("period").getByText(name, new Locator.GetByTextOptions().setExact(true)).waitFor();
+    }
+
+    @Test
+    void chartsLeadFromAYearToADayOnTheDesktop() {
+        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+            session.go("#/life").awaitText("7,953 steps");
+            assertEquals(
+                    List.of("Life", "Email", "Health"),
+                    session.page.locator("header nav a").allInnerTexts());
+            session.assertAccessible();
+            session.page.keyboard().press("g");
+            session.page.keyboard().press("v");
+            session.awaitText("Average 5,232 over 6 days");
+            session.page.getByRole(AriaRole.RADIO).last().click();
+            awaitPeriod(session, "All years");
+            clickBar(session, 1, 1);
+            awaitPeriod(session, "2024");
+            session.button("Show older workouts").click();
+            session.byTestId("workouts").locator("li").nth(HealthExports.RUNS - 1).waitFor();
+            clickBar(session, 3, 12);
+            awaitPeriod(session, "March 2024");
+            Locator steps = session.awaitIdle().byTestId("series-steps");
+            steps.getByText("Show as table").click();
+            steps.locator("tbody tr").first().waitFor();
+            assertEquals(
+                    List.of("6,000", "4,000", "No data"),
+                    steps.locator("tbody td:first-of-type").allInnerTexts().subList(6, 9));
+            session.assertAccessible();
+            session.screenshot("health");
+            clickBar(session, 4, 31);
+            session.awaitText("3,100 steps");
+            assertEquals("#/day/2024-03-04", session.hash());
+            assertEquals(
+                    List.of("3,100", "80 bpm", "7 h", "70.5 kg", "3"),
+                    session.byTestId("day-values").locator("b").allInnerTexts().stream()
+                            .map(text -> text.replace('\u00a0', ' '))
+                            .toList());
+            assertEquals(0, session.awaitIdle().page.locator(".map").count());
+            session.assertAccessible();
+        }
+    }
+
+    @Test
+    void aPhoneReachesChartsWorkoutsAndDays() {
+        try (BrowserSession session = chromium.open(lake.url(), Screen.PHONE)) {
+            session.go("#/memories").page.locator("main").getByText("Health").click();
+            session.page.getByLabel("Other measurements").selectOption("floors");
+            session.byTestId("series-floors").getByText("3 on 1 day").waitFor();
+            session.awaitIdle().assertAccessible();
+            session.screenshot("health-phone");
+            clickBar(session, 11, 31);
+            session.awaitText("7,953 steps");
+            session.page.locator("a[aria-label='Previous day'][href$='2024-03-08']").click();
+            session.awaitText("4,000 steps");
+            session.go("#/day/2024-02-01").awaitText("2 messages");
+            assertEquals(0, session.page.locator(".map, .legend").count());
+            session.assertAccessible();
+            session.go("#/vitals?at=2024-01").byTestId("workouts").locator("a").first().click();
+            session.awaitTrue("() => location.hash.startsWith('#/day/2024-01-25?entry=')");
+            session.awaitText("Source: Apple Health");
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package datapunk.lake.store.query.vitals;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import datapunk.lake.timeline.entry.DayZones;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import java.time.ZoneId;
+
+import java.time.LocalDate;
+
+class LocalCalendarTest {
+    private static long at(String instant) {
+        return Instant.parse(instant).toEpochMilli();
+    }
+
+    private static int day(String date) {
+        return (int) LocalDate.parse(date).toEpochDay();
+    }
+
+    @Test
+    void daysFollowTheUserAndOtherwiseTheGivenZone() {
+        var tokyo = new DayZones.Presence(
+                at("2024-05-02T01:00:00Z"), at("2024-05-03T10:00:00Z"), ZoneId.of("Asia/Tokyo"));
+        var calendar = new LocalCalendar(new DayZones(List.of(tokyo)), ZoneId.of("America/New_York"));
+        assertEquals(day("2024-05-03"), calendar.dayOf(at("2024-05-02T15:00:00Z")));
+        assertEquals(day("2024-05-04"), calendar.dayOf(at("2024-05-03T15:00:00Z")));
+        assertEquals(day("2024-05-09"), calendar.dayOf(at("2024-05-10T03:59:59Z")));
+    }
+
+    @Test
+    void theDayOnWhichClocksGoBackHas25Hours() {
+        var calendar = new LocalCalendar(new DayZones(List.of()), ZoneId.of("Europe/Berlin"));
+        assertEquals(25 * 3_600_000L, calendar.start(day("2024-10-28")) - calendar.start(day("2024-10-27")));
+    }
+}
