@@ -49,11 +49,12 @@ public final class WorkoutsAnswer {
     public static Answer of(LakeSnapshot snapshot, VitalQuestions.Workouts question) {
         var answer = new WorkoutsAnswer(snapshot, question);
         List<List<Told>> workouts = answer.read();
+        Positions positions = EntriesAnswer.positions(snapshot, workouts);
         return JsonAnswer.of(snapshot, 1 << 13, out -> {
             out.writeArrayFieldStart("workouts");
             for (List<Told> workout : workouts.subList(0, Math.min(workouts.size(), question.limit()))) {
                 out.writeStartObject();
-                EntriesAnswer.brief(out, workout, answer.around(workout.getFirst()));
+                EntriesAnswer.brief(out, workout, answer.around(workout.getFirst()), positions);
                 out.writeEndObject();
             }
             out.writeEndArray();
