@@ -11,11 +11,17 @@ const rowsOf = (...hits: Hit[]) => mergeRows([], hits)
 
 test('a result opens its entry, day, place or trip, and otherwise its details', () => {
   expect(rowsOf(
-    hit('mail'), hit('stay', { kind: 'stay' }), hit('day note', { kind: 'note', source: 'lake' }), hit('place note', { kind: 'note', source: 'lake', place_id: '7' }),
-    hit('trip', { kind: 'trip', source: 'lake' }), hit('contact', { kind: 'contact' }), hit('undated', { date: null }),
+    hit('comment', { source: 'youtube' }), hit('stay', { kind: 'stay' }), hit('day note', { kind: 'note', source: 'lake' }), hit('place note', { kind: 'note', source: 'lake', place_id: '7' }),
+    hit('trip', { kind: 'trip', source: 'lake' }), hit('undated', { kind: 'note', date: null }),
   ).map((row) => row.to)).toEqual([
-    { page: 'day', id: '2019-04-04', entry: 'mail' }, { page: 'day', id: '2019-04-04' }, { page: 'day', id: '2019-04-04' }, { page: 'place', id: '7' },
-    { page: 'trip', id: '2019-04-04' }, undefined, undefined,
+    { page: 'day', id: '2019-04-04', entry: 'comment' }, { page: 'day', id: '2019-04-04' }, { page: 'day', id: '2019-04-04' }, { page: 'place', id: '7' },
+    { page: 'trip', id: '2019-04-04' }, undefined,
+  ])
+})
+
+test('an email and a contact open their own pages, and an email links to its day too', () => {
+  expect(rowsOf(hit('a'), hit('b', { kind: 'contact' })).map((row) => [row.to, row.day])).toEqual([
+    [{ page: 'mail', id: 'a' }, { page: 'day', id: '2019-04-04', entry: 'a' }], [{ page: 'people', id: 'b' }, undefined],
   ])
 })
 

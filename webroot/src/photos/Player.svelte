@@ -48,7 +48,6 @@
 {:else if src && isSound}
   <audio {src} controls preload="metadata" aria-label={label} {...handlers}></audio>
 {:else if src}
-  <!-- svelte-ignore a11y_media_has_caption -->
   <video {src} poster={poster || undefined} controls autoplay playsinline aria-label={label} {...handlers}></video>
 {/if}
 

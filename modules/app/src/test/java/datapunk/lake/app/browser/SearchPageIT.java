@@ -90,7 +90,7 @@ class SearchPageIT extends BrowserTestCase {
     }
 
     @Test
-    void anEmailIsFoundWithTheKeyboardAndOpensOnItsDay() {
+    void anEmailIsFoundWithTheKeyboardAndOpensOnItsDayOrItsOwnPage() {
         try (BrowserSession session = open(Screen.DESKTOP, "#/life")) {
             session.page.keyboard().press("/");
             session.page.keyboard().type("booking confirmation");
@@ -99,7 +99,7 @@ class SearchPageIT extends BrowserTestCase {
             assertThat(results(session).first()).containsText("Room <b>7</b>");
             session.assertAccessible();
 
-            session.page.keyboard().press("Enter");
+            session.byTestId("find-day").press("Enter");
             assertThat(session.byTestId("entry-card").locator("h2")).hasText("Your booking confirmation");
             assertThat(session.page.locator("li.open [data-testid=entry]")).isInViewport();
             assertTrue(session.hash().startsWith("#/day/2019-01-14?entry="), session::hash);
@@ -108,7 +108,7 @@ class SearchPageIT extends BrowserTestCase {
             assertThat(results(session)).hasCount(2);
             session.page.keyboard().press("ArrowDown");
             session.page.keyboard().press("Enter");
-            assertThat(session.byTestId("entry-card").locator("h2")).hasText("Spring?");
+            session.awaitTrue("() => location.hash.startsWith('#/mail/')");
 
             session.go("#/search?find=Bel*Air");
             assertThat(session.page.locator("h1")).hasText("1 result for Bel*Air");
@@ -151,9 +151,11 @@ class SearchPageIT extends BrowserTestCase {
     }
 
     @Test
-    void aContactOpensInADialogOnAPhone() {
+    void aContactLinksToItsPageAndItsRecordOpensOnAPhone() {
         try (BrowserSession session = open(Screen.PHONE, "#/search?find=maren")) {
-            session.byTestId("group-contact").getByText("Holm").first().click();
+            String link = session.byTestId("group-contact").getByTestId("find").getAttribute("href");
+            assertTrue(link.startsWith("#/people/"), link);
+            session.go("#/search?find=maren&record=" + link.substring("#/people/".length()));
             assertThat(session.byTestId("record")).containsText("Keeps bees in Roskilde");
             session.assertAccessible();
             session.page.goBack();

@@ -13,7 +13,8 @@ with media as not materialized (
             and ($12::bigint is null
                  or p.lat between $14::int - 50000 and $14 + 50000
                     and coalesce(p.place = $12, abs(p.lat - $14) <= 7000 and abs(p.lon - $13::bigint) <= $15::bigint))) p
-    where ($2::int <= -2147483647 or p.local_day >= $2) and ($3::int = 2147483647 or p.local_day < $3)
+    -- The extreme days stand for an open end or for undated photos, which the stored times select already.
+    where ($2::int <= -2147483647 or p.local_day >= $2) and (abs($3::int) = 2147483647 or p.local_day < $3)
 ), shown as not materialized (
     select * from media where type not like 'audio/%'
 )
