@@ -1,20 +1,20 @@
 package datapunk.lake.app.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import com.microsoft.playwright.options.AriaRole;
-import java.util.ArrayList;
-import datapunk.lake.app.e2e.Await;
-import org.junit.jupiter.api.BeforeAll;
-import java.nio.file.Files;
-import datapunk.lake.app.e2e.HealthExports;
-import java.io.IOException;
-import datapunk.lake.app.client.LakeClient;
-import java.util.List;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.options.AriaRole;
+import datapunk.lake.app.client.LakeClient;
+import datapunk.lake.app.e2e.Await;
+import datapunk.lake.app.e2e.HealthExports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A lake without any position: health data, and two emails on a day of their own. */
 class HealthPageIT extends BrowserTestCase {
@@ -52,7 +52,9 @@ class HealthPageIT extends BrowserTestCase {
     }
 
     private static void awaitPeriod(BrowserSession session, String name) {
-        session.byTestId("period").getByText(name, new Locator.GetByTextOptions().setExact(true)).waitFor();
+        session.byTestId("period")
+                .getByText(name, new Locator.GetByTextOptions().setExact(true))
+                .waitFor();
     }
 
     @Test
@@ -71,7 +73,10 @@ class HealthPageIT extends BrowserTestCase {
             clickBar(session, 1, 1);
             awaitPeriod(session, "2024");
             session.button("Show older workouts").click();
-            session.byTestId("workouts").locator("li").nth(HealthExports.RUNS - 1).waitFor();
+            session.byTestId("workouts")
+                    .locator("li")
+                    .nth(HealthExports.RUNS - 1)
+                    .waitFor();
             clickBar(session, 3, 12);
             awaitPeriod(session, "March 2024");
             Locator steps = session.awaitIdle().byTestId("series-steps");
@@ -105,12 +110,18 @@ class HealthPageIT extends BrowserTestCase {
             session.screenshot("health-phone");
             clickBar(session, 11, 31);
             session.awaitText("7,953 steps");
-            session.page.locator("a[aria-label='Previous day'][href$='2024-03-08']").click();
+            session.page
+                    .locator("a[aria-label='Previous day'][href$='2024-03-08']")
+                    .click();
             session.awaitText("4,000 steps");
             session.go("#/day/2024-02-01").awaitText("2 messages");
             assertEquals(0, session.page.locator(".map, .legend").count());
             session.assertAccessible();
-            session.go("#/vitals?at=2024-01").byTestId("workouts").locator("a").first().click();
+            session.go("#/vitals?at=2024-01")
+                    .byTestId("workouts")
+                    .locator("a")
+                    .first()
+                    .click();
             session.awaitTrue("() => location.hash.startsWith('#/day/2024-01-25?entry=')");
             session.awaitText("Source: Apple Health");
         }

@@ -1,24 +1,24 @@
 package datapunk.lake.app.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import datapunk.lake.app.e2e.Await;
-import org.junit.jupiter.api.BeforeAll;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.time.Instant;
-import datapunk.lake.app.client.LakeClient;
-import java.util.List;
-import java.util.Objects;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 import com.microsoft.playwright.Route;
 import com.sun.net.httpserver.HttpServer;
+import datapunk.lake.app.client.LakeClient;
+import datapunk.lake.app.e2e.Await;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The preset for a public tile service. The test replaces the service's host with a local server. */
 @Tag("slow")
@@ -92,6 +92,7 @@ class StreetsPresetIT extends BrowserTestCase {
             }
         });
         assertEquals(
-                202, session.number("async () => (await fetch('/api/tile-server', {method: 'PUT', body: 'probe'})).status"));
+                202,
+                session.number("async () => (await fetch('/api/tile-server', {method: 'PUT', body: 'probe'})).status"));
     }
 }

@@ -1,9 +1,9 @@
 package datapunk.lake.app.e2e;
 
-import java.nio.file.Files;
 import java.io.IOException;
-import java.util.List;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Exports of three products that overlap in March 2024, at UTC+1. Only 4 to 8 and 11 March have measurements. */
 public final class HealthExports {

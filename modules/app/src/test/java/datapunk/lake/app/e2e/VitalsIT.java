@@ -2,23 +2,23 @@ package datapunk.lake.app.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import org.junit.jupiter.api.AfterAll;
-import java.util.ArrayList;
-import org.junit.jupiter.api.BeforeAll;
-import java.util.stream.Collectors;
+
 import datapunk.lake.app.output.DayText;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.net.http.HttpClient;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import java.time.ZoneId;
-
-import java.net.http.HttpClient;
-import java.net.http.HttpResponse.BodyHandlers;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Health data from overlapping exports, from the files to {@code /api/vitals} and the text of {@code lake day}. */
 final class VitalsIT {
@@ -78,8 +78,7 @@ final class VitalsIT {
 
     @Test
     void daysAreLocal() throws Exception {
-        assertEquals(
-                Map.of("2024-03-03", 100.0, "2024-03-04", 3000.0), values("kind=steps&to=2024-03-05&zone=UTC"));
+        assertEquals(Map.of("2024-03-03", 100.0, "2024-03-04", 3000.0), values("kind=steps&to=2024-03-05&zone=UTC"));
         assertEquals(
                 List.of("2024-03-11", "2024-03-08", "2024-03-07", "2024-03-06", "2024-03-05", "2024-03-04"),
                 get("/api/vitals/days?").getJsonArray("days").stream().toList());
@@ -140,7 +139,8 @@ final class VitalsIT {
 
     @Test
     void invalidParametersAreNamed() throws Exception {
-        for (String query : List.of("kind=media", "by=week", "from=2024-03-04T00:00:00Z", "to=2024-02-30", "zone=Mars")) {
+        for (String query :
+                List.of("kind=media", "by=week", "from=2024-03-04T00:00:00Z", "to=2024-02-30", "zone=Mars")) {
             String detail = get("/api/vitals/series?" + query).getString("detail");
             assertTrue(detail.startsWith("Parameter " + query.substring(0, query.indexOf('='))), detail);
         }

@@ -1,6 +1,7 @@
 package datapunk.lake.store.query.vitals;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import org.junit.jupiter.api.Test;
 
 class DayCounterTest {

@@ -1,13 +1,13 @@
 package datapunk.lake.store.query.vitals;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import datapunk.lake.timeline.entry.DayZones;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import java.time.ZoneId;
-
-import java.time.LocalDate;
 
 class LocalCalendarTest {
     private static long at(String instant) {
@@ -20,8 +20,8 @@ class LocalCalendarTest {
 
     @Test
     void daysFollowTheUserAndOtherwiseTheGivenZone() {
-        var tokyo = new DayZones.Presence(
-                at("2024-05-02T01:00:00Z"), at("2024-05-03T10:00:00Z"), ZoneId.of("Asia/Tokyo"));
+        var tokyo =
+                new DayZones.Presence(at("2024-05-02T01:00:00Z"), at("2024-05-03T10:00:00Z"), ZoneId.of("Asia/Tokyo"));
         var calendar = new LocalCalendar(new DayZones(List.of(tokyo)), ZoneId.of("America/New_York"));
         assertEquals(day("2024-05-03"), calendar.dayOf(at("2024-05-02T15:00:00Z")));
         assertEquals(day("2024-05-04"), calendar.dayOf(at("2024-05-03T15:00:00Z")));

@@ -1,10 +1,10 @@
 package datapunk.lake.store.query.vitals;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.util.List;
-import org.junit.jupiter.api.Test;
 
 import datapunk.lake.store.query.vitals.Nights.Night;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class NightsTest {
     private static final long HOUR = 3_600_000;
