@@ -151,8 +151,8 @@
     color: var(--text);
   }
 
-  .slides {
-    --pswp-root-z-index: 0;
+  .slides :global(.pswp) {
+    z-index: 0;
   }
 
   .slides :global(.pswp__top-bar) {

@@ -253,7 +253,9 @@ class GalleryIT {
     }
 
     private JsonObject single(ItemId id) {
-        return lake.json(new GalleryQuestions.Single(owner, id, VIEWER));
+        var question = new GalleryQuestions.Single(owner, id.text(), VIEWER);
+        assertTrue(question.key().contains(id.text()), "the cache needs a key");
+        return lake.json(question);
     }
 
     private List<JsonObject> photos(PhotoFilter filter) {

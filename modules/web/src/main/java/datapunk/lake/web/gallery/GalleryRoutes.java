@@ -68,7 +68,7 @@ public final class GalleryRoutes {
         ItemId id = params.text("id")
                 .flatMap(ItemId::parse)
                 .orElseThrow(() -> Params.malformed("id", "must be the ID of a photo, an entry or a search result."));
-        return new GalleryQuestions.Single(owner, id, params.zone());
+        return new GalleryQuestions.Single(owner, id.text(), params.zone());
     }
 
     /** Reads a filter. Without a period it starts on {@code firstDay}, which decides whether undated photos pass. */

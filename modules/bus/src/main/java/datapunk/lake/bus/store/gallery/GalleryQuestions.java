@@ -1,6 +1,5 @@
 package datapunk.lake.bus.store.gallery;
 
-import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.Scope;
@@ -62,7 +61,7 @@ public final class GalleryQuestions {
     }
 
     /** The photo that an entry, a search result or a file belongs to. */
-    public record Single(Owner owner, ItemId id, String zone) implements Question {
+    public record Single(Owner owner, String id, String zone) implements Question {
         @Override
         public Scope scope() {
             return PHOTOS;
@@ -70,7 +69,7 @@ public final class GalleryQuestions {
 
         @Override
         public String words() {
-            return "photo " + id.text();
+            return "photo " + id;
         }
     }
 }

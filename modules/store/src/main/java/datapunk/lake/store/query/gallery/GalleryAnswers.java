@@ -113,7 +113,7 @@ public final class GalleryAnswers {
     /** One photo, with its town; fault {@code photo-unknown}. */
     public static Answer single(LakeSnapshot snapshot, GalleryQuestions.Single question) {
         Row row = new GalleryScan(snapshot, PhotoFilter.all(question.zone()))
-                .single(question.id()).stream()
+                .single(ItemId.parse(question.id()).orElseThrow()).stream()
                         .findFirst()
                         .orElseThrow(() -> Fault.missing(
                                         "photo-unknown", "Photo not found. List photos with GET /api/photos.")
