@@ -1,8 +1,12 @@
 package datapunk.lake.model;
 
+import datapunk.lake.model.hash.Sha256;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +46,17 @@ public record ItemRecord(
             text.append(s.length()).append(':').append(s).append(';');
         }
         return text.toString();
+    }
+
+    /** The {@link Item#id} that this record gets. */
+    public UUID id() {
+        var hash = new Sha256();
+        for (String part : List.of(feed.name(), key)) {
+            byte[] bytes = part.getBytes(StandardCharsets.UTF_8);
+            hash.add(ByteBuffer.allocate(Long.BYTES).putLong(bytes.length).array())
+                    .add(bytes);
+        }
+        return hash.id();
     }
 
     /** Begins a record of a feed and kind. What is not stated stays empty. @param position byte offset in its file */

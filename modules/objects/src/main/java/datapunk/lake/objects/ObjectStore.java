@@ -35,6 +35,18 @@ public interface ObjectStore {
      */
     InputStream open(String key) throws IOException;
 
+    /** Reads an object from a position that it has, as {@link #open(String)} does from its start. */
+    default InputStream open(String key, long position) throws IOException {
+        InputStream in = open(key);
+        try {
+            in.skipNBytes(position);
+            return in;
+        } catch (IOException e) {
+            in.close();
+            throw e;
+        }
+    }
+
     /** Deletes an object, if there is one. */
     void delete(String key) throws IOException;
 

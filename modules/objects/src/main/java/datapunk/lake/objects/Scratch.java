@@ -44,19 +44,7 @@ public final class Scratch implements Closeable {
     public static Scratch create(Path parent, long bytes, String what) throws IOException {
         Files.createDirectories(parent);
         deleteAbandoned(parent);
-        long free = Files.getFileStore(parent).getUsableSpace();
-        if (bytes > 0 && free - RESERVE < bytes) {
-            throw new StoreException(
-                    Kind.REFUSED,
-                    String.format(
-                            Locale.ROOT,
-                            "Not enough space in %s to download %s: it needs %,d MB, and only %,d MB is available."
-                                    + " Free up space.",
-                            parent,
-                            what,
-                            Math.ceilDiv(bytes, 1_000_000),
-                            Math.max(0, free - RESERVE) / 1_000_000));
-        }
+        requireSpace(parent, bytes, "download " + what);
         String name = PREFIX + UUID.randomUUID();
         OPEN.add(name);
         Path folder = parent.resolve(name);
@@ -69,6 +57,23 @@ public final class Scratch implements Closeable {
         } catch (IOException e) {
             scratch.close();
             throw e;
+        }
+    }
+
+    /** Fails unless a folder has room for these bytes. @param purpose for the message, such as "download a.zip" */
+    public static void requireSpace(Path folder, long bytes, String purpose) throws IOException {
+        long free = Files.getFileStore(folder).getUsableSpace();
+        if (bytes > 0 && free - RESERVE < bytes) {
+            throw new StoreException(
+                    Kind.REFUSED,
+                    String.format(
+                            Locale.ROOT,
+                            "Not enough space in %s to %s: it needs %,d MB, and only %,d MB is available."
+                                    + " Free up space.",
+                            folder,
+                            purpose,
+                            Math.ceilDiv(bytes, 1_000_000),
+                            Math.max(0, free - RESERVE) / 1_000_000));
         }
     }
 

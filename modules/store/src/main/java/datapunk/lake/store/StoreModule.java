@@ -112,6 +112,8 @@ public final class StoreModule implements LakeModule {
                 .compose(id -> vertx.deployVerticle(
                         new FeedVerticle(bus, database.pool(vertx, Purpose.SEARCH, FEED_CONNECTIONS), throttle)))
                 .onSuccess(deployments::add)
+                .compose(id -> vertx.deployVerticle(new PhotoFilesVerticle(bus, queryPool)))
+                .onSuccess(deployments::add)
                 .compose(id -> vertx.deployVerticle(new EventVerticle(bus, eventPool, writes)))
                 .onSuccess(deployments::add)
                 .compose(id ->

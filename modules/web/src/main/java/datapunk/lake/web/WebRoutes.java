@@ -29,6 +29,7 @@ import datapunk.lake.web.gallery.GalleryRoutes;
 import datapunk.lake.web.indexes.IndexRoutes;
 import datapunk.lake.web.live.LiveRoute;
 import datapunk.lake.web.mail.MailRoutes;
+import datapunk.lake.web.media.MediaRoutes;
 import datapunk.lake.web.page.PageRoutes;
 import datapunk.lake.web.page.SecurityHeaders;
 import datapunk.lake.web.pipeline.PipelineRoute;
@@ -117,7 +118,10 @@ final class WebRoutes {
                 new SignInHandler(authenticator, config.open() ? Optional.of(WebConfig.OWNER) : Optional.empty());
         health.addPublic(router, signInHandler::caller);
         session.addPublic(router);
+        var media = new MediaRoutes(bus, authenticator, InstantSource.system());
+        media.addPublic(router);
         guard(router, signInHandler);
+        media.add(router);
         session.add(router);
         health.add(router);
         devices.add(router);

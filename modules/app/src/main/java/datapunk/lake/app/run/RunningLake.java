@@ -21,6 +21,8 @@ import datapunk.lake.edge.EdgeModule;
 import datapunk.lake.indexes.IndexesModule;
 import datapunk.lake.ingest.IngestModule;
 import datapunk.lake.mail.MailModule;
+import datapunk.lake.media.MediaConfig;
+import datapunk.lake.media.MediaModule;
 import datapunk.lake.monitor.telemetry.Telemetry;
 import datapunk.lake.mqtt.MqttModule;
 import datapunk.lake.objects.originals.FileStores;
@@ -187,6 +189,11 @@ public final class RunningLake implements AutoCloseable {
                 new CacheModule(vertx, bus, cache),
                 new IngestModule(vertx, bus, stores, backends::freeBytes, config.maskSecrets()),
                 new SearchModule(vertx, bus, backends.databaseUrl(), config.search()),
+                new MediaModule(
+                        vertx,
+                        bus,
+                        new MediaConfig(
+                                backends.databaseUrl(), stores, store.files().dataFolderId())),
                 new MailModule(vertx, bus, backends.databaseUrl(), config.maskSecrets()),
                 new IndexesModule(vertx, bus, backends.databaseUrl()),
                 web);

@@ -1,5 +1,6 @@
 package datapunk.lake.backup.dump;
 
+import datapunk.lake.store.schema.LakeContents;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -56,6 +57,7 @@ public record DumpScope(String schema, List<String> unreadable, List<String> ext
     List<String> arguments(boolean withExtensions) {
         List<String> words = new ArrayList<>(List.of("--schema=" + schema));
         unreadable.forEach(name -> words.add("--exclude-table=" + schema + "." + name));
+        LakeContents.REGENERATED.forEach(name -> words.add("--exclude-table-data=" + schema + "." + name));
         if (withExtensions) {
             extensions.forEach(name -> words.add("--extension=" + name));
         }

@@ -1,18 +1,81 @@
 package datapunk.lake.bus.media;
 
+import datapunk.lake.bus.Body;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
+import datapunk.lake.bus.Done;
+import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.Owner;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Calls of {@code media}. A fault whose code starts with {@code media-} says why a file cannot be shown. */
 public final class MediaApi {
+    private static final Duration SHORT = Duration.ofSeconds(60);
+
     /** Returns the bytes of a photo, video or sound, or those of an email without its mbox separator line. */
     public static final Call<Item, MediaFile> OPEN = new Call<>("media.file.open", Duration.ofMinutes(10));
 
+    /** Returns an upright JPEG without metadata, of a photo or of the start of a video. */
+    public static final Call<ReadThumbnail, Thumbnail> THUMBNAIL =
+            new Call<>("media.thumbnail.read", Duration.ofMinutes(5));
+
+    /** Returns what the file of an item is, and whether it can be read. */
+    public static final Call<Item, Description> DESCRIBE = new Call<>("media.file.describe", SHORT);
+
+    /** Returns the progress of the background work. */
+    public static final Call<Account, MediaStatus> STATUS = new Call<>("media.status.read", SHORT);
+
+    /** Allows the copies that are waiting for confirmation. */
+    public static final Call<Account, Done> CONFIRM_COPY = new Call<>("media.copy.confirm", SHORT);
+
+    /** Scans all imports again, and retries the copies and thumbnails that failed. */
+    public static final Call<Account, Done> RESCAN = new Call<>("media.scan.restart", SHORT);
+
+    /** Starts the background work now, after a deletion. */
+    public static final Call<Account, Done> WAKE = new Call<>("media.work.wake", SHORT);
+
+    /** Returns the 256-bit key that seals an account's media links. It is the same in all processes. */
+    public static final Call<Account, LinkKey> LINK_KEY = new Call<>("media.key.read", SHORT);
+
+    /** The thumbnail sizes. The first is made in advance and stored. */
+    public static final List<Integer> SIZES = List.of(256, 1024, 2048);
+
     private MediaApi() {}
+
+    /** An account. */
+    public record Account(Owner owner) implements BusMessage {}
+
+    /** A key. */
+    public record LinkKey(Body bytes) implements BusMessage {}
+
+    /** Requests one of the {@link #SIZES}. It is not made if the request is abandoned while it waits for its turn. */
+    public record ReadThumbnail(Item item, int size, BooleanSupplier abandoned) implements BusMessage {}
+
+    /** A JPEG. */
+    public record Thumbnail(Body image) implements BusMessage {}
+
+    /**
+     * The file of an item.
+     *
+     * @param where the imported file, and the path inside it
+     * @param problem why it cannot be read now
+     * @param positionRemoved whether it is from a deleted period, and therefore served without metadata
+     * @param previewOnly whether the upload was not kept
+     */
+    public record Description(
+            String name,
+            String type,
+            long bytes,
+            String where,
+            Optional<Fault> problem,
+            boolean positionRemoved,
+            boolean previewOnly)
+            implements BusMessage {}
 
     /** An item, by the ID of its entry or search result, or by the {@code media} field of an entry. */
     public record Item(Owner owner, ItemId id) implements BusMessage {}

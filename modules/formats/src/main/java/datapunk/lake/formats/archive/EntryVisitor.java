@@ -14,6 +14,11 @@ public interface EntryVisitor {
      */
     void visitFile(String name, long bytes, InputStream content);
 
+    /** The same for a stored or deflated entry of a zip that is read by its directory. */
+    default void visitFile(String name, long bytes, InputStream content, ZipPart part) {
+        visitFile(name, bytes, content);
+    }
+
     /** An entry that was refused. @param why a sentence for the user */
     void visitRefused(String name, long bytes, String why);
 }

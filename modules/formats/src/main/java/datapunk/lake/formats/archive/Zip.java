@@ -144,7 +144,14 @@ public final class Zip {
             return;
         }
         try (content) {
-            visitor.visitFile(entry.name(), entry.size(), guard.watch(content, Math.max(entry.packedSize(), 1)));
+            InputStream watched = guard.watch(content, Math.max(entry.packedSize(), 1));
+            boolean deflated = entry.method() == ZipMethod.DEFLATED.getCode();
+            if (deflated || entry.method() == ZipMethod.STORED.getCode()) {
+                var part = new ZipPart(entry.offset(), entry.packedSize(), deflated, entry.crc());
+                visitor.visitFile(entry.name(), entry.size(), watched, part);
+            } else {
+                visitor.visitFile(entry.name(), entry.size(), watched);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException("closing an entry", e);
         }

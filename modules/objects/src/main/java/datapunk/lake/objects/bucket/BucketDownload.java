@@ -20,11 +20,19 @@ final class BucketDownload extends InputStream {
     private ResponseInputStream<GetObjectResponse> body;
     private long position;
 
-    BucketDownload(BucketClient client, BucketUrl url) throws StoreException {
+    BucketDownload(BucketClient client, BucketUrl url, long start) throws StoreException {
         this.client = client;
         this.url = url;
+        this.position = start;
+        String range = start == 0 ? null : "bytes=" + start + "-";
         this.body = client.call(
-                url, s3 -> s3.getObject(get -> get.bucket(url.bucket()).key(url.key())));
+                url,
+                s3 -> s3.getObject(
+                        get -> get.bucket(url.bucket()).key(url.key()).range(range)));
+        if (start > 0 && !String.valueOf(body.response().contentRange()).startsWith("bytes " + start + "-")) {
+            body.abort();
+            throw new StoreException(Kind.REFUSED, "The server cannot send a part of " + url + ".");
+        }
         if (body.response().contentLength() == null) {
             body.abort();
             throw new StoreException(
@@ -32,7 +40,7 @@ final class BucketDownload extends InputStream {
                     "The server sends " + url + " without its size, so the download cannot be verified. Store the"
                             + " object without Content-Encoding, or import it from a file.");
         }
-        this.size = body.response().contentLength();
+        this.size = start + body.response().contentLength();
         this.version = body.response().eTag();
     }
 

@@ -57,7 +57,12 @@ final class BucketStore implements ObjectStore {
 
     @Override
     public InputStream open(String key) throws IOException {
-        return new BucketDownload(client(), root.resolve(key));
+        return open(key, 0);
+    }
+
+    @Override
+    public InputStream open(String key, long position) throws IOException {
+        return new BucketDownload(client(), root.resolve(key), position);
     }
 
     @Override

@@ -33,6 +33,9 @@ public record LakeContents(List<String> migrations, List<Long> generations, long
             "session",
             "sign_in_code");
 
+    /** Tables whose rows are made again when they are missing, so that backups leave them out. */
+    public static final List<String> REGENERATED = List.of("media_state", "thumbnail");
+
     public LakeContents {
         migrations = List.copyOf(migrations);
         generations = List.copyOf(generations);
@@ -44,7 +47,7 @@ public record LakeContents(List<String> migrations, List<Long> generations, long
         try (Statement s = connection.createStatement()) {
             Map<String, Long> tables = new TreeMap<>();
             for (String table : texts(s, Sql.of(LakeContents.class, "tables"))) {
-                tables.put(table, number(s, "select count(*) from " + table));
+                tables.put(table, REGENERATED.contains(table) ? 0 : number(s, "select count(*) from " + table));
             }
             if (!tables.containsKey("block")) {
                 return new LakeContents(List.of(), List.of(), 0, tables);

@@ -41,7 +41,8 @@ public final class Schema {
             "V026_api_keys",
             "V027_timeline",
             "V028_originals",
-            "V029_alerts");
+            "V029_alerts",
+            "V030_media");
 
     private Schema() {}
 

@@ -2,6 +2,7 @@ package datapunk.lake.web.api;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.correction.CorrectionJson;
 import datapunk.lake.bus.store.deletion.DeletionApi;
@@ -51,6 +52,12 @@ public final class CorrectionRoutes {
                             .put("ids", done.ids().stream().map(UUID::toString).toList());
                     done.deleted().ifPresent(deleted -> answer.put("deleted", DeletionRoutes.json(deleted)));
                     ctx.json(answer);
+                    if (done.deleted().isPresent()) { // uploads are deleted only after their media are saved
+                        bus.ask(
+                                        MediaApi.WAKE,
+                                        new MediaApi.Account(Caller.of(ctx).owner()))
+                                .otherwiseEmpty();
+                    }
                 })
                 .onFailure(ctx::fail);
     }

@@ -58,7 +58,12 @@ public final class Authenticator {
      * Whether a caller is still signed in. A session that ended, here or in another process, is noticed within seconds.
      */
     public Future<Boolean> isSignedIn(Caller caller) {
-        return caller.secretHash()
+        return isSignedIn(caller.secretHash());
+    }
+
+    /** The same for the {@link Caller#secretHash} of an earlier request. */
+    public Future<Boolean> isSignedIn(Optional<String> secretHash) {
+        return secretHash
                 .map(hash -> account(hash).map(true).recover(error -> Future.succeededFuture(!isRefused(error))))
                 .orElseGet(() -> Future.succeededFuture(true));
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param first offset of its first byte
  * @param bytes its length, above 0
  */
-record ByteRange(long first, long bytes) {
+public record ByteRange(long first, long bytes) {
     private static final Pattern ONE = Pattern.compile("bytes=(\\d{0,18})-(\\d{0,18})");
 
     /**
@@ -20,7 +20,7 @@ record ByteRange(long first, long bytes) {
      *
      * @return empty for the whole file, also when several parts are wanted, which a server need not give
      */
-    static Optional<ByteRange> of(@Nullable String header, long fileBytes) {
+    public static Optional<ByteRange> of(@Nullable String header, long fileBytes) {
         Matcher range = ONE.matcher(header == null ? "" : header.replace(" ", ""));
         if (!range.matches() || range.group(1).isEmpty() && range.group(2).isEmpty()) {
             return Optional.empty();
@@ -43,7 +43,7 @@ record ByteRange(long first, long bytes) {
     }
 
     /** The header {@code Content-Range}. */
-    String header(long fileBytes) {
+    public String header(long fileBytes) {
         return "bytes " + first + "-" + (first + bytes - 1) + "/" + fileBytes;
     }
 }

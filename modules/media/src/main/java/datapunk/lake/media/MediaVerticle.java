@@ -1,0 +1,222 @@
+package datapunk.lake.media;
+
+import datapunk.lake.bus.Body;
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Done;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.ingest.IngestApi;
+import datapunk.lake.bus.media.MediaApi;
+import datapunk.lake.bus.media.MediaStatus;
+import datapunk.lake.bus.store.Change;
+import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.trace.TraceSpan;
+import datapunk.lake.media.catalogue.Catalogue;
+import datapunk.lake.media.catalogue.MediaFaults;
+import datapunk.lake.media.image.Renderer;
+import datapunk.lake.media.image.Tools;
+import datapunk.lake.media.serve.MediaFiles;
+import datapunk.lake.media.serve.ThumbnailBacklog;
+import datapunk.lake.media.serve.Thumbnails;
+import datapunk.lake.media.source.FileCache;
+import datapunk.lake.media.source.Sources;
+import datapunk.lake.media.work.Copies;
+import datapunk.lake.media.work.Job;
+import datapunk.lake.media.work.Maintenance;
+import datapunk.lake.media.work.Workspace;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.Owner;
+import datapunk.lake.pg.Database;
+import datapunk.lake.pg.Purpose;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.Vertx;
+import io.vertx.sqlclient.Row;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** Answers the calls of {@link MediaApi}, and starts the background work when imports end or items change. */
+final class MediaVerticle extends VerticleBase {
+    private static final int CONNECTIONS = 3;
+    private static final int READERS = 8;
+    private static final int DECODERS = Math.clamp(Runtime.getRuntime().availableProcessors(), 1, 4);
+    private static final long EVICT_MILLIS = 60_000;
+    private static final Duration AFTER_CHANGE = Duration.ofSeconds(1);
+    private static final Fault ABANDONED = Fault.user("media-abandoned", "The request was abandoned.");
+
+    private interface Work<T> {
+        T run() throws IOException;
+    }
+
+    private final Bus bus;
+    private final Database database;
+    private final Workspace workspace;
+    private final MediaFiles files;
+    private final Thumbnails thumbnails;
+    private final ThumbnailBacklog backlog;
+    private final Copies copies;
+    private final Job maintenance;
+    private final Job rendering;
+    private final ExecutorService readers = threads(READERS, "media-read");
+    private final ExecutorService decoders = threads(DECODERS, "media-decode");
+
+    MediaVerticle(Vertx vertx, Bus bus, MediaConfig config) {
+        this.bus = bus;
+        database = Database.at(config.databaseUrl());
+        workspace = new Workspace(
+                bus,
+                new Catalogue(
+                        database.pool(vertx, Purpose.MEDIA, CONNECTIONS), database.writes(vertx, Purpose.MEDIA, 2)),
+                new Sources(config.stores()),
+                new FileCache(config.stores().temporary(), InstantSource.system()),
+                new Renderer(config.tools()),
+                config.folderId());
+        files = new MediaFiles(workspace);
+        thumbnails = new Thumbnails(workspace, files);
+        backlog = new ThumbnailBacklog(workspace, thumbnails, DECODERS);
+        copies = new Copies(workspace, config.confirmAbove());
+        rendering = new Job("media-thumbnails", database, backlog);
+        maintenance = new Job("media-maintenance", database, new Maintenance(workspace, copies, rendering::request));
+    }
+
+    private static ExecutorService threads(int count, String name) {
+        var pool = new ThreadPoolExecutor(
+                count,
+                count,
+                1,
+                TimeUnit.MINUTES,
+                new LinkedBlockingQueue<>(),
+                Thread.ofPlatform().name(name).daemon().factory());
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
+    }
+
+    @Override
+    public Future<?> start() {
+        bus.answer(MediaApi.OPEN, item -> run(readers, () -> files.open(item)));
+        bus.answer(MediaApi.DESCRIBE, item -> run(readers, () -> files.describe(item)));
+        bus.answer(MediaApi.THUMBNAIL, request -> thumbnail(request).map(MediaApi.Thumbnail::new));
+        bus.answer(MediaApi.STATUS, account -> run(readers, () -> status(account.owner())));
+        bus.answer(MediaApi.LINK_KEY, account -> linkKey(account.owner()));
+        bus.answer(MediaApi.WAKE, _ -> Future.succeededFuture(wake()));
+        bus.answer(
+                MediaApi.CONFIRM_COPY,
+                account -> run(readers, () -> {
+                    copies.confirm(account.owner());
+                    return wake();
+                }));
+        bus.answer(
+                MediaApi.RESCAN,
+                account -> run(readers, () -> {
+                    workspace.catalogue().write("retry", account.owner().shard(), true);
+                    return wake();
+                }));
+        bus.subscribe(IngestApi.FINISHED, _ -> wake());
+        bus.subscribe(StoreApi.CHANGED, this::changed);
+        vertx.setPeriodic(EVICT_MILLIS, _ -> evict());
+        wake();
+        return Future.succeededFuture();
+    }
+
+    private Done wake() {
+        maintenance.request();
+        return Done.DONE;
+    }
+
+    private void changed(Change change) {
+        if (change.kinds().contains(ObservationKind.MEDIA) || change.kinds().contains(ObservationKind.MESSAGE)) {
+            maintenance.schedule(AFTER_CHANGE);
+        }
+    }
+
+    private Future<Body> thumbnail(MediaApi.ReadThumbnail request) {
+        MediaApi.Item item = request.item();
+        Future<Optional<Body>> stored = request.size() == MediaApi.SIZES.getFirst()
+                ? thumbnails.stored(item.owner(), item.id().item())
+                : Future.succeededFuture(Optional.empty());
+        return stored.compose(found -> found.map(Future::succeededFuture).orElseGet(() -> {
+            Runnable resume = backlog.pause();
+            Work<Body> make = () -> {
+                if (request.abandoned().getAsBoolean()) {
+                    throw ABANDONED.exception();
+                }
+                return thumbnails.make(item, request.size());
+            };
+            return run(decoders, make).onComplete(_ -> resume.run());
+        }));
+    }
+
+    private Future<MediaApi.LinkKey> linkKey(Owner owner) {
+        Function<Row, MediaApi.LinkKey> key =
+                row -> new MediaApi.LinkKey(Body.wrap(row.getBuffer(0).getBytes()));
+        return workspace
+                .catalogue()
+                .query("secret", key, owner.shard())
+                .compose(found -> found.isEmpty()
+                        ? workspace.catalogue().update("secret_create", key, owner.shard())
+                        : Future.succeededFuture(found))
+                .map(found -> found.stream().findFirst().orElseThrow(MediaFaults.UNKNOWN::exception));
+    }
+
+    private MediaStatus status(Owner owner) throws IOException {
+        boolean locating = files.isLocating(owner);
+        MediaStatus.Copy copy = copies.status(owner);
+        int unsaved = copies.unsavedUploads(owner);
+        Tools tools = workspace.renderer().tools();
+        return new MediaStatus(
+                locating,
+                maintenance.isBusy() || rendering.isBusy() ? backlog.count(owner) : 0,
+                copy,
+                unsaved,
+                tools.vips().isPresent(),
+                tools.ffmpeg().isPresent(),
+                problem());
+    }
+
+    private Optional<String> problem() {
+        return maintenance.problem().or(rendering::problem);
+    }
+
+    private void evict() {
+        run(readers, () -> {
+            workspace.cache().evict();
+            return Done.DONE;
+        });
+    }
+
+    private static <T> Future<T> run(ExecutorService executor, Work<T> work) {
+        Promise<T> result = Promise.promise();
+        TraceSpan.propagating(executor).execute(() -> {
+            try {
+                result.complete(work.run());
+            } catch (IOException e) {
+                result.fail(MediaFiles.fault(e).exception());
+            } catch (RuntimeException e) {
+                result.fail(e);
+            }
+        });
+        return result.future();
+    }
+
+    @Override
+    public Future<?> stop() {
+        readers.shutdownNow();
+        decoders.shutdownNow();
+        return vertx.executeBlocking(
+                        () -> {
+                            maintenance.stop();
+                            rendering.stop();
+                            workspace.cache().close();
+                            return Done.DONE;
+                        },
+                        false)
+                .eventually(database::close);
+    }
+}

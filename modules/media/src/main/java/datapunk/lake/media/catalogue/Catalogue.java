@@ -1,0 +1,80 @@
+package datapunk.lake.media.catalogue;
+
+import datapunk.lake.model.Owner;
+import datapunk.lake.pg.Queries;
+import datapunk.lake.pg.Writes;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.sqlclient.Pool;
+import io.vertx.sqlclient.Row;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the module's statements. Each one is a transaction of its own. */
+public final class Catalogue {
+    private final Queries reads;
+    private final Queries writes;
+
+    /** Reads from a pool and writes through the replication gate. */
+    public Catalogue(Pool pool, Writes writes) {
+        this.reads = new Queries(pool, Catalogue.class);
+        this.writes = new Queries(writes::run, Catalogue.class);
+    }
+
+    /** Runs a query without blocking. */
+    public <T> Future<List<T>> query(String name, Function<Row, T> value, @Nullable Object... parameters) {
+        return reads.list(name, value, parameters);
+    }
+
+    /** Runs a statement that writes, without blocking. */
+    public <T> Future<List<T>> update(String name, Function<Row, T> value, @Nullable Object... parameters) {
+        return writes.list(name, value, parameters);
+    }
+
+    /** Runs a query and waits for it. */
+    public <T> List<T> read(String name, Function<Row, T> value, @Nullable Object... parameters) {
+        return await(() -> query(name, value, parameters));
+    }
+
+    /** Runs a statement that writes and waits for it. Returns the number of rows that it returned. */
+    public int write(String name, @Nullable Object... parameters) {
+        return await(() -> update(name, _ -> true, parameters)).size();
+    }
+
+    /** Starts nothing after an interrupt, because the work that it would record may have been cut short. */
+    public static <T> T await(Supplier<Future<T>> work) {
+        try {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new InterruptedException();
+            }
+            return work.get().toCompletionStage().toCompletableFuture().get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException("The lake is stopping.");
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
+        }
+    }
+
+    /** The locations of an item that still exists, the best one first. */
+    public List<Location> locations(Owner owner, UUID item) {
+        List<Location> found = new ArrayList<>(read("locations", Location::of, owner.shard(), item));
+        found.sort(Comparator.comparing(Location::packed)
+                .thenComparing(one -> one.source().origin()));
+        return found;
+    }
+
+    /** Rows as a parameter for {@code jsonb_to_recordset}. */
+    public static JsonArray json(Stream<JsonObject> rows) {
+        return new JsonArray(rows.toList());
+    }
+}

@@ -1,0 +1,93 @@
+package datapunk.lake.media.image;
+
+import datapunk.lake.bus.Fault;
+import datapunk.lake.media.catalogue.MediaFaults;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Runs a program on untrusted files, with limits on time and memory and without the lake's environment. */
+final class Decoder {
+    private static final long MEMORY_KIB = 1_500_000;
+    private static final int MAX_ERROR_BYTES = 4096;
+    /** Some systems refuse a limit, which must not stop the program. CPU time also ends one that outlives the lake. */
+    private static final String LIMITED =
+            "ulimit -c 0; ulimit -d %d 2>/dev/null; ulimit -t %d 2>/dev/null; exec nice -n %d \"$@\"";
+
+    private static final List<String> INHERITED = List.of("PATH", "LD_LIBRARY_PATH", "LANG");
+
+    private Decoder() {}
+
+    /** How a program ended. {@code errors} is the start of what it printed, in lower case. */
+    record Exit(boolean succeeded, boolean timedOut, String errors) {
+        /** Why it produced nothing. */
+        Fault fault() {
+            if (timedOut) {
+                return MediaFaults.TIMEOUT;
+            }
+            if (mentions("memory", "allocat", "too large", "exceed")) {
+                return MediaFaults.TOO_LARGE;
+            }
+            return mentions("not a known", "unsupported", "not supported", "blocked", "not configured", "no decod")
+                    ? MediaFaults.UNSUPPORTED
+                    : MediaFaults.DAMAGED;
+        }
+
+        private boolean mentions(String... words) {
+            return Stream.of(words).anyMatch(errors::contains);
+        }
+    }
+
+    /** Runs a command in a folder, at a low priority if nobody waits for it. */
+    static Exit run(List<String> command, Path folder, Duration limit, boolean background) throws IOException {
+        long cpuSeconds = Runtime.getRuntime().availableProcessors() * (limit.toSeconds() + 1);
+        List<String> words = new ArrayList<>(List.of(
+                "/bin/sh",
+                "-c",
+                String.format(Locale.ROOT, LIMITED, MEMORY_KIB, cpuSeconds, background ? 10 : 0),
+                "sh"));
+        words.addAll(command);
+        Path log = folder.resolve("errors");
+        var builder = new ProcessBuilder(words)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        builder.environment().keySet().retainAll(INHERITED);
+        builder.environment()
+                .putAll(Map.of(
+                        "VIPS_BLOCK_UNTRUSTED", "1",
+                        "VIPS_CONCURRENCY", "1",
+                        "VIPS_WARNING", "0",
+                        "TMPDIR", folder.toAbsolutePath().toString()));
+        Process process = builder.start();
+        try {
+            process.getOutputStream().close();
+            boolean ended = process.waitFor(limit);
+            try (InputStream in = Files.newInputStream(log)) {
+                String errors = new String(in.readNBytes(MAX_ERROR_BYTES), StandardCharsets.ISO_8859_1);
+                if (errors.contains("No space left")) {
+                    throw new IOException("No space left on device");
+                }
+                return new Exit(ended && process.exitValue() == 0, !ended, errors.toLowerCase(Locale.ROOT));
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        } finally {
+            if (process.isAlive()) {
+                List<ProcessHandle> children = process.descendants().toList();
+                process.destroyForcibly();
+                children.forEach(ProcessHandle::destroyForcibly);
+            }
+        }
+    }
+}

@@ -1,0 +1,234 @@
+package datapunk.lake.media.image;
+
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.media.catalogue.MediaFaults;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.URI;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Turns photos and videos into upright JPEGs without metadata. All methods block. Thread-safe. */
+public final class Renderer {
+    /** The largest phone cameras have 200 megapixels. */
+    static final long MAX_PIXELS = 268_000_000;
+
+    private static final int BACKGROUND_PATIENCE = 4;
+    private static final Map<String, String> VIDEO_FORMATS = Map.of(
+            "video/mp4", "mov",
+            "video/quicktime", "mov",
+            "video/3gpp", "mov",
+            "video/x-matroska", "matroska",
+            "video/x-msvideo", "avi",
+            "video/mpeg", "mpeg",
+            "video/x-flv", "flv",
+            "video/x-ms-wmv", "asf");
+
+    /** A file whose name has only letters and digits. Its JPEG is written beside it. */
+    public record Input(Path file, String type) {
+        /** Where its JPEG is. */
+        public Path output() {
+            return file.resolveSibling(name() + ".jpg");
+        }
+
+        String name() {
+            return file.getFileName().toString();
+        }
+
+        Path folder() {
+            return Objects.requireNonNull(file.getParent());
+        }
+    }
+
+    /** The longest side, the JPEG quality, and whether nobody waits for it. */
+    public record Target(int pixels, int quality, boolean background) {
+        /** Just below the preview that HEIC files embed, which is ten times faster to decode than the photo. */
+        private static final int SMALL = 316;
+
+        /** For one of the sizes of the API. */
+        public static Target of(int size, boolean background) {
+            return size < SMALL ? new Target(SMALL, 75, background) : new Target(size, 82, background);
+        }
+    }
+
+    private record Photo(Input input, int orientation) {}
+
+    private final Tools tools;
+
+    /** Renders with these programs. */
+    public Renderer(Tools tools) {
+        this.tools = tools;
+    }
+
+    /** The programs. */
+    public Tools tools() {
+        return tools;
+    }
+
+    /** Renders one file, or throws the fault that says why it cannot be. */
+    public Path render(Input input, Target target) throws IOException {
+        Fault fault = render(List.of(input), target).get(input);
+        if (fault != null) {
+            throw fault.exception();
+        }
+        return input.output();
+    }
+
+    /** Renders files of one folder, the photos in one process. Returns the faults of those that have no output. */
+    public Map<Input, Fault> render(List<Input> inputs, Target target) throws IOException {
+        Map<Input, Fault> faults = new HashMap<>();
+        List<Photo> photos = new ArrayList<>();
+        for (Input input : inputs) {
+            try {
+                if (input.type().startsWith("image/")) {
+                    photos.add(checked(input));
+                } else {
+                    check(input, run(frame(input, target), input, target, 1));
+                }
+            } catch (FaultException e) {
+                faults.put(input, e.fault());
+            }
+        }
+        if (photos.size() > 1) {
+            run(thumbnails(photos, target), photos.getFirst().input(), target, 2);
+        }
+        // A failure in a batch does not say which file caused it.
+        for (Photo photo : photos) {
+            try {
+                if (!isRendered(photo.input())) {
+                    check(photo.input(), run(thumbnails(List.of(photo), target), photo.input(), target, 1));
+                }
+            } catch (FaultException e) {
+                faults.put(photo.input(), e.fault());
+            }
+        }
+        return faults;
+    }
+
+    /** libvips would fill the missing part of a truncated file with grey, and work through a bomb until its time is up. */
+    private Photo checked(Input input) throws IOException {
+        if (tools.vips().isEmpty() && !List.of("image/jpeg", "image/png").contains(input.type())) {
+            throw MediaFaults.TOOL_MISSING.exception();
+        }
+        if (!ImageFile.knows(input.type())) {
+            return new Photo(input, 1);
+        }
+        ImageFile image = ImageFile.filter(input.file(), input.type(), OutputStream.nullOutputStream());
+        if (image.pixels() > MAX_PIXELS || image.pixels() < 0) {
+            throw MediaFaults.TOO_LARGE.exception();
+        }
+        // Samsung's panoramas have a trailer in place of the end marker.
+        if (!image.complete() && !endsWith(input.file(), "SEFT")) {
+            throw MediaFaults.DAMAGED.exception();
+        }
+        return new Photo(input, image.orientation());
+    }
+
+    private Decoder.Exit run(List<String> command, Input input, Target target, int limits) throws IOException {
+        Duration limit =
+                tools.timeLimit().multipliedBy((long) limits * (target.background() ? BACKGROUND_PATIENCE : 1));
+        return Decoder.run(command, input.folder(), limit, target.background());
+    }
+
+    private static void check(Input input, Decoder.Exit exit) throws IOException {
+        if (!isRendered(input)) {
+            throw exit.fault().exception();
+        }
+    }
+
+    private static boolean isRendered(Input input) throws IOException {
+        return Files.exists(input.output()) && endsWith(input.output(), "\u00ff\u00d9");
+    }
+
+    private static boolean endsWith(Path file, String end) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            in.skipNBytes(Math.max(0, Files.size(file) - end.length()));
+            return new String(in.readNBytes(end.length()), StandardCharsets.ISO_8859_1).equals(end);
+        }
+    }
+
+    private List<String> thumbnails(List<Photo> photos, Target target) {
+        List<String> command = new ArrayList<>();
+        if (tools.vips().isPresent()) {
+            command.addAll(List.of(
+                    tools.vips().get().toString(),
+                    "--size=" + target.pixels() + "x" + target.pixels() + ">",
+                    "--export-profile=srgb",
+                    "--vips-cache-max=0",
+                    "--output=%s.jpg[Q=" + target.quality() + ",strip,optimize_coding,background=255]"));
+            photos.forEach(photo -> command.add("./" + photo.input().name()));
+            return command;
+        }
+        command.addAll(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx512m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:-UsePerfData",
+                "-Djava.awt.headless=true",
+                "-cp",
+                classPath(),
+                JavaThumbnailer.class.getName(),
+                Integer.toString(target.pixels())));
+        for (Photo photo : photos) {
+            command.addAll(List.of(
+                    photo.input().name(),
+                    Integer.toString(photo.orientation()),
+                    photo.input().name() + ".jpg"));
+        }
+        return command;
+    }
+
+    private static String classPath() {
+        URL location =
+                JavaThumbnailer.class.getProtectionDomain().getCodeSource().getLocation();
+        return Path.of(URI.create(location.toString())).toString();
+    }
+
+    private List<String> frame(Input input, Target target) {
+        List<String> command = ffmpeg(input);
+        // The first step gives square pixels.
+        String scale =
+                "scale=iw*sar:ih,scale='min(%1$d,iw)':'min(%1$d,ih)':force_original_aspect_ratio=decrease,setsar=1";
+        command.addAll(List.of("-map", "0:v:0", "-frames:v", "1", "-q:v", "4", "-map_metadata", "-1", "-vf"));
+        command.addAll(
+                List.of(String.format(Locale.ROOT, scale, target.pixels()), "-f", "mjpeg", input.name() + ".jpg"));
+        return command;
+    }
+
+    /** Writes the pictures and sound of a video to a new file in the same folder. Returns whether that worked. */
+    boolean remux(Input input, Path output, Duration limit) throws IOException {
+        List<String> command = ffmpeg(input);
+        command.addAll(
+                List.of("-map", "0:v", "-map", "0:a?", "-map_metadata", "-1", "-map_chapters", "-1", "-c", "copy"));
+        command.addAll(List.of("-f", format(input), output.getFileName().toString()));
+        return Decoder.run(command, input.folder(), limit, false).succeeded();
+    }
+
+    /** The fixed format keeps a file that is really a playlist from opening other files or URLs. */
+    private List<String> ffmpeg(Input input) {
+        String format = format(input);
+        String program =
+                tools.ffmpeg().orElseThrow(MediaFaults.TOOL_MISSING::exception).toString();
+        List<String> command = new ArrayList<>(List.of(program, "-nostdin", "-y", "-v", "error", "-threads", "1"));
+        command.addAll(List.of("-max_pixels", Long.toString(MAX_PIXELS), "-protocol_whitelist", "file"));
+        command.addAll(List.of("-f", format, "-i", input.name()));
+        return command;
+    }
+
+    private static String format(Input input) {
+        return Optional.ofNullable(VIDEO_FORMATS.get(input.type())).orElseThrow(MediaFaults.UNSUPPORTED::exception);
+    }
+}

@@ -1,0 +1,135 @@
+package datapunk.lake.media.source;
+
+import datapunk.lake.formats.archive.ArchiveLimits;
+import datapunk.lake.formats.archive.EntryVisitor;
+import datapunk.lake.formats.archive.Packing;
+import datapunk.lake.formats.archive.SteadyFile;
+import datapunk.lake.formats.archive.StreamUnpacker;
+import datapunk.lake.formats.archive.UnpackGuard;
+import datapunk.lake.formats.archive.Zip;
+import datapunk.lake.formats.archive.ZipPart;
+import java.io.BufferedInputStream;
+import java.io.IOError;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PushbackInputStream;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+
+/** Passes on every plain file in a file, through nested archives, always in the same order. */
+public final class EntryWalker {
+    private static final int SHORT_HEAD = 512;
+    private static final Pattern UNSAFE = Pattern.compile("[\\x00-\\x1f\\x7f-\\x9f]|\\*$");
+    private static final int GZIP_BUFFER = 128 * 1024;
+
+    /**
+     * A plain file.
+     *
+     * @param number its position in the walk
+     * @param path inside the outer file; empty for that file itself
+     * @param bytes its size, or -1 if unknown
+     * @param zip its place, if it is directly in the outer zip
+     * @param nested whether it is in any other kind of archive, or compressed with gzip
+     */
+    public record Entry(long number, String path, long bytes, Optional<ZipPart> zip, boolean nested) {}
+
+    /** Receives the files. */
+    public interface Visitor {
+        /** Reads a file, or a part of it. An {@link IOException} counts as damage, and the walk continues. */
+        void visit(Entry entry, InputStream content) throws IOException;
+    }
+
+    private final UnpackGuard guard;
+    private final Visitor visitor;
+    private long count;
+
+    private EntryWalker(UnpackGuard guard, Visitor visitor) {
+        this.guard = guard;
+        this.visitor = visitor;
+    }
+
+    /** Walks a file. Damage is skipped, because the import has reported it. */
+    public static void walk(Path path, Visitor visitor) throws IOException {
+        try (var file = SteadyFile.open(path)) {
+            var walker = new EntryWalker(new UnpackGuard(ArchiveLimits.DEFAULT, file.size()), visitor);
+            Optional<Zip> zip = directory(file);
+            if (zip.isPresent()) {
+                zip.get().unpack(walker.guard, _ -> {}, walker.new Entries("", 1));
+            } else {
+                walker.dispatch(new Entry(0, "", file.size(), Optional.empty(), false), file.stream(), 0);
+            }
+        } catch (IOError e) {
+            throw new IOException(e.getCause());
+        }
+    }
+
+    private static Optional<Zip> directory(SteadyFile file) {
+        try {
+            byte[] head = file.stream().readNBytes(SHORT_HEAD);
+            return Packing.of(head, head.length) == Packing.ZIP
+                    ? Optional.of(Zip.open(file, _ -> {}))
+                    : Optional.empty();
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    private void dispatch(Entry entry, InputStream content, int depth) {
+        try {
+            byte[] head = content.readNBytes(SHORT_HEAD);
+            var whole = new PushbackInputStream(content, SHORT_HEAD);
+            whole.unread(head);
+            Packing packing = Packing.of(head, head.length);
+            if (packing == Packing.NONE) {
+                visitor.visit(new Entry(count++, entry.path(), entry.bytes(), entry.zip(), entry.nested()), whole);
+            } else if (depth <= guard.limits().depth()) {
+                unpack(packing, entry.path(), whole, depth);
+            }
+        } catch (IOException _) {
+            // The import report has the damage.
+        }
+    }
+
+    private void unpack(Packing packing, String path, InputStream in, int depth) throws IOException {
+        if (packing != Packing.GZIP) {
+            StreamUnpacker.unpack(packing, in, guard, new Entries(path.isEmpty() ? "" : path + "!/", depth + 1));
+            return;
+        }
+        var inside = new BufferedInputStream(guard.watch(new GZIPInputStream(in, GZIP_BUFFER)));
+        inside.mark(SHORT_HEAD);
+        byte[] head = inside.readNBytes(SHORT_HEAD);
+        inside.reset();
+        boolean isTar = Packing.of(head, head.length) == Packing.TAR;
+        dispatch(new Entry(0, path, -1, Optional.empty(), true), inside, isTar ? depth : depth + 1);
+    }
+
+    private final class Entries implements EntryVisitor {
+        private final String prefix;
+        private final int depth;
+
+        Entries(String prefix, int depth) {
+            this.prefix = prefix;
+            this.depth = depth;
+        }
+
+        @Override
+        public void visitFile(String name, long bytes, InputStream content) {
+            dispatch(new Entry(0, path(name), bytes, Optional.empty(), true), content, depth);
+        }
+
+        @Override
+        public void visitFile(String name, long bytes, InputStream content, ZipPart part) {
+            dispatch(new Entry(0, path(name), bytes, Optional.of(part), false), content, depth);
+        }
+
+        @Override
+        public void visitRefused(String name, long bytes, String why) {}
+
+        /** As the import writes it, because a name can be part of an item's key. */
+        private String path(String name) {
+            return prefix + UNSAFE.matcher(name).replaceAll("?");
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package datapunk.lake.media.source;
+
+import datapunk.lake.formats.Content;
+import datapunk.lake.formats.ContentHead;
+import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.FormatReaders;
+import datapunk.lake.formats.ReadOptions;
+import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.archive.CountingInputStream;
+import datapunk.lake.formats.mail.EmlReader;
+import datapunk.lake.formats.mail.MboxReader;
+import datapunk.lake.formats.media.PhotoReader;
+import datapunk.lake.formats.media.SoundReader;
+import datapunk.lake.formats.media.VideoReader;
+import datapunk.lake.media.catalogue.Location;
+import datapunk.lake.model.ItemRecord;
+import datapunk.lake.model.SourceRecord;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PushbackInputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the photo, video, sound or emails in a plain file, with the readers of the import. Thread-safe. */
+public final class ItemFinder {
+    private static final int SHORT_HEAD = 512;
+
+    /** An item and its range in the file. */
+    public record Found(ItemRecord record, String type, long start, long length) {}
+
+    private final FormatReaders media =
+            new FormatReaders(List.of(new PhotoReader(), new VideoReader(), new SoundReader()));
+    private final FormatReaders mail = new FormatReaders(List.of(new MboxReader(), new EmlReader()));
+
+    /**
+     * Passes on the items of a file. It is read only as far as necessary.
+     *
+     * @param bytes its size, or -1 if unknown
+     * @param options gives the read options of a format, or nothing to skip that format
+     */
+    public void find(
+            InputStream content,
+            long bytes,
+            String path,
+            Function<String, Optional<ReadOptions>> options,
+            Consumer<Found> found)
+            throws IOException {
+        var read = new AtomicLong();
+        int capacity = bytes < 0 ? ContentHead.LENGTH : Math.clamp(bytes, 1, ContentHead.LENGTH);
+        var in = new PushbackInputStream(new CountingInputStream(content, read::set), capacity);
+        Optional<FormatReader> reader = media.find(peek(in, Math.min(capacity, SHORT_HEAD)));
+        if (reader.isEmpty()) {
+            reader = mail.find(peek(in, capacity));
+        }
+        Optional<ReadOptions> chosen = reader.flatMap(one -> options.apply(one.format()));
+        if (chosen.isEmpty()) {
+            return;
+        }
+        var ranges = new Ranges(reader.get().format(), found);
+        reader.get().read(new Content(in, bytes, path, _ -> false, false, chosen.get()), ranges);
+        if (bytes < 0) {
+            in.transferTo(OutputStream.nullOutputStream());
+        }
+        ranges.end(bytes < 0 ? read.get() : bytes);
+    }
+
+    private static ContentHead peek(PushbackInputStream in, int length) throws IOException {
+        byte[] head = in.readNBytes(length);
+        in.unread(head);
+        return new ContentHead(head);
+    }
+
+    /** An item ends where the next one starts. */
+    private static final class Ranges implements Sink {
+        private final String format;
+        private final Consumer<Found> found;
+        private @Nullable ItemRecord last;
+        private long start;
+
+        Ranges(String format, Consumer<Found> found) {
+            this.format = format;
+            this.found = found;
+        }
+
+        @Override
+        public void record(SourceRecord record) {
+            if (record instanceof ItemRecord item) {
+                boolean first = last == null;
+                end(item.position());
+                start = first && !format.equals("mbox") ? 0 : item.position();
+                last = item;
+            }
+        }
+
+        void end(long position) {
+            if (last != null) {
+                String type = switch (format) {
+                    case "mbox" -> Location.MAILBOX;
+                    case "eml" -> Location.EMAIL;
+                    default -> new JsonObject(last.attributes()).getString("type");
+                };
+                found.accept(new Found(last, type, start, position - start));
+            }
+        }
+
+        @Override
+        public void count(String name, long count) {}
+
+        @Override
+        public void reject(String reason, String field, long position, String fragment) {}
+
+        @Override
+        public void partial(String why) {}
+    }
+}

@@ -1,0 +1,176 @@
+package datapunk.lake.media.work;
+
+import datapunk.lake.bus.media.MediaStatus;
+import datapunk.lake.bus.media.MediaStatus.CopyState;
+import datapunk.lake.media.catalogue.Catalogue;
+import datapunk.lake.media.catalogue.Source;
+import datapunk.lake.media.work.SourceCopy.Mode;
+import datapunk.lake.model.Owner;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.UUID;
+import java.util.logging.Logger;
+import java.util.stream.Collectors;
+
+/** Decides which media are copied: those that cannot be read in place, and those of uploads that will be deleted. */
+public final class Copies {
+    /** More than this is copied only after the user has seen the size and confirmed it. */
+    public static final long CONFIRM_ABOVE = 1_000_000_000L;
+
+    private static final Logger LOG = Logger.getLogger(Copies.class.getName());
+    private static final long RESERVE = 512L << 20;
+    private static final int MAX_NAMES = 5;
+
+    private record Packed(Source source, boolean confirmed, long files, long bytes) {}
+
+    private record Unsaved(Source source, boolean previews, boolean reachable) {}
+
+    private final Workspace workspace;
+    private final Catalogue catalogue;
+    private final Cleanup cleanup;
+    private final long confirmAbove;
+
+    /** Copies up to {@code confirmAbove} bytes at a time without confirmation. */
+    public Copies(Workspace workspace, long confirmAbove) {
+        this.workspace = workspace;
+        this.catalogue = workspace.catalogue();
+        this.cleanup = new Cleanup(workspace);
+        this.confirmAbove = confirmAbove;
+    }
+
+    /** What remains to be copied. Blocks. */
+    public MediaStatus.Copy status(Owner owner) throws IOException {
+        List<Packed> packed = packed(owner);
+        long bytes = packed.stream().mapToLong(Packed::bytes).sum();
+        long free = freeBytes();
+        CopyState state = packed.isEmpty()
+                ? CopyState.NONE
+                : !fits(bytes, free)
+                        ? CopyState.NO_SPACE
+                        : needsConfirmation(packed) ? CopyState.WAITING : CopyState.RUNNING;
+        return new MediaStatus.Copy(
+                state, packed.stream().mapToLong(Packed::files).sum(), bytes, free);
+    }
+
+    /** Allows all copies that are waiting now. Blocks. */
+    public void confirm(Owner owner) {
+        catalogue.write(
+                "confirm",
+                owner.shard(),
+                packed(owner).stream().map(one -> one.source().id()).toArray(UUID[]::new));
+    }
+
+    /** How many uploads wait for their media to be saved. Blocks. */
+    public int unsavedUploads(Owner owner) {
+        return unsaved(owner).size();
+    }
+
+    private List<Packed> packed(Owner owner) {
+        return catalogue.read(
+                "packed",
+                row -> new Packed(
+                        Source.of(row), row.getBoolean("confirmed"), row.getLong("files"), row.getLong("length")),
+                owner.shard());
+    }
+
+    private List<Unsaved> unsaved(Owner owner) {
+        return catalogue.read(
+                "unsaved",
+                row -> new Unsaved(Source.of(row), row.getBoolean("previews"), row.getBoolean("reachable")),
+                owner.shard(),
+                workspace.places());
+    }
+
+    private boolean needsConfirmation(List<Packed> packed) {
+        return packed.stream()
+                        .filter(one -> !one.confirmed())
+                        .mapToLong(Packed::bytes)
+                        .sum()
+                > confirmAbove;
+    }
+
+    private long freeBytes() throws IOException {
+        return Files.getFileStore(
+                        Files.createDirectories(workspace.sources().stores().temporary()))
+                .getUsableSpace();
+    }
+
+    private boolean fits(long bytes, long free) {
+        return workspace.sources().stores().originals().shared().isPresent() || bytes <= free - RESERVE;
+    }
+
+    /** Copies the packed files that may be copied. Returns whether there were any. */
+    boolean copyPacked(Owner owner) throws IOException {
+        List<Packed> packed = packed(owner);
+        boolean waiting = needsConfirmation(packed);
+        boolean any = false;
+        for (Packed one : packed) {
+            if ((one.confirmed() || !waiting) && fits(one.bytes(), freeBytes()) && isAvailable(one.source())) {
+                LOG.info(() -> "event=media-copy-started files=" + one.files() + " bytes=" + one.bytes());
+                report(new SourceCopy(workspace, owner, one.source(), Mode.PACKED).run());
+                any = true;
+            }
+        }
+        return any;
+    }
+
+    /** A bucket that was imported from may be gone for ever, which must not stop the other work. */
+    private boolean isAvailable(Source source) {
+        try {
+            return workspace.sources().isUnchanged(source);
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /** Saves the media of uploads that no import keeps, which releases those for deletion. Returns whether there were any. */
+    boolean saveUploads(Owner owner) throws IOException {
+        List<Unsaved> uploads =
+                unsaved(owner).stream().filter(Unsaved::reachable).toList();
+        for (Unsaved upload : uploads) {
+            Source source = upload.source();
+            if (workspace.sources().find(source.path(), source.key()).isPresent()) {
+                var result =
+                        new SourceCopy(workspace, owner, source, upload.previews() ? Mode.PREVIEWS : Mode.SAVE).run();
+                report(result);
+                notice(owner, upload, result.failed());
+            }
+            cleanup.removeLocations(owner, List.of(source.id()));
+        }
+        return !uploads.isEmpty();
+    }
+
+    private void notice(Owner owner, Unsaved upload, List<String> failed) {
+        if (!failed.isEmpty()) {
+            String opening = upload.previews()
+                    ? "No preview could be made before the upload was deleted: "
+                    : "Not saved before the upload was deleted, because they are damaged or their location could not be removed: ";
+            String more = failed.size() > MAX_NAMES ? " and " + (failed.size() - MAX_NAMES) + " more." : ".";
+            String sentence = failed.stream().limit(MAX_NAMES).collect(Collectors.joining(", ", opening, more));
+            catalogue.write("copy_notice", owner.shard(), upload.source().key(), sentence);
+        }
+    }
+
+    /** Replaces the copies that hold deleted emails or positions. Returns whether there were any. */
+    boolean rewrite(Owner owner) throws IOException {
+        UUID[] redacted = workspace.redacted(owner).toArray(UUID[]::new);
+        List<Source> dirty = catalogue.read("dirty", Source::of, owner.shard(), redacted);
+        for (Source source : dirty) {
+            if (workspace.sources().isUnchanged(source)) {
+                var result = new SourceCopy(workspace, owner, source, Mode.REWRITE).run();
+                report(result);
+                if (!result.unchanged()) {
+                    cleanup.removeLocations(owner, List.of(source.id()));
+                }
+            }
+        }
+        return !dirty.isEmpty();
+    }
+
+    private static void report(SourceCopy.Result result) {
+        if (!result.failed().isEmpty()) {
+            LOG.warning(() -> "event=media-not-copied files=" + result.failed().size());
+        }
+    }
+}

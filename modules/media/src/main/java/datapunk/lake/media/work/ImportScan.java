@@ -1,0 +1,232 @@
+package datapunk.lake.media.work;
+
+import datapunk.lake.formats.ReadOptions;
+import datapunk.lake.formats.archive.ZipPart;
+import datapunk.lake.media.catalogue.Catalogue;
+import datapunk.lake.media.catalogue.Location;
+import datapunk.lake.media.catalogue.Source;
+import datapunk.lake.media.source.EntryWalker;
+import datapunk.lake.media.source.ItemFinder;
+import datapunk.lake.model.ItemRecord;
+import datapunk.lake.model.Owner;
+import datapunk.lake.objects.LocalCopy;
+import datapunk.lake.objects.StoreException;
+import datapunk.lake.objects.StoredObject;
+import io.vertx.core.json.JsonObject;
+import io.vertx.sqlclient.Row;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.logging.Logger;
+import java.util.stream.Stream;
+
+/** Finds the media in the files of one import, and records where they are. */
+final class ImportScan {
+    private static final Logger LOG = Logger.getLogger(ImportScan.class.getName());
+    private static final int INPUTS_AT_ONCE = 5000;
+    private static final int ROWS_AT_ONCE = 1000;
+    /** Reading the last email of a deflated mailbox unpacks all of it. */
+    private static final long MAX_DEFLATED_MAILBOX = 4 << 20;
+
+    private static final long FIRST_TIME = Instant.parse("0001-01-01T00:00:00Z").toEpochMilli();
+    private static final long LAST_TIME = Instant.parse("9999-12-31T00:00:00Z").toEpochMilli();
+
+    private record Input(String path, String key, String name) {}
+
+    /** A line of the import report. {@code prefix} is the path of a file, or the start of those in a folder. */
+    private record Line(String prefix, String format, ReadOptions options) {}
+
+    private final Workspace workspace;
+    private final Catalogue catalogue;
+    private final Owner owner;
+    private final UUID importId;
+    private final String place;
+    private final ItemFinder finder = new ItemFinder();
+    private final Map<String, List<Line>> linesByInput = new HashMap<>();
+    private final Map<UUID, JsonObject> sources = new LinkedHashMap<>();
+    private final List<JsonObject> files = new ArrayList<>();
+    private boolean complete = true;
+
+    ImportScan(Workspace workspace, Owner owner, UUID importId, String place) {
+        this.workspace = workspace;
+        this.catalogue = workspace.catalogue();
+        this.owner = owner;
+        this.importId = importId;
+        this.place = place;
+    }
+
+    /** @throws StoreException if a bucket that has uploads is unavailable, so that the scan must be repeated */
+    void run() throws IOException {
+        for (Line line : catalogue.read("scan_lines", ImportScan::line, owner.shard(), importId)) {
+            int archive = line.prefix().indexOf("!/");
+            linesByInput
+                    .computeIfAbsent(
+                            archive < 0 ? line.prefix() : line.prefix().substring(0, archive), _ -> new ArrayList<>(1))
+                    .add(line);
+        }
+        for (int first = 0; !linesByInput.isEmpty(); first += INPUTS_AT_ONCE) {
+            List<Input> inputs = catalogue.read(
+                    "scan_inputs",
+                    row -> new Input(row.getString(0), row.getString(1), row.getString(2)),
+                    owner.shard(),
+                    importId,
+                    first,
+                    first + INPUTS_AT_ONCE - 1);
+            scan(inputs);
+            if (inputs.size() < INPUTS_AT_ONCE) {
+                break;
+            }
+        }
+        flush();
+        catalogue.write("scan_end", owner.shard(), importId, complete);
+    }
+
+    private static Line line(Row row) {
+        String path = row.getString(0);
+        int folder = path.lastIndexOf("/*");
+        Map<String, String> options = new HashMap<>();
+        row.getJsonObject(2).forEach(option -> options.put(option.getKey(), String.valueOf(option.getValue())));
+        return new Line(
+                folder < 0 ? path : path.substring(0, folder + 1), row.getString(1), ReadOptions.parse(options));
+    }
+
+    /** The lines of the file itself, and those of the imported folder that it is in. */
+    private List<Line> lines(String name) {
+        int archive = name.indexOf("!/");
+        return Stream.of(archive < 0 ? name : name.substring(0, archive), name.substring(0, name.indexOf('/') + 1))
+                .flatMap(key -> linesByInput.getOrDefault(key, List.of()).stream())
+                .toList();
+    }
+
+    private void scan(List<Input> inputs) throws IOException {
+        List<Source> found = new ArrayList<>();
+        for (Input input : inputs) {
+            if (!lines(input.name()).isEmpty()) {
+                source(input).ifPresent(found::add);
+            }
+        }
+        UUID[] ids = found.stream().map(Source::id).toArray(UUID[]::new);
+        Set<UUID> done =
+                Set.copyOf(catalogue.read("scan_done_sources", row -> row.getUUID(0), owner.shard(), importId, ids));
+        for (Source source : found) {
+            if (!done.contains(source.id())) {
+                scan(source);
+            }
+        }
+    }
+
+    private Optional<Source> source(Input input) throws IOException {
+        boolean uploaded = !input.key().isEmpty();
+        try {
+            Optional<StoredObject> file = workspace.sources().find(input.path(), input.key());
+            complete &= file.isPresent();
+            return file.map(now -> new Source(
+                    uploaded ? Source.Origin.UPLOAD : Source.Origin.PATH,
+                    place,
+                    input.path(),
+                    input.key(),
+                    input.name(),
+                    now.bytes(),
+                    uploaded ? 0 : now.modified()));
+        } catch (IOException e) {
+            unreadable(uploaded, e);
+            return Optional.empty();
+        }
+    }
+
+    private void scan(Source source) throws IOException {
+        List<Line> lines = lines(source.name());
+        var any = new AtomicBoolean();
+        try (LocalCopy copy = workspace.sources().fetch(source)) {
+            EntryWalker.walk(copy.path(), (entry, content) -> {
+                String path = entry.path().isEmpty() ? source.name() : source.name() + "!/" + entry.path();
+                finder.find(content, entry.bytes(), path, format -> options(lines, format, path), found -> {
+                    any.set(true);
+                    add(source, entry, found);
+                });
+            });
+            if (any.get()) {
+                sources.put(source.id(), source.json().put("scanned_by", importId.toString()));
+            }
+        } catch (IOException e) {
+            unreadable(!source.key().isEmpty(), e);
+        }
+    }
+
+    /** An upload may be deleted after its scan, so the scan must not end while its store is unavailable. */
+    private void unreadable(boolean uploaded, IOException error) throws IOException {
+        if (uploaded && !(error instanceof StoreException known && known.kind() == StoreException.Kind.MISSING)) {
+            throw error;
+        }
+        if (complete) {
+            LOG.info(() -> "event=media-scan-incomplete import=" + importId);
+        }
+        complete = false;
+    }
+
+    /** Those of the most specific line. A format without a line was excluded from the import. */
+    private static Optional<ReadOptions> options(List<Line> lines, String format, String path) {
+        return lines.stream()
+                .filter(line -> line.format().equals(format))
+                .max(Comparator.comparingInt(
+                        line -> path.startsWith(line.prefix()) ? line.prefix().length() : -1))
+                .map(Line::options);
+    }
+
+    private void add(Source source, EntryWalker.Entry entry, ItemFinder.Found found) {
+        ItemRecord record = found.record();
+        boolean packed = entry.nested()
+                || (found.type().equals(Location.MAILBOX)
+                        && entry.zip().filter(ZipPart::deflated).isPresent()
+                        && entry.bytes() > MAX_DEFLATED_MAILBOX);
+        var location = new Location(
+                record.id(),
+                source,
+                found.type(),
+                entry.path(),
+                entry.number(),
+                found.start(),
+                found.length(),
+                packed ? Optional.empty() : entry.zip(),
+                packed,
+                false);
+        OptionalLong time = record.span().start();
+        if (time.isPresent() && (time.getAsLong() < FIRST_TIME || time.getAsLong() > LAST_TIME)) {
+            return; // the import has rejected it
+        }
+        sources.computeIfAbsent(source.id(), _ -> source.json());
+        files.add(location.json()
+                .put("feed", record.feed().name())
+                .put("kind", record.kind().code())
+                .put(
+                        "t",
+                        time.isPresent()
+                                ? Instant.ofEpochMilli(time.getAsLong()).toString()
+                                : "-infinity"));
+        if (files.size() >= ROWS_AT_ONCE) {
+            flush();
+        }
+    }
+
+    private void flush() {
+        if (!sources.isEmpty()) {
+            catalogue.write(
+                    "scan_add",
+                    owner.shard(),
+                    Catalogue.json(sources.values().stream()),
+                    Catalogue.json(files.stream()));
+            sources.clear();
+            files.clear();
+        }
+    }
+}

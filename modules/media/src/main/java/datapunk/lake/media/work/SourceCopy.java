@@ -1,0 +1,206 @@
+package datapunk.lake.media.work;
+
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.media.catalogue.Location;
+import datapunk.lake.media.catalogue.Source;
+import datapunk.lake.media.image.MetadataEraser;
+import datapunk.lake.media.image.Renderer;
+import datapunk.lake.media.source.EntryWalker;
+import datapunk.lake.model.Owner;
+import datapunk.lake.objects.LocalCopy;
+import datapunk.lake.objects.Scratch;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.zip.ZipException;
+import org.apache.commons.io.IOUtils;
+import org.jspecify.annotations.Nullable;
+
+/** Copies media out of one source, in one walk. What an earlier attempt has copied is skipped. */
+final class SourceCopy {
+    private static final int BUFFER = 64 * 1024;
+    private static final int PREVIEW_SIZE = 2048;
+
+    /** What is copied. */
+    enum Mode {
+        /** The files that cannot be read in place. */
+        PACKED,
+        /** All files, because the source will be deleted. */
+        SAVE,
+        /** Previews of photos and videos. */
+        PREVIEWS,
+        /** All files of a copy that holds deleted data. */
+        REWRITE
+    }
+
+    /** The names of the files that could not be copied, and whether the copy is the source itself. */
+    record Result(List<String> failed, boolean unchanged) {}
+
+    private final Workspace workspace;
+    private final Owner owner;
+    private final Source source;
+    private final Mode mode;
+    private final Deque<Location> page = new ArrayDeque<>();
+    private final List<String> failed = new ArrayList<>();
+    private final byte[] buffer = new byte[BUFFER];
+    private Set<UUID> redacted = Set.of();
+    private @Nullable Location last;
+    private boolean exhausted;
+
+    SourceCopy(Workspace workspace, Owner owner, Source source, Mode mode) {
+        this.workspace = workspace;
+        this.owner = owner;
+        this.source = source;
+        this.mode = mode;
+    }
+
+    Result run() throws IOException {
+        if (peek() == null) {
+            return new Result(List.of(), false);
+        }
+        redacted = workspace.redacted(owner);
+        try (var writer = new CopyWriter(workspace, owner);
+                Scratch scratch = workspace.scratch();
+                LocalCopy local = workspace.sources().fetch(source)) {
+            EntryWalker.walk(
+                    local.path(), (entry, content) -> copyEntry(entry.number(), content, scratch.path(), writer));
+            skipBefore(Long.MAX_VALUE);
+            writer.flush();
+            return new Result(failed, writer.hasWritten(source));
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
+        }
+    }
+
+    private @Nullable Location peek() {
+        if (page.isEmpty() && !exhausted) {
+            page.addAll(workspace
+                    .catalogue()
+                    .read(
+                            "copy_page",
+                            Location::of,
+                            owner.shard(),
+                            source.id(),
+                            last == null ? -1 : last.entry(),
+                            last == null ? -1 : last.start(),
+                            mode == Mode.PACKED,
+                            mode == Mode.REWRITE));
+            last = page.peekLast();
+            exhausted = page.isEmpty();
+        }
+        return page.peekFirst();
+    }
+
+    /** Gives up the locations that the walk has passed, because their entry is damaged. */
+    private void skipBefore(long entry) {
+        for (Location next = peek(); next != null && next.entry() < entry; next = peek()) {
+            fail(page.removeFirst());
+        }
+    }
+
+    private void fail(Location location) {
+        failed.add(location.name());
+        workspace.catalogue().write("copy_skip", owner.shard(), source.id(), location.item());
+    }
+
+    /** Only a failure to read is an {@link IOException}, which the walk takes for damage. */
+    private void copyEntry(long entry, InputStream content, Path folder, CopyWriter writer) throws IOException {
+        skipBefore(entry);
+        long position = 0;
+        for (Location next = peek(); next != null && next.entry() == entry; next = peek()) {
+            if (mode != Mode.PREVIEWS || next.isVisual()) {
+                content.skipNBytes(next.start() - position);
+                Path file = folder.resolve("file");
+                extract(content, next, file);
+                position = next.start() + next.length();
+                store(next, file, writer);
+            }
+            page.removeFirst();
+        }
+    }
+
+    private void extract(InputStream content, Location location, Path file) throws IOException {
+        IOException damage = null;
+        try (OutputStream out = Files.newOutputStream(file)) {
+            if (!location.isMail()) {
+                Scratch.requireSpace(file, location.length(), "copy " + location.name());
+            }
+            for (long left = location.length(); left > 0 && damage == null; left -= BUFFER) {
+                int length = (int) Math.min(left, BUFFER);
+                damage = read(content, length);
+                out.write(buffer, 0, length);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        if (damage != null) {
+            throw damage;
+        }
+        if (!location.isMail() && content.read() >= 0) { // also makes a zip check its CRC
+            throw new ZipException("the entry is longer than it was");
+        }
+    }
+
+    private @Nullable IOException read(InputStream content, int length) {
+        try {
+            IOUtils.readFully(content, buffer, 0, length);
+            return null;
+        } catch (IOException e) {
+            return e;
+        }
+    }
+
+    private void store(Location location, Path file, CopyWriter writer) {
+        try {
+            if (location.isMail()) {
+                writer.addMail(location, file);
+            } else if (mode == Mode.PREVIEWS) {
+                Optional<Path> preview = preview(location, file);
+                if (preview.isPresent()) {
+                    writer.addPreview(location, preview.get());
+                }
+            } else if (location.erased() || !redacted.contains(location.item())) {
+                writer.addCopy(location, file, location.erased());
+            } else if (erase(location, file)) {
+                writer.addCopy(location, file, true);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Optional<Path> preview(Location location, Path file) throws IOException {
+        var input = new Renderer.Input(file, location.type());
+        Files.deleteIfExists(input.output());
+        if (workspace
+                .renderer()
+                .render(List.of(input), Renderer.Target.of(PREVIEW_SIZE, true))
+                .isEmpty()) {
+            return Optional.of(input.output());
+        }
+        fail(location);
+        return Optional.empty();
+    }
+
+    private boolean erase(Location location, Path file) throws IOException {
+        try {
+            Files.deleteIfExists(new Renderer.Input(file, location.type()).output());
+            new MetadataEraser(workspace.renderer()).erase(file, location.type());
+            return true;
+        } catch (FaultException _) {
+            fail(location);
+            return false;
+        }
+    }
+}

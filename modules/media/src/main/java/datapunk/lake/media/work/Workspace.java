@@ -1,0 +1,57 @@
+package datapunk.lake.media.work;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.BusMessage;
+import datapunk.lake.bus.Call;
+import datapunk.lake.bus.store.photos.PhotoFilesApi;
+import datapunk.lake.media.catalogue.Catalogue;
+import datapunk.lake.media.image.Renderer;
+import datapunk.lake.media.source.FileCache;
+import datapunk.lake.media.source.Sources;
+import datapunk.lake.model.Owner;
+import datapunk.lake.objects.Scratch;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * What all parts of the module work with.
+ *
+ * @param folderId the ID of this process's data folder
+ */
+public record Workspace(
+        Bus bus, Catalogue catalogue, Sources sources, FileCache cache, Renderer renderer, String folderId) {
+    private static final String SHARED = "shared";
+
+    /** The place, as in {@code import.place}, where this process stores files. */
+    public String storePlace() {
+        return sources.stores().originals().shared().isPresent() ? SHARED : folderId;
+    }
+
+    /** The places whose files this process can read. */
+    public String[] places() {
+        return new String[] {"", folderId, storePlace()};
+    }
+
+    /** A new temporary folder. */
+    public Scratch scratch() throws IOException {
+        return Scratch.create(sources.stores().temporary(), 0, "media");
+    }
+
+    /** Makes a call and waits for it. */
+    public <Q extends BusMessage, A extends BusMessage> A ask(Call<Q, A> call, Q request) {
+        return Catalogue.await(() -> bus.ask(call, request));
+    }
+
+    /** The items that must be stored and served without a position. Blocks. */
+    public Set<UUID> redacted(Owner owner) {
+        return ask(PhotoFilesApi.REDACTED, new PhotoFilesApi.FindRedacted(owner))
+                .items();
+    }
+
+    /** All accounts. Blocks. */
+    public List<Owner> accounts() {
+        return catalogue.read("accounts", row -> new Owner(row.getInteger(0)));
+    }
+}

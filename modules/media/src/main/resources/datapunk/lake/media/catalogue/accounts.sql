@@ -1,0 +1,1 @@
+select shard_key from generation order by 1

@@ -1,0 +1,4 @@
+-- An import whose media have not been located yet, if there is one.
+select from import i
+where i.shard_key = $1 and i.status not in ('undone', 'replaced') and not i.paused and media_unscanned(i.shard_key, i.id)
+limit 1

@@ -1,0 +1,12 @@
+-- The sources with files that must be copied before they can be shown.
+select s.origin, s.place, s.path as source_path, s.key, s.name, s.bytes, s.modified, s.confirmed, p.files, p.length
+from (
+    select f.source, count(*) as files, sum(f.length)::bigint as length
+    from media_file f
+    where f.shard_key = $1 and f.packing = 'packed' and not f.skipped and not exists (
+      select from media_file o join media_source c on c.shard_key = o.shard_key and c.id = o.source
+      where o.shard_key = $1 and o.item = f.item and c.origin = 'copy')
+    group by f.source
+) p
+join media_source s on s.shard_key = $1 and s.id = p.source
+order by p.length

@@ -1,0 +1,15 @@
+-- Removes up to 5,000 sources without locations, and releases those that the lake made. $2: the place of its store.
+with removed as (
+    delete from media_source
+    where shard_key = $1 and id = any (array(
+        select s.id from media_source s
+        where s.shard_key = $1 and not exists (select from media_file f where f.shard_key = $1 and f.source = s.id)
+        limit 5000))
+    returning origin, place, key
+), released as (
+    insert into original_lock (shard_key, place, key, deleting, until)
+    select distinct $1::int, case when $2 = 'shared' or place = 'shared' then $2 else place end, key, true, now()
+    from removed where origin in ('copy', 'preview')
+    on conflict (shard_key, place, key) do nothing
+)
+select from removed

@@ -1,0 +1,1 @@
+delete from media_scan where shard_key = $1 and import_id = any ($2::uuid[])

@@ -1,0 +1,17 @@
+-- Adds sources ($2) and the locations ($3) of those items that the lake has.
+with source as (
+    insert into media_source (shard_key, id, origin, place, path, key, name, bytes, modified, scanned_by)
+    select $1, s.* from jsonb_to_recordset($2::jsonb) s(
+        id uuid, origin text, place text, path text, key text, name text, bytes bigint, modified bigint, scanned_by uuid)
+    on conflict (shard_key, id) do update set scanned_by = excluded.scanned_by
+)
+insert into media_file (
+    shard_key, stream, t, item, source, type, path, entry, start, length, packing, zip_offset, zip_bytes, zip_crc)
+select $1, s.id, i.t, f.item, f.source, f.type, f.path, f.entry, f.start, f.length, f.packing, f.zip_offset,
+       f.zip_bytes, f.zip_crc
+from jsonb_to_recordset($3::jsonb) f(
+        item uuid, source uuid, type text, path text, entry bigint, start bigint, length bigint, packing text,
+        zip_offset bigint, zip_bytes bigint, zip_crc bigint, erased boolean, feed text, kind text, t timestamptz)
+join stream s on s.shard_key = $1 and s.feed = f.feed and s.kind = f.kind
+cross join item_shown($1, s.id::int, f.t, f.item) i
+on conflict (shard_key, item, source) do nothing

@@ -1,0 +1,6 @@
+-- The contents with media of an import ($2), and the options with which they were read.
+select f.path, f.format, coalesce(r.options, '{}')
+from import_file f
+left join reading r on r.shard_key = f.shard_key and r.id = f.reading_id
+where f.shard_key = $1 and f.import_id = $2 and f.format in ('photo', 'video', 'sound', 'mbox', 'eml')
+  and (f.left_out = 0 or f.stored + f.duplicate + f.superseded > 0)

@@ -1,0 +1,1 @@
+select secret from media_state where shard_key = $1

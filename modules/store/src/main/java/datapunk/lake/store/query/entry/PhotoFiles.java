@@ -1,0 +1,89 @@
+package datapunk.lake.store.query.entry;
+
+import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.bus.store.Period;
+import datapunk.lake.model.Fix;
+import datapunk.lake.model.Owner;
+import datapunk.lake.store.query.scan.LakeSnapshot;
+import io.vertx.sqlclient.Row;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/** Finds the file items of photos. Thread-safe. */
+public final class PhotoFiles {
+    private static final String FILES = "media";
+    /** A wall-clock time may be stored this far from its instant. */
+    private static final long ZONE_MARGIN = 17 * 3_600_000L;
+
+    private static final long FIRST_TIME = -62_135_596_800_000L;
+    private static final long LAST_TIME = 253_402_300_799_999L;
+
+    private record Known(List<Period> periods, long changed, Set<UUID> items) {}
+
+    private final Map<Owner, Known> redacted = new ConcurrentHashMap<>();
+
+    /** The files of the photo that has this item. */
+    public static List<UUID> of(LakeSnapshot snapshot, ItemId id) {
+        if (id.time() < FIRST_TIME || id.time() > LAST_TIME) {
+            return List.of();
+        }
+        return around(snapshot, new Period(id.time(), id.time() + 1)).stream()
+                .filter(photo ->
+                        photo.stream().anyMatch(item -> item.entry().id().equals(id.item())))
+                .flatMap(PhotoFiles::files)
+                .toList();
+    }
+
+    /** The files of photos that have any item in a deleted period, or any that has lost its position. */
+    public Set<UUID> redacted(LakeSnapshot snapshot) {
+        List<Period> periods = new ArrayList<>();
+        long changed = 0;
+        for (Row row : snapshot.rows("media_deleted_periods")) {
+            periods.add(new Period(row.getLong(0), row.getLong(1)));
+            changed = row.getLong(2);
+        }
+        Known known = redacted.get(snapshot.owner());
+        if (known == null || known.changed() != changed || !known.periods().equals(periods)) {
+            Set<UUID> items = new HashSet<>();
+            for (Period period : periods) {
+                for (long from = period.from(); from < period.to(); from += Fix.DAY) {
+                    addFiles(snapshot, new Period(from, Math.min(period.to(), from + Fix.DAY)), items);
+                }
+            }
+            known = new Known(periods, changed, Set.copyOf(items));
+            redacted.put(snapshot.owner(), known);
+        }
+        return known.items();
+    }
+
+    private static void addFiles(LakeSnapshot snapshot, Period period, Set<UUID> items) {
+        var whereabouts = new Whereabouts(snapshot, period, ZoneOffset.UTC);
+        for (List<Told> photo : around(snapshot, period)) {
+            if (photo.stream()
+                    .filter(item -> item.stored().isPresent())
+                    .flatMap(item -> Stream.of(item, item.converted(whereabouts)))
+                    .anyMatch(item -> Things.overlaps(item.entry(), period))) {
+                files(photo).forEach(items::add);
+            }
+        }
+    }
+
+    private static List<List<Told>> around(LakeSnapshot snapshot, Period period) {
+        try (var budget = new EntryBudget()) {
+            return Photos.around(snapshot, new Period(period.from() - ZONE_MARGIN, period.to() + ZONE_MARGIN), budget);
+        }
+    }
+
+    private static Stream<UUID> files(List<Told> photo) {
+        return photo.stream()
+                .filter(item -> item.entry().source().equals(FILES))
+                .map(item -> item.entry().id());
+    }
+}

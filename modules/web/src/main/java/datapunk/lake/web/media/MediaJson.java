@@ -1,0 +1,49 @@
+package datapunk.lake.web.media;
+
+import datapunk.lake.bus.media.MediaApi;
+import datapunk.lake.bus.media.MediaStatus;
+import datapunk.lake.bus.store.ItemId;
+import io.vertx.core.json.JsonObject;
+import java.util.Locale;
+
+/** The JSON of the media routes. */
+final class MediaJson {
+    private MediaJson() {}
+
+    static JsonObject of(ItemId id, MediaApi.Description file) {
+        var json = new JsonObject()
+                .put("id", id.text())
+                .put("name", file.name())
+                .put("type", file.type())
+                .put("bytes", file.bytes())
+                .put("where", file.where())
+                .put("available", file.problem().isEmpty())
+                .put("positionRemoved", file.positionRemoved())
+                .put("previewOnly", file.previewOnly());
+        file.problem().ifPresent(fault -> json.put("code", fault.code()).put("reason", fault.detail()));
+        return json;
+    }
+
+    static JsonObject of(MediaStatus status) {
+        MediaStatus.Copy copy = status.copy();
+        var json = new JsonObject()
+                .put("locating", status.locating())
+                .put("thumbnailsPending", status.thumbnailsPending())
+                .put("unsavedUploads", status.unsavedUploads())
+                .put(
+                        "copy",
+                        new JsonObject()
+                                .put(
+                                        "state",
+                                        copy.state()
+                                                .name()
+                                                .toLowerCase(Locale.ROOT)
+                                                .replace('_', '-'))
+                                .put("files", copy.files())
+                                .put("bytes", copy.bytes())
+                                .put("freeBytes", copy.freeBytes()))
+                .put("tools", new JsonObject().put("vips", status.hasVips()).put("ffmpeg", status.hasFfmpeg()));
+        status.problem().ifPresent(problem -> json.put("problem", problem));
+        return json;
+    }
+}

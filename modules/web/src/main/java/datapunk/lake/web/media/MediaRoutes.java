@@ -1,0 +1,166 @@
+package datapunk.lake.web.media;
+
+import datapunk.lake.bus.Body;
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.media.MediaApi;
+import datapunk.lake.bus.media.MediaApi.Item;
+import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.model.Owner;
+import datapunk.lake.web.auth.Authenticator;
+import datapunk.lake.web.auth.Caller;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.zip.CRC32C;
+
+/** The routes under {@code /api/media}. Requests name items, never paths. */
+public final class MediaRoutes {
+    private static final Duration LINK_TIME = Duration.ofMinutes(15);
+    private static final Fault LINK_INVALID =
+            Fault.user("media-link-invalid", "This link has expired or is invalid. Open the photo or video again.");
+
+    private final Bus bus;
+    private final Authenticator authenticator;
+    private final InstantSource clock;
+
+    /** Checks with this authenticator that the session behind a link has not ended. */
+    public MediaRoutes(Bus bus, Authenticator authenticator, InstantSource clock) {
+        this.bus = bus;
+        this.authenticator = authenticator;
+        this.clock = clock;
+    }
+
+    /** Adds the route that a link authorises. Without a link, its request continues to the sign-in. */
+    public void addPublic(Router router) {
+        router.get("/api/media/:id/original").handler(ctx -> {
+            String token = ctx.queryParams().get("link");
+            if (token == null) {
+                ctx.next();
+            } else {
+                ItemId id = id(ctx);
+                linkOwner(token, id)
+                        .compose(owner -> original(ctx, new Item(owner, id)))
+                        .onFailure(ctx::fail);
+            }
+        });
+    }
+
+    /** Adds the routes that need sign-in. */
+    public void add(Router router) {
+        router.get("/api/media/status").handler(ctx -> sendStatus(ctx, Future.succeededFuture()));
+        router.post("/api/media/copy").handler(ctx -> sendStatus(ctx, bus.ask(MediaApi.CONFIRM_COPY, account(ctx))));
+        router.post("/api/media/scan").handler(ctx -> sendStatus(ctx, bus.ask(MediaApi.RESCAN, account(ctx))));
+        router.get("/api/media/:id").handler(this::describe);
+        router.get("/api/media/:id/thumbnail").handler(this::thumbnail);
+        router.get("/api/media/:id/original")
+                .handler(ctx -> original(ctx, item(ctx)).onFailure(ctx::fail));
+    }
+
+    private static MediaApi.Account account(RoutingContext ctx) {
+        return new MediaApi.Account(Caller.of(ctx).owner());
+    }
+
+    private static ItemId id(RoutingContext ctx) {
+        return ItemId.parse(String.valueOf(ctx.pathParam("id")))
+                .orElseThrow(() -> Fault.user("id-malformed", "Invalid ID. Use the ID of an entry or a search result.")
+                        .exception());
+    }
+
+    private static Item item(RoutingContext ctx) {
+        return new Item(Caller.of(ctx).owner(), id(ctx));
+    }
+
+    private Future<Owner> linkOwner(String token, ItemId id) {
+        Owner owner = MediaLink.ownerOf(token).orElseThrow(LINK_INVALID::exception);
+        return bus.ask(MediaApi.LINK_KEY, new MediaApi.Account(owner))
+                .recover(error -> Future.failedFuture(
+                        error instanceof FaultException known && known.fault().category() == Fault.Category.MISSING
+                                ? LINK_INVALID.exception()
+                                : error))
+                .map(key -> MediaLink.open(token, key.bytes(), id)
+                        .filter(link -> link.isValidAt(clock.instant()))
+                        .orElseThrow(LINK_INVALID::exception))
+                .compose(link -> authenticator.isSignedIn(link.secretHash()))
+                .compose(
+                        valid -> valid ? Future.succeededFuture(owner) : Future.failedFuture(LINK_INVALID.exception()));
+    }
+
+    private Future<Void> original(RoutingContext ctx, Item item) {
+        boolean download = "true".equals(ctx.queryParams().get("download"));
+        return bus.ask(MediaApi.OPEN, item).compose(file -> FileSender.send(ctx, file, download));
+    }
+
+    private void thumbnail(RoutingContext ctx) {
+        String asked = Objects.requireNonNullElse(ctx.queryParams().get("size"), "256");
+        int size = MediaApi.SIZES.stream()
+                .filter(known -> known.toString().equals(asked))
+                .findFirst()
+                .orElseThrow(() -> Fault.user("size-unknown", "size must be 256, 1024 or 2048.")
+                        .exception());
+        var closed = new AtomicBoolean();
+        ctx.addEndHandler(_ -> closed.set(true));
+        bus.ask(MediaApi.THUMBNAIL, new MediaApi.ReadThumbnail(item(ctx), size, closed::get))
+                .onSuccess(thumbnail -> sendImage(ctx, thumbnail.image()))
+                .onFailure(ctx::fail);
+    }
+
+    /** The browser revalidates it each time, so that a deleted photo or an ended session shows nothing. */
+    private static void sendImage(RoutingContext ctx, Body image) {
+        var crc = new CRC32C();
+        crc.update(image.copy());
+        String tag = '"' + Long.toHexString(crc.getValue()) + '-' + image.size() + '"';
+        HttpServerResponse response = ctx.response()
+                .putHeader(HttpHeaders.CACHE_CONTROL, "private, no-cache")
+                .putHeader(HttpHeaders.ETAG, tag);
+        if (tag.equals(ctx.request().getHeader(HttpHeaders.IF_NONE_MATCH))) {
+            response.setStatusCode(304).end();
+        } else {
+            response.putHeader(HttpHeaders.CONTENT_TYPE, "image/jpeg").end(image.buffer());
+        }
+    }
+
+    private void describe(RoutingContext ctx) {
+        Item item = item(ctx);
+        bus.ask(MediaApi.DESCRIBE, item)
+                .compose(file -> {
+                    JsonObject json = MediaJson.of(item.id(), file);
+                    return file.problem().isPresent()
+                            ? Future.succeededFuture(json)
+                            : addLinks(json, Caller.of(ctx), item.id());
+                })
+                .onSuccess(json -> send(ctx, json))
+                .onFailure(ctx::fail);
+    }
+
+    private Future<JsonObject> addLinks(JsonObject json, Caller caller, ItemId id) {
+        var link = new MediaLink(
+                caller.owner(), clock.instant().plus(LINK_TIME).truncatedTo(ChronoUnit.SECONDS), caller.secretHash());
+        return bus.ask(MediaApi.LINK_KEY, new MediaApi.Account(caller.owner())).map(key -> {
+            String url = "/api/media/" + id.text() + "/original?link=" + link.seal(key.bytes(), id);
+            return json.put("url", url)
+                    .put("downloadUrl", url + "&download=true")
+                    .put("expires", link.expires().toString());
+        });
+    }
+
+    private void sendStatus(RoutingContext ctx, Future<?> first) {
+        first.compose(_ -> bus.ask(MediaApi.STATUS, account(ctx)))
+                .onSuccess(status -> send(ctx, MediaJson.of(status)))
+                .onFailure(ctx::fail);
+    }
+
+    private static void send(RoutingContext ctx, JsonObject json) {
+        ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+        ctx.json(json);
+    }
+}
