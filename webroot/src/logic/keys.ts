@@ -15,6 +15,7 @@ export function shortcuts(): { where: string; keys: Shortcut[] }[] {
       where: k.everywhere,
       keys: [
         on('?', k.help), on('/', k.search), on('t', k.theme), on('Ctrl Z', k.undo), on('g l', k.life), on('g m', k.map), on('g p', k.places), on('g t', k.trips), on('g y', k.years),
+        on('g f', k.photos), on('g e', k.mail), on('g o', k.people), on('g v', k.vitals),
         on('g a', k.add), on('g s', k.settings), on('g h', k.health), on('g c', k.cache),
       ],
     },
@@ -24,6 +25,7 @@ export function shortcuts(): { where: string; keys: Shortcut[] }[] {
     },
     { where: w.pages.search, keys: [on('↑ ↓', w.search.selectKey), on('Enter', w.search.openKey)] },
     { where: k.onDay, keys: [on('← →', k.otherDay)] },
+    { where: w.pages.vitals, keys: [on('← →', k.otherPeriod)] },
     { where: k.onMap, keys: [on('← → ↑ ↓', k.pan), on('+ −', k.zoom), on('Enter', k.here)] },
   ]
 }

@@ -18,6 +18,8 @@ tags:
     description: 'The timeline derived from your data: stays, moves, places and trips.'
   - name: search
     description: Search by words and by meaning.
+  - name: mail
+    description: Email threads, messages and contacts.
   - name: receivers
     description: |
       Endpoints for phones, trackers and programs. A success response means that the data is committed. After 429 or
@@ -579,6 +581,128 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SearchRecord'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/mail/threads:
+    get:
+      tags: [mail]
+      operationId: mailThreads
+      summary: List email threads, newest first.
+      description: A thread is listed if one of its emails meets all filters, at the time of the newest such email.
+      parameters:
+        - {name: label, in: query, description: 'A Gmail label.', schema: {type: string}}
+        - {name: person, in: query, description: 'An email address, or the ID of a contact.', schema: {type: string}}
+        - {name: from, in: query, description: 'A UTC date or a timestamp.', schema: {type: string}}
+        - {name: to, in: query, description: 'The exclusive end of the period.', schema: {type: string}}
+        - {name: after, in: query, description: 'The `next` of the previous page.', schema: {type: string}}
+        - {name: limit, in: query, description: 'The number of threads.', schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
+      responses:
+        '200':
+          description: A page of threads.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/MailThreads'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/mail/threads/{id}:
+    get:
+      tags: [mail]
+      operationId: mailThread
+      summary: Get the thread of an email, oldest first.
+      description: A long thread is returned in pages of 100 emails.
+      parameters:
+        - {name: id, in: path, required: true, description: 'The ID of an email, from a thread, an entry or a search result.', schema: {type: string}}
+      responses:
+        '200':
+          description: The page that holds the email.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/MailThread'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/mail/labels:
+    get:
+      tags: [mail]
+      operationId: mailLabels
+      summary: List the labels of emails.
+      responses:
+        '200':
+          description: The labels in alphabetical order.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/MailLabels'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/mail/messages/{id}:
+    get:
+      tags: [mail]
+      operationId: mailMessage
+      summary: Get the sanitised and masked content of an email.
+      parameters:
+        - {name: id, in: path, required: true, description: 'The ID of an email, from a thread, an entry or a search result.', schema: {type: string}}
+      responses:
+        '200':
+          description: The content, or the stored text if the original is unavailable.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/MailContent'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/mail/messages/{id}/original:
+    get:
+      tags: [mail]
+      operationId: mailOriginal
+      summary: Download an email as an .eml file. Secrets are not masked.
+      parameters:
+        - {name: id, in: path, required: true, description: 'The ID of an email, from a thread, an entry or a search result.', schema: {type: string}}
+      responses:
+        '200':
+          description: The email.
+          content:
+            'message/rfc822':
+              schema: {type: string, format: binary}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/mail/messages/{id}/parts/{part}:
+    get:
+      tags: [mail]
+      operationId: mailPart
+      summary: Download an attachment or inline image. Secrets are not masked.
+      parameters:
+        - {name: id, in: path, required: true, description: 'The ID of an email, from a thread, an entry or a search result.', schema: {type: string}}
+        - {name: part, in: path, required: true, description: The `part` of an attachment., schema: {type: integer, minimum: 0}}
+      responses:
+        '200':
+          description: The file, as a detected raster image type or application/octet-stream.
+          content:
+            '*/*':
+              schema: {type: string, format: binary}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/people:
+    get:
+      tags: [mail]
+      operationId: people
+      summary: List contacts by name. Cards of the same person are merged.
+      parameters:
+        - {name: q, in: query, description: 'Words that the names, addresses or details must contain.', schema: {type: string}}
+        - {name: offset, in: query, description: 'The number of contacts to skip.', schema: {type: integer, minimum: 0, default: 0}}
+        - {name: limit, in: query, description: 'The number of contacts.', schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
+      responses:
+        '200':
+          description: A page of contacts.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/People'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/people/{id}:
+    get:
+      tags: [mail]
+      operationId: person
+      summary: Get a person with shared appointments, newest first.
+      parameters:
+        - {name: id, in: path, required: true, description: 'The ID of a contact, or an email address.', schema: {type: string}}
+        - {name: offset, in: query, description: 'The number of appointments to skip.', schema: {type: integer, minimum: 0, default: 0}}
+        - {name: limit, in: query, description: 'The number of appointments.', schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
+      responses:
+        '200':
+          description: The person.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Person'}
         default: {$ref: '#/components/responses/Problem'}
   /api/search/status:
     get:
@@ -1155,6 +1279,177 @@ paths:
                         count: {type: integer}
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/photos:
+    get:
+      tags: [lake]
+      operationId: photos
+      summary: List photos and videos.
+      description: |
+        Each appears once, however many sidecars, album copies and edited copies it has. The list is updated when an
+        import finishes. To page quickly, take the days of a page from `/api/photos/days` and skip only within them.
+      parameters:
+        - {$ref: '#/components/parameters/PhotoFrom'}
+        - {$ref: '#/components/parameters/PhotoTo'}
+        - {$ref: '#/components/parameters/PhotoBox'}
+        - {$ref: '#/components/parameters/PhotoPlace'}
+        - {name: undated, in: query, description: 'List the photos without a date instead, by name.', schema: {type: boolean, default: false}}
+        - {name: order, in: query, schema: {type: string, enum: [newest, oldest], default: newest}}
+        - {name: skip, in: query, schema: {type: integer, minimum: 0, maximum: 100000000, default: 0}}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 200}}
+        - {$ref: '#/components/parameters/PhotoZone'}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+        - {$ref: '#/components/parameters/LakeGeneration'}
+      responses:
+        '200':
+          description: A page, ordered by day and time.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+            Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
+            Lake-Stale-Since: {$ref: '#/components/headers/LakeStaleSince'}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [photos, more]
+                properties:
+                  photos: {type: array, items: {$ref: '#/components/schemas/Photo'}}
+                  more: {type: boolean, description: Whether another page follows.}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/photos/days:
+    get:
+      tags: [lake]
+      operationId: photoDays
+      summary: Count photos per day.
+      parameters:
+        - {$ref: '#/components/parameters/PhotoFrom'}
+        - {$ref: '#/components/parameters/PhotoTo'}
+        - {$ref: '#/components/parameters/PhotoBox'}
+        - {$ref: '#/components/parameters/PhotoPlace'}
+        - {$ref: '#/components/parameters/PhotoZone'}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+        - {$ref: '#/components/parameters/LakeGeneration'}
+      responses:
+        '200':
+          description: The days, newest first.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+            Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
+            Lake-Stale-Since: {$ref: '#/components/headers/LakeStaleSince'}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [days, undated, total]
+                properties:
+                  days:
+                    type: array
+                    items:
+                      type: object
+                      required: [day, count]
+                      properties:
+                        day: {type: string, format: date}
+                        count: {type: integer}
+                  undated: {type: integer, description: Always 0 for a period.}
+                  total: {type: integer}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/photos/sample:
+    get:
+      tags: [lake]
+      operationId: photoSample
+      summary: Select dated photos at even steps.
+      parameters:
+        - {$ref: '#/components/parameters/PhotoFrom'}
+        - {$ref: '#/components/parameters/PhotoTo'}
+        - {$ref: '#/components/parameters/PhotoBox'}
+        - {$ref: '#/components/parameters/PhotoPlace'}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 12}}
+        - {$ref: '#/components/parameters/PhotoZone'}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+        - {$ref: '#/components/parameters/LakeGeneration'}
+      responses:
+        '200':
+          description: The selection, oldest first. It has photos without a file only if no photo has one.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+            Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
+            Lake-Stale-Since: {$ref: '#/components/headers/LakeStaleSince'}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [photos, total]
+                properties:
+                  photos: {type: array, items: {$ref: '#/components/schemas/Photo'}}
+                  total: {type: integer, description: The number of dated photos that pass the filters.}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/photos/clusters:
+    get:
+      tags: [lake]
+      operationId: photoClusters
+      summary: Group photos by position.
+      description: |
+        Fails with `too-many-clusters` if there are more than 5000.
+      parameters:
+        - {$ref: '#/components/parameters/PhotoFrom'}
+        - {$ref: '#/components/parameters/PhotoTo'}
+        - {$ref: '#/components/parameters/PhotoBox'}
+        - {$ref: '#/components/parameters/PhotoPlace'}
+        - {name: zoom, in: query, description: 'A cluster covers an eighth of the width of a tile at this zoom.', schema: {type: integer, minimum: 0, maximum: 22, default: 0}}
+        - {$ref: '#/components/parameters/PhotoZone'}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+        - {$ref: '#/components/parameters/LakeGeneration'}
+      responses:
+        '200':
+          description: The clusters, largest first.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+            Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
+            Lake-Stale-Since: {$ref: '#/components/headers/LakeStaleSince'}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [clusters]
+                properties:
+                  clusters:
+                    type: array
+                    items:
+                      type: object
+                      required: [count, bbox, photo]
+                      properties:
+                        count: {type: integer}
+                        bbox: {type: array, items: {type: number}, description: 'West, south, east and north.'}
+                        photo: {$ref: '#/components/schemas/Photo'}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/photos/{id}:
+    get:
+      tags: [lake]
+      operationId: photo
+      summary: Get one photo.
+      description: |
+        Fails with `photo-unknown` (404) if there is none.
+      parameters:
+        - {name: id, in: path, required: true, description: 'The ID of a photo, entry, search result or file.', schema: {type: string}}
+        - {$ref: '#/components/parameters/PhotoZone'}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+        - {$ref: '#/components/parameters/LakeGeneration'}
+      responses:
+        '200':
+          description: The photo, with its town.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+            Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
+            Lake-Stale-Since: {$ref: '#/components/headers/LakeStaleSince'}
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Photo'
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/histogram:
     get:
       tags: [lake]
@@ -1216,6 +1511,143 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Sources'}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/vitals:
+    get:
+      tags: [lake]
+      operationId: vitalKinds
+      summary: List the kinds of health data.
+      parameters:
+        - {name: zone, in: query, description: Time zone of days on which the user's own is unknown., schema: {type: string, default: UTC}}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+        - {$ref: '#/components/parameters/LakeGeneration'}
+      responses:
+        '200':
+          description: The measured kinds, `sleep` and `workout`, if they have data.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+            Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
+            Lake-Stale-Since: {$ref: '#/components/headers/LakeStaleSince'}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [kinds]
+                properties:
+                  kinds:
+                    type: array
+                    items:
+                      type: object
+                      required: [kind, first, last]
+                      properties:
+                        kind: {type: string}
+                        first: {type: string, format: date}
+                        last: {type: string, format: date}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/vitals/days:
+    get:
+      tags: [lake]
+      operationId: vitalDays
+      summary: List the local days that have measurements.
+      parameters:
+        - {name: zone, in: query, description: Time zone of days on which the user's own is unknown., schema: {type: string, default: UTC}}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+        - {$ref: '#/components/parameters/LakeGeneration'}
+      responses:
+        '200':
+          description: The days, newest first.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+            Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
+            Lake-Stale-Since: {$ref: '#/components/headers/LakeStaleSince'}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [days]
+                properties:
+                  days: {type: array, items: {type: string, format: date}}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/vitals/series:
+    get:
+      tags: [lake]
+      operationId: vitalSeries
+      summary: Get health data by local day, month or year, with overlapping sources counted once.
+      parameters:
+        - {name: kind, in: query, description: 'A kind of `/api/series`, or `sleep`. Default: all.', schema: {type: string, example: steps}}
+        - {name: by, in: query, schema: {type: string, enum: [day, month, year], default: day}}
+        - {name: from, in: query, description: The first local day., schema: {type: string, format: date}}
+        - {name: to, in: query, description: The day after the last one., schema: {type: string, format: date}}
+        - {name: zone, in: query, description: Time zone of days on which the user's own is unknown., schema: {type: string, default: UTC}}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+        - {$ref: '#/components/parameters/LakeGeneration'}
+      responses:
+        '200':
+          description: The series that have data. Days, months and years without data are left out.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+            Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
+            Lake-Stale-Since: {$ref: '#/components/headers/LakeStaleSince'}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [series]
+                properties:
+                  series:
+                    type: array
+                    items:
+                      type: object
+                      required: [kind, unit, points]
+                      properties:
+                        kind: {type: string}
+                        unit: {type: string}
+                        points:
+                          type: array
+                          items:
+                            type: object
+                            required: [date, days, value, min, max]
+                            properties:
+                              date: {type: string, format: date, description: 'The day, or the first day of the month or year.'}
+                              days: {type: integer, description: Days with data.}
+                              value: {type: number, description: 'The day''s total or mean, averaged over the days with data.'}
+                              min: {type: number, description: The lowest daily total or measurement.}
+                              max: {type: number, description: The highest daily total or measurement.}
+                              total: {type: number, description: Only for counters and sleep.}
+                              inBedDays: {type: integer, description: Days that count time in bed because no sleep was recorded.}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/vitals/workouts:
+    get:
+      tags: [lake]
+      operationId: workouts
+      summary: List the workouts that start in a period, newest first.
+      parameters:
+        - {$ref: '#/components/parameters/From'}
+        - {$ref: '#/components/parameters/To'}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 20}}
+        - {name: after, in: query, description: The `next` value of the previous page., schema: {type: string, maxLength: 256}}
+        - {name: zone, in: query, description: Time zone of days on which the user's own is unknown., schema: {type: string, default: UTC}}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+        - {$ref: '#/components/parameters/LakeGeneration'}
+      responses:
+        '200':
+          description: One page. A workout that several sources recorded is listed once.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+            Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
+            Lake-Stale-Since: {$ref: '#/components/headers/LakeStaleSince'}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [workouts]
+                properties:
+                  workouts: {type: array, items: {$ref: '#/components/schemas/Entry'}}
+                  next: {type: string}
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
   /api/series:
@@ -2714,6 +3146,11 @@ components:
         longitude beyond 180 (179,-18,181,-15). Cannot be combined with `polygon`.
       schema: {type: string}
       example: 13.0,52.3,13.8,52.7
+    PhotoFrom: {name: from, in: query, description: First local day., schema: {type: string, format: date}}
+    PhotoTo: {name: to, in: query, description: The local day after the last one., schema: {type: string, format: date}}
+    PhotoBox: {name: bbox, in: query, description: 'west,south,east,north. Inferred positions count.', schema: {type: string}}
+    PhotoPlace: {name: place, in: query, description: An ID from `/api/places`., schema: {type: string}}
+    PhotoZone: {name: zone, in: query, description: Applies on days when the user's time zone is unknown., schema: {type: string, default: UTC}}
     Polygon:
       name: polygon
       in: query
@@ -3177,6 +3614,7 @@ components:
               feed: {type: string}
               fixes: {type: integer}
         countries: {type: integer, description: Number of countries where you spent at least 30 minutes. Overflights do not count.}
+        located: {type: boolean, description: Whether any record has a position.}
         sample: {type: boolean, description: Whether the lake contains the sample data.}
     Rows:
       type: object
@@ -3279,6 +3717,31 @@ components:
       required: [entries]
       properties:
         entries: {type: array, items: {$ref: '#/components/schemas/Entry'}}
+    Photo:
+      type: object
+      required: [id, title]
+      properties:
+        id: {type: string, description: The same as that of its entry.}
+        start: {type: integer, format: int64, description: Unix milliseconds. Absent if it is undated.}
+        day: {type: string, format: date, description: The user's local day.}
+        zone: {type: string, description: 'As for an entry.'}
+        title: {type: string}
+        at: {type: array, items: {type: number}, description: Longitude and latitude from its metadata.}
+        inferredAt: {type: array, items: {type: number}, description: Where the user was when a photo without a position was taken.}
+        file: {$ref: '#/components/schemas/PhotoFile'}
+        place: {type: string, description: The ID of the place where the user was staying.}
+        town: {type: string, description: Only present when a single photo is requested.}
+    PhotoFile:
+      type: object
+      description: The file to show. Absent if only a sidecar was imported.
+      required: [id, type, bytes]
+      properties:
+        id: {type: string, description: Its ID for `/api/media`.}
+        type: {type: string, description: MIME type.}
+        bytes: {type: integer, format: int64}
+        width: {type: integer, description: 'Pixels as stored, before rotation.'}
+        height: {type: integer}
+        seconds: {type: number}
     Entry:
       type: object
       required: [id, kind, start, sources]
@@ -3293,6 +3756,8 @@ components:
         text: {type: string, description: The first 300 characters.}
         person: {type: string, description: 'The author, or the first participant.'}
         at: {type: array, items: {type: number}, description: 'Longitude and latitude, WGS 84.'}
+        inferredAt: {type: array, items: {type: number}, description: Where the user was when a photo without a position was taken.}
+        file: {$ref: '#/components/schemas/PhotoFile'}
         distanceMeters: {type: number}
         movingSeconds: {type: number}
         energyKcal: {type: number}
@@ -4673,6 +5138,131 @@ components:
               suggestion: {type: string}
         notice: {type: string, description: Why the requested mode could not be used.}
         indexing: {type: boolean, description: Whether some data is not in the word index yet.}
+    Mailbox:
+      type: object
+      required: [name, address]
+      properties:
+        name: {type: string}
+        address: {type: string, description: 'In lower case; empty if there is none.'}
+    MailThreadRow:
+      type: object
+      required: [id, time, subject, snippet, labels, hasAttachments, count, senders]
+      properties:
+        id: {type: string}
+        time: {type: [string, 'null'], description: 'A UTC timestamp.'}
+        subject: {type: string}
+        snippet: {type: string}
+        labels: {type: array, items: {type: string}}
+        hasAttachments: {type: boolean}
+        count: {type: integer}
+        senders: {type: array, items: {$ref: '#/components/schemas/Mailbox'}}
+    MailThreads:
+      type: object
+      required: [threads, next, indexing]
+      properties:
+        threads: {type: array, items: {$ref: '#/components/schemas/MailThreadRow'}}
+        next: {type: [string, 'null'], description: 'The `after` of the next page.'}
+        indexing: {type: boolean, description: 'Whether threads are still being derived, so that some emails are missing.'}
+    MailHeaders:
+      type: object
+      required: [id, time, subject, snippet, labels, hasAttachments, from, to, cc, bcc]
+      properties:
+        id: {type: string}
+        time: {type: [string, 'null'], description: 'A UTC timestamp.'}
+        subject: {type: string}
+        snippet: {type: string}
+        labels: {type: array, items: {type: string}}
+        hasAttachments: {type: boolean}
+        from: {type: array, items: {$ref: '#/components/schemas/Mailbox'}}
+        to: {type: array, items: {$ref: '#/components/schemas/Mailbox'}}
+        cc: {type: array, items: {$ref: '#/components/schemas/Mailbox'}}
+        bcc: {type: array, items: {$ref: '#/components/schemas/Mailbox'}}
+    MailThread:
+      type: object
+      required: [id, count, messages, earlier, later, indexing]
+      properties:
+        id: {type: string}
+        count: {type: integer}
+        messages: {type: array, items: {$ref: '#/components/schemas/MailHeaders'}}
+        earlier: {type: [string, 'null'], description: 'An email on the previous page.'}
+        later: {type: [string, 'null'], description: 'An email on the next page.'}
+        indexing: {type: boolean, description: 'Whether threads are still being derived, so that some emails are missing.'}
+    MailLabels:
+      type: object
+      required: [labels, indexing]
+      properties:
+        labels: {type: array, items: {type: string}}
+        indexing: {type: boolean, description: 'Whether threads are still being derived, so that some emails are missing.'}
+    MailNotice:
+      type: object
+      required: [code, detail]
+      properties:
+        code: {type: string}
+        detail: {type: string}
+    MailAttachment:
+      type: object
+      required: [part, name, type, bytes, image, inline]
+      properties:
+        part: {type: [integer, 'null'], description: 'Null if the original is unavailable.'}
+        name: {type: string}
+        type: {type: string, description: 'As the sender declared it.'}
+        bytes: {type: integer}
+        image: {type: boolean, description: 'Whether it was detected as a raster image.'}
+        inline: {type: boolean, description: 'Whether the HTML shows it.'}
+    MailContent:
+      type: object
+      required: [id, text, html, blockedImages, attachments, notices, unavailable]
+      properties:
+        id: {type: string}
+        text: {type: string}
+        html: {type: [string, 'null'], description: 'Sanitised. An inline image has the number of its part in `data-part`.'}
+        blockedImages: {type: integer}
+        attachments: {type: array, items: {$ref: '#/components/schemas/MailAttachment'}}
+        notices: {type: array, items: {$ref: '#/components/schemas/MailNotice'}}
+        unavailable: {description: Why the original cannot be read., oneOf: [{$ref: '#/components/schemas/MailNotice'}, {type: 'null'}]}
+    ContactRow:
+      type: object
+      required: [id, name, addresses]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        addresses: {type: array, items: {type: string}}
+    People:
+      type: object
+      required: [people, total]
+      properties:
+        people: {type: array, items: {$ref: '#/components/schemas/ContactRow'}}
+        total: {type: integer}
+    ContactCard:
+      type: object
+      required: [id, name, text, links, source]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        text: {type: string}
+        links: {type: array, items: {type: object, required: [url], properties: {url: {type: string}}}}
+        source: {type: string}
+    SharedAppointment:
+      type: object
+      required: [id, time, title, allDay, floating, repeats, cancelled]
+      properties:
+        id: {type: string}
+        time: {type: [string, 'null'], description: 'The first start. All-day and floating times are clock times, written as UTC.'}
+        title: {type: string}
+        allDay: {type: boolean}
+        floating: {type: boolean}
+        repeats: {type: boolean}
+        cancelled: {type: boolean}
+    Person:
+      type: object
+      required: [id, name, addresses, cards, appointments, moreAppointments]
+      properties:
+        id: {type: [string, 'null'], description: 'Null for an address that no contact has.'}
+        name: {type: string}
+        addresses: {type: array, items: {type: string}}
+        cards: {type: array, items: {$ref: '#/components/schemas/ContactCard'}}
+        appointments: {type: array, items: {$ref: '#/components/schemas/SharedAppointment'}}
+        moreAppointments: {type: boolean}
     SearchRecord:
       type: object
       required: [id, kind, source, time, title, text, people, links]

@@ -91,7 +91,7 @@ class ManyFilesIT extends BrowserTestCase {
             ledger(session, "done", "History.json");
             session.go("#/day/2023-03-01").awaitText("Tides");
             session.awaitText("Waves");
-            session.awaitText("No places recorded");
+            session.awaitText("2 pages and searches");
         }
     }
 

@@ -83,6 +83,10 @@ class OtherAccountIT {
                     "GET /api/entries/" + entry,
                     "GET /api/entries?" + DAY,
                     "GET /api/entry-days",
+                    "GET /api/vitals",
+                    "GET /api/vitals/days",
+                    "GET /api/vitals/series",
+                    "GET /api/vitals/workouts",
                     "GET /api/corrections",
                     "GET /api/imports")) {
                 String[] parts = route.split(" ");

@@ -1,5 +1,6 @@
 package datapunk.lake.media.work;
 
+import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.model.hash.Hash64;
 import datapunk.lake.pg.Database;
@@ -106,7 +107,7 @@ public final class Job {
     private void failed(Exception error) {
         boolean isDatabase = error instanceof SQLException
                 || (error instanceof FaultException known
-                        && !known.fault().code().startsWith("media-"));
+                        && known.fault().code().equals(SqlFaults.AWAY));
         String why =
                 error instanceof FaultException known ? known.fault().detail() : String.valueOf(error.getMessage());
         if (!executor.isShutdown() && !problem.equals(Optional.of(why))) {

@@ -4,6 +4,7 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.EntryQuestions;
 import datapunk.lake.bus.store.Question;
+import datapunk.lake.bus.store.VitalQuestions;
 import datapunk.lake.bus.store.gallery.GalleryQuestions;
 import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.model.Owner;
@@ -11,11 +12,13 @@ import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.store.query.entry.EntriesAnswer;
 import datapunk.lake.store.query.entry.EntryAnswer;
 import datapunk.lake.store.query.entry.EntryDaysAnswer;
+import datapunk.lake.store.query.entry.WorkoutsAnswer;
 import datapunk.lake.store.query.gallery.GalleryAnswers;
 import datapunk.lake.store.query.life.LifeAnswer;
 import datapunk.lake.store.query.life.OverviewAnswer;
 import datapunk.lake.store.query.life.PlaceAnswer;
 import datapunk.lake.store.query.scan.LakeSnapshot;
+import datapunk.lake.store.query.vitals.VitalAnswers;
 import datapunk.lake.store.query.ways.WaysAnswer;
 import io.vertx.core.Future;
 import io.vertx.sqlclient.Pool;
@@ -52,6 +55,10 @@ public final class QuestionHandler {
             entry(Question.Devices.class, DevicesAnswer::of),
             entry(Question.Sources.class, SourcesAnswer::of),
             entry(Question.Series.class, SeriesAnswer::of),
+            entry(VitalQuestions.Kinds.class, VitalAnswers::kinds),
+            entry(VitalQuestions.Days.class, VitalAnswers::days),
+            entry(VitalQuestions.Values.class, VitalAnswers::values),
+            entry(VitalQuestions.Workouts.class, WorkoutsAnswer::of),
             entry(Question.Overview.class, OverviewAnswer::of),
             entry(Question.PlaceVisits.class, PlaceAnswer::of),
             entry(Question.Life.class, LifeAnswer::of));

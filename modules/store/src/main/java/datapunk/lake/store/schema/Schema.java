@@ -42,7 +42,9 @@ public final class Schema {
             "V027_timeline",
             "V028_originals",
             "V029_alerts",
-            "V030_media");
+            "V030_media",
+            "V031_mail",
+            "V032_gallery");
 
     private Schema() {}
 

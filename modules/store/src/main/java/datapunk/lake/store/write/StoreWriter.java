@@ -35,6 +35,7 @@ import datapunk.lake.store.consumer.MapConsumer;
 import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.day.DeletedTime;
 import datapunk.lake.store.day.Locks;
+import datapunk.lake.store.gallery.PhotoConsumer;
 import datapunk.lake.store.originals.OriginalRows;
 import datapunk.lake.store.originals.Places;
 import datapunk.lake.store.rollup.RollupConsumer;
@@ -52,6 +53,7 @@ public final class StoreWriter implements AutoCloseable {
     private final WriteConnections writeConnections;
     private final ImportClaims claims;
     private final TimelineConsumer timeline = new TimelineConsumer();
+    private final PhotoConsumer photos = new PhotoConsumer();
     private final Consumers consumers;
     private final boolean hint;
     private final Places places;
@@ -74,8 +76,8 @@ public final class StoreWriter implements AutoCloseable {
     public StoreWriter(WriteConnections writeConnections, boolean hint, Places places) {
         this.writeConnections = writeConnections;
         this.claims = new ImportClaims(writeConnections);
-        this.consumers =
-                new Consumers(writeConnections, this::log, List.of(new MapConsumer(), new RollupConsumer(), timeline));
+        this.consumers = new Consumers(
+                writeConnections, this::log, List.of(new MapConsumer(), new RollupConsumer(), timeline, photos));
         this.hint = hint;
         this.places = places;
     }
@@ -198,6 +200,7 @@ public final class StoreWriter implements AutoCloseable {
         if (!shown.hasChanges()) {
             return Optional.empty();
         }
+        photos.followTimeline(connection, owner, shown);
         var statements = new Statements(connection);
         long generation = statements.queryLong("generation_next", owner.shard());
         return Optional.of(statements.logChange(shown.build(owner, generation), hint));
@@ -230,6 +233,7 @@ public final class StoreWriter implements AutoCloseable {
             throws SQLException {
         var shown = new ChangeBuilder();
         timeline.follow(connection, owner.shard(), corrections, shown);
+        photos.follow(connection, owner.shard(), corrections, shown);
         return log(connection, owner, shown);
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import datapunk.lake.bus.store.EntryQuestions;
 import datapunk.lake.bus.store.Question;
+import datapunk.lake.bus.store.VitalQuestions;
 import datapunk.lake.bus.store.gallery.GalleryQuestions;
 import java.util.Arrays;
 import java.util.Set;
@@ -14,7 +15,8 @@ import org.junit.jupiter.api.Test;
 class QuestionHandlerTest {
     @Test
     void everyQuestionHasAClassThatAnswersIt() {
-        Set<Class<?>> questions = Stream.of(Question.class, EntryQuestions.class, GalleryQuestions.class)
+        Set<Class<?>> questions = Stream.of(
+                        Question.class, VitalQuestions.class, EntryQuestions.class, GalleryQuestions.class)
                 .flatMap(all -> Arrays.stream(all.getDeclaredClasses()))
                 .filter(Class::isRecord)
                 .collect(Collectors.toSet());

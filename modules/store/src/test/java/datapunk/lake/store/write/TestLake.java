@@ -118,6 +118,8 @@ final class TestLake implements AutoCloseable {
                 "item_day",
                 "series",
                 "rollup",
+                "photo",
+                "photo_part",
                 "device_day",
                 "stay",
                 "move",

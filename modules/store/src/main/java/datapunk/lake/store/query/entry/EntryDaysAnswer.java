@@ -3,9 +3,11 @@ package datapunk.lake.store.query.entry;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.EntryQuestions;
 import datapunk.lake.bus.store.Period;
+import datapunk.lake.bus.store.gallery.PhotoFilter;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.store.query.json.JsonAnswer;
+import datapunk.lake.store.query.scan.GalleryScan;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import io.vertx.sqlclient.Row;
 import java.time.Instant;
@@ -45,7 +47,13 @@ public final class EntryDaysAnswer {
                         Long::sum);
             }
         }
-        for (Period period : periodsOfPhotos(snapshot)) {
+        boolean isDerived = GalleryScan.isCurrent(snapshot);
+        if (isDerived) {
+            for (Row row : new GalleryScan(snapshot, PhotoFilter.all(question.zone())).viewerDays()) {
+                days.merge(LocalDate.ofEpochDay(row.getInteger(0)), row.getLong(1), Long::sum);
+            }
+        }
+        for (Period period : isDerived ? List.<Period>of() : periodsOfPhotos(snapshot)) {
             var whereabouts = new Whereabouts(snapshot, period, zone);
             try (var budget = new EntryBudget()) {
                 for (List<Told> photo : Things.photos(snapshot, period, whereabouts, budget)) {
