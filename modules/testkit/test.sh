@@ -157,6 +157,9 @@ if [ -z "$fast$lint_only" ]; then
   want_headless_browser
   have mosquitto || [ -x /usr/sbin/mosquitto ] || want mosquitto
   have strace || ! can_install || want strace
+  have vipsthumbnail || want libvips-tools
+  have ffmpeg || want ffmpeg
+  have exiftool || want libimage-exiftool-perl
   have mosquitto_pub || want mosquitto-clients
   have pgbouncer || [ -x /usr/sbin/pgbouncer ] || want pgbouncer
   /usr/bin/python3 -c 'import aiosmtpd' 2>/dev/null || ! can_install || want python3-aiosmtpd

@@ -1450,6 +1450,98 @@ paths:
                 $ref: '#/components/schemas/Photo'
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/media/status:
+    get:
+      tags: [lake]
+      operationId: mediaStatus
+      summary: Get the progress of locating, copying and thumbnails.
+      description: This work runs in the background after each import.
+      responses:
+        '200':
+          description: The status.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/MediaStatus'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/media/copy:
+    post:
+      tags: [lake]
+      operationId: confirmMediaCopy
+      summary: Confirm the copies that are waiting.
+      description: More than 1 GB is copied out of archives only after this request.
+      responses:
+        '200':
+          description: The status.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/MediaStatus'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/media/scan:
+    post:
+      tags: [lake]
+      operationId: scanMedia
+      summary: Scan all imports again.
+      description: Also retries the copies and thumbnails that failed.
+      responses:
+        '200':
+          description: The status.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/MediaStatus'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/media/{id}:
+    get:
+      tags: [lake]
+      operationId: mediaFile
+      summary: Describe the file of a photo, video, sound or email, and get links to it.
+      description: Fails with `media-unknown` or `media-pending` (404) if no file is known.
+      parameters:
+        - {name: id, in: path, required: true, description: 'The ID of a photo, entry or search result.', schema: {type: string}}
+      responses:
+        '200':
+          description: The file.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/MediaFile'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/media/{id}/thumbnail:
+    get:
+      tags: [lake]
+      operationId: mediaThumbnail
+      summary: Get an upright JPEG of a photo or video, without metadata.
+      description: The `code` of a problem says why there is none; see docs/media.md.
+      parameters:
+        - {name: id, in: path, required: true, description: 'The ID of a photo, entry or search result.', schema: {type: string}}
+        - {name: size, in: query, description: 'The longest side. 256 is for grids, and has 316 pixels.', schema: {type: integer, enum: [256, 1024, 2048], default: 256}}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+      responses:
+        '200':
+          description: The thumbnail.
+          content:
+            image/jpeg: {}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/media/{id}/original:
+    get:
+      tags: [lake]
+      operationId: mediaOriginal
+      summary: Get the file, or a range of it.
+      description: A file from a deleted period has no metadata. An email is not masked.
+      parameters:
+        - {name: id, in: path, required: true, description: 'The ID of a photo, entry or search result.', schema: {type: string}}
+        - {name: link, in: query, description: 'Authorises the request in place of the header.', schema: {type: string}}
+        - {name: download, in: query, description: 'Send it as an attachment.', schema: {type: boolean, default: false}}
+        - {name: Range, in: header, schema: {type: string}}
+      responses:
+        '200':
+          description: The file.
+          content:
+            '*/*': {}
+        '206':
+          description: The range.
+          content:
+            '*/*': {}
+        default: {$ref: '#/components/responses/Problem'}
   /api/histogram:
     get:
       tags: [lake]
@@ -3230,6 +3322,45 @@ components:
       headers: {Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}}
       description: The client's cached response is still valid.
   schemas:
+    MediaFile:
+      type: object
+      required: [id, name, type, bytes, where, available, positionRemoved, previewOnly]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        type: {type: string, description: The media type.}
+        bytes: {type: integer}
+        where: {type: string, description: 'The imported file, and the path inside it.'}
+        available: {type: boolean}
+        code: {type: string, description: Why it is not available.}
+        reason: {type: string}
+        positionRemoved: {type: boolean, description: It is from a deleted period.}
+        previewOnly: {type: boolean, description: The upload was not kept.}
+        url: {type: string, description: 'Needs no header, and ends at `expires` or with the session.'}
+        downloadUrl: {type: string}
+        expires: {type: string, format: date-time}
+    MediaStatus:
+      type: object
+      required: [locating, thumbnailsPending, unsavedUploads, copy, tools]
+      properties:
+        locating: {type: boolean}
+        thumbnailsPending: {type: integer}
+        unsavedUploads: {type: integer, description: Uploads that will be deleted once their media are saved.}
+        problem: {type: string, description: Why the work has stopped for now.}
+        copy:
+          type: object
+          required: [state, files, bytes, freeBytes]
+          properties:
+            state: {type: string, enum: [none, waiting, running, no-space]}
+            files: {type: integer}
+            bytes: {type: integer}
+            freeBytes: {type: integer}
+        tools:
+          type: object
+          required: [vips, ffmpeg]
+          properties:
+            vips: {type: boolean}
+            ffmpeg: {type: boolean}
     AlertOverview:
       type: object
       required: [alerts, current, rules, receivers]

@@ -1,5 +1,7 @@
 package datapunk.lake.app.cli;
 
+import datapunk.lake.app.cli.media.DecoderFindings;
+import datapunk.lake.media.image.Tools;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.recovery.ArchiveFindings;
 import datapunk.lake.app.config.LakeConfig;
@@ -65,10 +67,11 @@ final class DoctorCommand implements Callable<Integer> {
             findings.add(backups(config));
         }
         findings.addAll(ArchiveFindings.of(config));
+        findings.addAll(DecoderFindings.of(Tools.installed()));
         boolean fit = true;
         var json = new JsonArray();
         for (Finding f : findings) {
-            fit &= f.fit() || f.what().equals(REDIS);
+            fit &= f.fit() || isOptional(f);
             say(f);
             json.add(new JsonObject()
                     .put("what", f.what())
@@ -81,6 +84,10 @@ final class DoctorCommand implements Callable<Integer> {
                     new JsonObject().put("fit", fit).put("findings", json).encode());
         }
         return fit ? 0 : 1;
+    }
+
+    private static boolean isOptional(Finding finding) {
+        return finding.what().equals(REDIS) || DecoderFindings.NAMES.contains(finding.what());
     }
 
     private static Finding database(String url) {
@@ -125,7 +132,7 @@ final class DoctorCommand implements Callable<Integer> {
     }
 
     private void say(Finding f) {
-        String mark = f.fit() ? "ok" : f.what().equals(REDIS) ? "absent" : "missing";
+        String mark = f.fit() ? "ok" : isOptional(f) ? "absent" : "missing";
         options.terminal().say(String.format(Locale.ROOT, "  %-8s %s: %s", mark, f.what(), f.sentence()));
         if (!f.fit() && !f.mend().isEmpty()) {
             options.terminal().say("             fix it with: " + f.mend());

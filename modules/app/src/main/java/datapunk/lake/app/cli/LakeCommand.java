@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli;
 
+import datapunk.lake.app.cli.media.MediaCommand;
 import datapunk.lake.app.cli.alerts.AlertsCommand;
 import datapunk.lake.app.cli.cluster.ClusterCommand;
 import datapunk.lake.app.cli.diagnostics.LogsCommand;
@@ -54,6 +55,7 @@ import picocli.CommandLine.ScopeType;
             RestoreCommand.class,
             ClusterCommand.class,
             CacheCommand.class,
+            MediaCommand.class,
             IndexCommand.class,
             AlertsCommand.class,
             LogsCommand.class,

@@ -52,7 +52,7 @@ public final class DeletionText {
                 (done ? "Removed" : "Will be removed")
                         + (locationOnly
                                 ? "; its other points stay in the lake." + (done ? "" : " To keep it: --keep-originals")
-                                : " with all its contents. Only records already imported from it are kept.");
+                                : " with all its contents. Its imported records are kept, and its photos, videos and emails are saved first.");
             case "keep" -> "Kept; it still contains these points. To remove it: --drop-originals";
             case "keep-folder" -> "Kept; some of these files still contain the points, but it is not known which.";
             default -> "Your own file, which the lake never modifies; it still contains these points.";

@@ -21,9 +21,10 @@ import org.apache.commons.io.IOUtils;
  *
  * @param pixels 0 if unknown
  * @param orientation as in Exif, 1 for upright
+ * @param hasProfile whether it has an ICC profile, or can be taken for sRGB
  * @param complete whether its end was found
  */
-record ImageFile(long pixels, int orientation, boolean complete) {
+record ImageFile(long pixels, int orientation, boolean hasProfile, boolean complete) {
     private static final Set<String> PNG_CHUNKS = Set.of(
             "IHDR", "PLTE", "IDAT", "IEND", "tRNS", "gAMA", "cHRM", "sRGB", "iCCP", "cICP", "sBIT", "acTL", "fcTL",
             "fdAT");
@@ -50,11 +51,13 @@ record ImageFile(long pixels, int orientation, boolean complete) {
     private static ImageFile png(DataInputStream in, DataOutputStream out) throws IOException {
         long pixels = 0;
         int orientation = 1;
+        boolean hasProfile = false;
         try {
             out.write(in.readNBytes(PNG_SIGNATURE));
             for (String name = ""; !name.equals("IEND"); ) {
                 long length = Integer.toUnsignedLong(in.readInt());
                 name = new String(in.readNBytes(4), StandardCharsets.ISO_8859_1);
+                hasProfile |= name.equals("iCCP");
                 if (name.equals("IHDR")) {
                     in.mark(Long.BYTES);
                     pixels = Integer.toUnsignedLong(in.readInt()) * in.readInt();
@@ -72,9 +75,9 @@ record ImageFile(long pixels, int orientation, boolean complete) {
                     in.skipNBytes(length + 4);
                 }
             }
-            return new ImageFile(pixels, orientation, true);
+            return new ImageFile(pixels, orientation, hasProfile, true);
         } catch (EOFException _) {
-            return new ImageFile(pixels, orientation, false);
+            return new ImageFile(pixels, orientation, hasProfile, false);
         }
     }
 
@@ -91,7 +94,7 @@ record ImageFile(long pixels, int orientation, boolean complete) {
         out.writeInt((int) crc.getValue());
     }
 
-    /** The length of the file is in its header, so other chunks keep their size and are blanked. */
+    /** The length of the file is in its header, so other chunks keep their size and are blanked. It is always RGB. */
     private static ImageFile webp(DataInputStream in, OutputStream out) throws IOException {
         try {
             byte[] header = new byte[RIFF_HEADER];
@@ -116,9 +119,9 @@ record ImageFile(long pixels, int orientation, boolean complete) {
                 }
                 left -= chunk.length + length;
             }
-            return new ImageFile(0, 1, true);
+            return new ImageFile(0, 1, true, true);
         } catch (EOFException _) {
-            return new ImageFile(0, 1, false);
+            return new ImageFile(0, 1, true, false);
         }
     }
 

@@ -25,6 +25,7 @@ final class JpegFilter {
     private int filled;
     private long pixels;
     private int orientation;
+    private boolean hasProfile;
 
     private JpegFilter(InputStream in, OutputStream out) {
         this.in = in;
@@ -35,7 +36,7 @@ final class JpegFilter {
         try (InputStream in = Files.newInputStream(file)) {
             var filter = new JpegFilter(in, out);
             boolean complete = filter.copy();
-            return new ImageFile(filter.pixels, Math.max(1, filter.orientation), complete);
+            return new ImageFile(filter.pixels, Math.max(1, filter.orientation), filter.hasProfile, complete);
         }
     }
 
@@ -69,6 +70,7 @@ final class JpegFilter {
             content[i] = (byte) next();
         }
         String start = new String(content, 0, Math.min(content.length, 16), StandardCharsets.ISO_8859_1);
+        hasProfile |= start.startsWith("ICC_PROFILE");
         boolean isFrame = code <= 0xcf && code != 0xc4 && code != 0xc8 && code != 0xcc;
         if (isFrame && content.length >= 5) {
             pixels = Math.max(

@@ -1,5 +1,6 @@
 package datapunk.lake.media.image;
 
+import java.util.stream.Collectors;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.media.catalogue.MediaFaults;
@@ -63,7 +64,8 @@ public final class Renderer {
         }
     }
 
-    private record Photo(Input input, int orientation) {}
+    /** libvips 8.14 shifts the colours of a picture that it converts without a profile, and refuses to assume one for grey. */
+    private record Photo(Input input, int orientation, boolean convert) {}
 
     private final Tools tools;
 
@@ -101,14 +103,16 @@ public final class Renderer {
                 faults.put(input, e.fault());
             }
         }
-        if (photos.size() > 1) {
-            run(thumbnails(photos, target), photos.getFirst().input(), target, 2);
+        for (List<Photo> batch : photos.stream().collect(Collectors.partitioningBy(Photo::convert)).values()) {
+            if (batch.size() > 1) {
+                run(thumbnails(batch, target), batch.getFirst().input(), target, 2);
+            }
         }
         // A failure in a batch does not say which file caused it.
         for (Photo photo : photos) {
             try {
                 if (!isRendered(photo.input())) {
-                    check(photo.input(), run(thumbnails(List.of(photo), target), photo.input(), target, 1));
+                    renderAlone(photo, target);
                 }
             } catch (FaultException e) {
                 faults.put(photo.input(), e.fault());
@@ -117,13 +121,22 @@ public final class Renderer {
         return faults;
     }
 
+    private void renderAlone(Photo photo, Target target) throws IOException {
+        Decoder.Exit exit = run(thumbnails(List.of(photo), target), photo.input(), target, 1);
+        if (photo.convert() && exit.errors().contains("icc_") && !isRendered(photo.input())) {
+            renderAlone(new Photo(photo.input(), photo.orientation(), false), target);
+        } else {
+            check(photo.input(), exit);
+        }
+    }
+
     /** libvips would fill the missing part of a truncated file with grey, and work through a bomb until its time is up. */
     private Photo checked(Input input) throws IOException {
         if (tools.vips().isEmpty() && !List.of("image/jpeg", "image/png").contains(input.type())) {
             throw MediaFaults.TOOL_MISSING.exception();
         }
         if (!ImageFile.knows(input.type())) {
-            return new Photo(input, 1);
+            return new Photo(input, 1, input.type().startsWith("image/hei") || input.type().equals("image/avif"));
         }
         ImageFile image = ImageFile.filter(input.file(), input.type(), OutputStream.nullOutputStream());
         if (image.pixels() > MAX_PIXELS || image.pixels() < 0) {
@@ -133,7 +146,7 @@ public final class Renderer {
         if (!image.complete() && !endsWith(input.file(), "SEFT")) {
             throw MediaFaults.DAMAGED.exception();
         }
-        return new Photo(input, image.orientation());
+        return new Photo(input, image.orientation(), image.hasProfile());
     }
 
     private Decoder.Exit run(List<String> command, Input input, Target target, int limits) throws IOException {
@@ -165,9 +178,11 @@ public final class Renderer {
             command.addAll(List.of(
                     tools.vips().get().toString(),
                     "--size=" + target.pixels() + "x" + target.pixels() + ">",
-                    "--export-profile=srgb",
                     "--vips-cache-max=0",
                     "--output=%s.jpg[Q=" + target.quality() + ",strip,optimize_coding,background=255]"));
+            if (photos.getFirst().convert()) {
+                command.addAll(List.of("--import-profile=srgb", "--export-profile=srgb"));
+            }
             photos.forEach(photo -> command.add("./" + photo.input().name()));
             return command;
         }

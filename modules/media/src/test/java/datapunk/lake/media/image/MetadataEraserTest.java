@@ -37,7 +37,7 @@ class MetadataEraserTest {
         Files.write(folder.resolve("in.jpg"), new TestPhoto(Instant.EPOCH, 128, 64, 6).bytes());
         String name = "photo." + extension;
         OtherPrograms.run(folder, "vips", "copy", "in.jpg", name);
-        OtherPrograms.run(folder, "exiftool", "-GPSLatitude=52.1234", "-XMP:GPSLatitude=52.1234", "-XMP:City=Secretville", name);
+        OtherPrograms.run(folder, "exiftool", "-m", "-GPSLatitude=52.1234", "-XMP:GPSLatitude=52.1234", "-XMP:City=Secretville", name);
         if (extension.equals("jpg")) { // as motion photos and depth maps are stored
             Files.write(folder.resolve(name), Files.readAllBytes(folder.resolve(name)), StandardOpenOption.APPEND);
         }

@@ -109,6 +109,20 @@ class RendererTest {
         assertTrue(new Color(ImageIO.read(transparent.output().toFile()).getRGB(5, 5)).getGreen() > 250);
     }
 
+    @Test
+    void coloursSurviveWithAndWithoutAProfile() throws Exception {
+        var plain = input("plain", "image/jpeg", TestPhoto.at("2020-01-01T00:00:00Z").bytes());
+        OtherPrograms.run(folder, "vips", "icc_transform", "plain", "p3.jpeg", "p3", "--input-profile", "srgb");
+        OtherPrograms.run(folder, "vips", "colourspace", "plain", "grey.jpeg", "b-w");
+        var wide = input("wide", "image/jpeg", Files.readAllBytes(folder.resolve("p3.jpeg")));
+        var grey = input("grey", "image/jpeg", Files.readAllBytes(folder.resolve("grey.jpeg")));
+        assertEquals(Map.of(), renderer(true).render(List.of(plain, wide, grey), SMALL));
+        for (Renderer.Input input : List.of(plain, wide)) {
+            var blue = new Color(ImageIO.read(input.output().toFile()).getRGB(300, 200));
+            assertTrue(blue.getRed() < 8 && blue.getGreen() < 8 && blue.getBlue() > 250, input + " is " + blue);
+        }
+    }
+
     private Renderer withDecoder(String script, Duration limit) throws IOException {
         Path program = Files.writeString(folder.resolve("decoder"), "#!/bin/sh\n" + script + "\n");
         assertTrue(program.toFile().setExecutable(true));

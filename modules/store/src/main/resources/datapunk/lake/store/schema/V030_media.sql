@@ -64,10 +64,11 @@ create table thumbnail (
 );
 alter table thumbnail alter column image set storage external;
 
--- gen: the locations of removed items are deleted up to this generation. secret: seals media links.
+-- epoch, gen: the locations of removed items are deleted up to this generation. secret: seals media links.
 -- Backups leave its rows out.
 create table media_state (
     shard_key int    primary key,
+    epoch     int    not null default -1,
     gen       bigint not null default 0,
     secret    bytea  not null default uuid_send(gen_random_uuid()) || uuid_send(gen_random_uuid())
 );

@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli.imports;
 
+import datapunk.lake.app.cli.media.CopyNotice;
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.Locations;
@@ -139,6 +140,7 @@ public final class ImportCommand implements Callable<Integer> {
                 .follow(client -> client.startImportOf(
                         paths.stream().map(Locations::absolute).toList(), without, readOptions));
         LedgerPrinter.print(out, ledger);
+        CopyNotice.of(ledger).ifPresent(out::say);
         if (options.json) {
             System.out.println(LedgerPrinter.json(ledger).encode());
         }
