@@ -131,7 +131,9 @@ final class MediaVerticle extends VerticleBase {
     }
 
     private void changed(Change change) {
-        if (change.isEverything() || change.kinds().contains(ObservationKind.MEDIA) || change.kinds().contains(ObservationKind.MESSAGE)) {
+        if (change.isEverything()
+                || change.kinds().contains(ObservationKind.MEDIA)
+                || change.kinds().contains(ObservationKind.MESSAGE)) {
             maintenance.schedule(AFTER_CHANGE);
         }
     }

@@ -1,18 +1,18 @@
 package datapunk.lake.testkit;
 
+import java.awt.Color;
+import java.awt.Graphics2D;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
-import java.awt.Color;
-import java.time.format.DateTimeFormatter;
-import java.awt.Graphics2D;
 import java.io.IOException;
-import javax.imageio.ImageIO;
-import java.time.Instant;
-import java.util.stream.IntStream;
-import java.util.Locale;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.stream.IntStream;
+import javax.imageio.ImageIO;
 
 /**
  * A JPEG as a camera writes it. The stored picture is blue, with a red top left quarter.
@@ -69,7 +69,8 @@ public record TestPhoto(Instant time, int width, int height, int orientation) {
         directory(out, 0x9003, ASCII, 20, 134, 0x9011, ASCII, 7, 154);
         directory(out, 1, ASCII, 2, 'N' << 24, 2, RATIONAL, 3, 162, 3, ASCII, 2, 'E' << 24, 4, RATIONAL, 3, 186);
         out.put(ascii(TIME.format(time) + "\0+00:00\0\0"));
-        IntStream.of(LATITUDE, 0, 0, LONGITUDE, 0, 0).forEach(value -> out.putInt(value).putInt(1));
+        IntStream.of(LATITUDE, 0, 0, LONGITUDE, 0, 0)
+                .forEach(value -> out.putInt(value).putInt(1));
         return out.array();
     }
 
@@ -77,7 +78,10 @@ public record TestPhoto(Instant time, int width, int height, int orientation) {
     private static void directory(ByteBuffer out, int... entries) {
         out.putShort((short) (entries.length / 4));
         for (int i = 0; i < entries.length; i += 4) {
-            out.putShort((short) entries[i]).putShort((short) entries[i + 1]).putInt(entries[i + 2]).putInt(entries[i + 3]);
+            out.putShort((short) entries[i])
+                    .putShort((short) entries[i + 1])
+                    .putInt(entries[i + 2])
+                    .putInt(entries[i + 3]);
         }
         out.putInt(0);
     }

@@ -37,7 +37,8 @@ final class DeleteCommand implements Callable<Integer> {
 
     @Option(
             names = "--drop-originals",
-            description = "Remove every uploaded file that contains the points, after saving its photos, videos and emails.")
+            description =
+                    "Remove every uploaded file that contains the points, after saving its photos, videos and emails.")
     private boolean dropOriginals;
 
     @Option(names = "--yes", description = "Delete without confirmation. This cannot be undone.")

@@ -1,7 +1,6 @@
 package datapunk.lake.app.cli;
 
 import datapunk.lake.app.cli.media.DecoderFindings;
-import datapunk.lake.media.image.Tools;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.recovery.ArchiveFindings;
 import datapunk.lake.app.config.LakeConfig;
@@ -10,6 +9,7 @@ import datapunk.lake.backup.BackupException;
 import datapunk.lake.backup.BackupTarget;
 import datapunk.lake.backup.dump.DumpCheck;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.media.image.Tools;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.DatabaseAddress;

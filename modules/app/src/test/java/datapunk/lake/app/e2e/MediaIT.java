@@ -1,41 +1,42 @@
 package datapunk.lake.app.e2e;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import java.util.Arrays;
-import org.junit.jupiter.api.BeforeAll;
-import java.awt.image.BufferedImage;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.nio.file.attribute.FileTime;
-import java.nio.file.Files;
-import java.io.IOException;
-import javax.imageio.ImageIO;
-import java.time.Instant;
-import io.vertx.core.json.JsonObject;
-import java.util.List;
-import java.util.Map;
-import java.nio.file.Path;
-import java.sql.SQLException;
-import datapunk.lake.model.hash.Sha256;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.StandardOpenOption;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import datapunk.lake.testkit.TestPhoto;
-import java.util.zip.ZipEntry;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import com.drew.imaging.jpeg.JpegMetadataReader;
-import com.drew.metadata.exif.GpsDirectory;
 import static datapunk.lake.app.e2e.MediaLake.mail;
 import static datapunk.lake.app.e2e.MediaLake.mailbox;
 import static datapunk.lake.app.e2e.MediaLake.tgz;
 import static datapunk.lake.app.e2e.MediaLake.zip;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.drew.imaging.jpeg.JpegMetadataReader;
+import com.drew.metadata.exif.GpsDirectory;
+import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.testkit.TestPhoto;
+import io.vertx.core.json.JsonObject;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Finding, copying, serving and deleting the files of photos and emails. */
 class MediaIT {
@@ -64,9 +65,16 @@ class MediaIT {
     @AfterEach
     void undoLeavesNothing() {
         for (String id : imports) {
-            assertEquals(2, media.http().send(lake.request("/api/imports/" + id).DELETE()).statusCode() / 100);
+            assertEquals(
+                    2,
+                    media.http()
+                                    .send(lake.request("/api/imports/" + id).DELETE())
+                                    .statusCode()
+                            / 100);
         }
-        Await.until("nothing is left", () -> media.count("media_file") + media.count("media_source") + media.count("thumbnail") == 0);
+        Await.until(
+                "nothing is left",
+                () -> media.count("media_file") + media.count("media_source") + media.count("thumbnail") == 0);
         assertEquals(0, media.count("item"));
     }
 
@@ -77,7 +85,10 @@ class MediaIT {
 
     private void upload(Path file, boolean keep) throws IOException {
         JsonObject request = media.http().transfer(new LakeHttp.Upload(file)).put("keep", keep);
-        imports.add(lake.awaitEnd(new JsonObject(media.http().post("/api/imports", request).body()).getString("id")).getString("id"));
+        imports.add(lake.awaitEnd(new JsonObject(
+                                media.http().post("/api/imports", request).body())
+                        .getString("id"))
+                .getString("id"));
         media.settle();
     }
 
@@ -103,7 +114,15 @@ class MediaIT {
         load(
                 folder.resolve("folder"),
                 write("stored.zip", zip(ZipEntry.STORED, Map.of("x/2.jpg", photo(2)))),
-                write("deflated.zip", zip(ZipEntry.DEFLATED, Map.of("3.jpg", photo(3), "in.zip", zip(ZipEntry.DEFLATED, Map.of("4.jpg", photo(4)))))),
+                write(
+                        "deflated.zip",
+                        zip(
+                                ZipEntry.DEFLATED,
+                                Map.of(
+                                        "3.jpg",
+                                        photo(3),
+                                        "in.zip",
+                                        zip(ZipEntry.DEFLATED, Map.of("4.jpg", photo(4)))))),
                 write("packed.tgz", tgz(Map.of("a.txt", new byte[9], "ä/5.jpg", photo(5)))));
         Files.delete(folder.resolve("packed.tgz"));
         assertEquals(6, media.count("thumbnail"));
@@ -118,7 +137,9 @@ class MediaIT {
             assertEquals(day >= 4, Files.exists(stored(photo(day))), "only packed files are copied");
         }
         assertEquals(316, media.width(media.url("media", "undated.png"), 256));
-        assertEquals(folder + "/deflated.zip!/in.zip!/4.jpg", media.http().json(media.url("media", "4.jpg")).getString("where"));
+        assertEquals(
+                folder + "/deflated.zip!/in.zip!/4.jpg",
+                media.http().json(media.url("media", "4.jpg")).getString("where"));
     }
 
     @Test
@@ -128,8 +149,12 @@ class MediaIT {
         load(
                 plain,
                 write("one.eml", mail("m3", "three").getBytes(StandardCharsets.UTF_8)),
-                write("small.zip", zip(ZipEntry.DEFLATED, Map.of("a.mbox", mailbox(mail("m4", "four"), mail("m5", "five"))))),
-                write("large.zip", zip(ZipEntry.DEFLATED, Map.of("a.mbox", mailbox(mail("m6", filler), mail("m7", "seven"))))),
+                write(
+                        "small.zip",
+                        zip(ZipEntry.DEFLATED, Map.of("a.mbox", mailbox(mail("m4", "four"), mail("m5", "five"))))),
+                write(
+                        "large.zip",
+                        zip(ZipEntry.DEFLATED, Map.of("a.mbox", mailbox(mail("m6", filler), mail("m7", "seven"))))),
                 write("mail.tgz", tgz(Map.of("a.mbox", mailbox(mail("m8", "eight"))))));
         assertEquals(2, media.count("media_source where origin = 'copy'"));
         Files.write(plain, mailbox(mail("later", "appended")), StandardOpenOption.APPEND);
@@ -137,7 +162,8 @@ class MediaIT {
         for (int i = 1; i <= texts.size(); i++) {
             assertEquals(mail("m" + i, texts.get(i - 1)), media.text(media.url("mail", "m" + i) + "/original"));
         }
-        var headers = media.send(lake.request(media.url("mail", "m3") + "/original")).headers();
+        var headers =
+                media.send(lake.request(media.url("mail", "m3") + "/original")).headers();
         assertTrue(headers.firstValue("Content-Disposition").orElseThrow().startsWith("attachment"));
         assertTrue(headers.firstValue("Content-Security-Policy").orElseThrow().startsWith("sandbox"));
 
@@ -157,7 +183,9 @@ class MediaIT {
         assertEquals(316, media.width(url, 256));
         assertEquals("404 media-moved", media.refusal(url + "/original"));
         JsonObject moved = media.http().json(url);
-        assertEquals(List.of(false, "media-moved", file.toString()), Stream.of("available", "code", "where").map(moved::getValue).toList());
+        assertEquals(
+                List.of(false, "media-moved", file.toString()),
+                Stream.of("available", "code", "where").map(moved::getValue).toList());
 
         write("disk/1.jpg", photo(9));
         assertEquals("404 media-moved", media.refusal(url + "/original"));
@@ -177,24 +205,36 @@ class MediaIT {
             assertEquals("401 token-missing", media.refusal(media.anonymous(path)));
         }
         addAccount(2, "other-token");
-        assertEquals("404 media-unknown", media.refusal(media.anonymous(url + "/thumbnail").header("Authorization", "Bearer other-token")));
-        assertEquals("404 media-unknown", media.refusal(media.anonymous(url + "/original").header("Authorization", "Bearer other-token")));
+        assertEquals(
+                "404 media-unknown",
+                media.refusal(media.anonymous(url + "/thumbnail").header("Authorization", "Bearer other-token")));
+        assertEquals(
+                "404 media-unknown",
+                media.refusal(media.anonymous(url + "/original").header("Authorization", "Bearer other-token")));
         assertEquals("400 id-malformed", media.refusal("/api/media/..%2F..%2Fetc/original"));
         assertEquals("400 size-unknown", media.refusal(url + "/thumbnail?size=9999"));
 
         sql("insert into session (shard_key, id, secret_hash, browser, created, used) values (1, gen_random_uuid(), '"
                 + new Sha256().add("session").hex() + "', '', now(), now())");
-        String link = new JsonObject(media.http().send(media.anonymous(url).header("Authorization", "Bearer session")).body()).getString("url");
+        String link = new JsonObject(media.http()
+                        .send(media.anonymous(url).header("Authorization", "Bearer session"))
+                        .body())
+                .getString("url");
         assertFalse(link.contains("jpg"), link);
         assertArrayEquals(photo(1), media.send(media.anonymous(link)).body());
-        assertEquals("403 media-link-invalid", media.refusal(media.anonymous(link.replace(url, media.url("media", "2.jpg")))));
+        assertEquals(
+                "403 media-link-invalid",
+                media.refusal(media.anonymous(link.replace(url, media.url("media", "2.jpg")))));
         assertEquals("403 media-link-invalid", media.refusal(media.anonymous(url + "/original?link=x")));
         sql("delete from session");
-        Await.until("the link has ended", () -> media.http().send(media.anonymous(link)).statusCode() == 403);
+        Await.until(
+                "the link has ended",
+                () -> media.http().send(media.anonymous(link)).statusCode() == 403);
     }
 
     private static void addAccount(int shard, String token) throws SQLException {
-        sql("insert into account (shard_key, name, token_hash) values (%d, 'other', '%s')".formatted(shard, new Sha256().add(token).hex()));
+        sql("insert into account (shard_key, name, token_hash) values (%d, 'other', '%s')"
+                .formatted(shard, new Sha256().add(token).hex()));
     }
 
     private static void sql(String statement) throws SQLException {
@@ -204,20 +244,38 @@ class MediaIT {
     }
 
     private static void delete(String day, String originals) {
-        var deletion = JsonObject.of("kind", "delete", "start", day + "T11:00:00Z", "end", day + "T13:00:00Z", "originals", originals);
-        assertEquals(201, media.http().post("/api/corrections", JsonObject.of("corrections", List.of(deletion))).statusCode());
+        var deletion = JsonObject.of(
+                "kind", "delete", "start", day + "T11:00:00Z", "end", day + "T13:00:00Z", "originals", originals);
+        assertEquals(
+                201,
+                media.http()
+                        .post("/api/corrections", JsonObject.of("corrections", List.of(deletion)))
+                        .statusCode());
     }
 
     private static boolean hasGps(byte[] photo) throws Exception {
-        return JpegMetadataReader.readMetadata(new ByteArrayInputStream(photo)).containsDirectoryOfType(GpsDirectory.class);
+        return JpegMetadataReader.readMetadata(new ByteArrayInputStream(photo))
+                .containsDirectoryOfType(GpsDirectory.class);
     }
 
     @Test
     void droppingAnUploadFirstSavesItsMediaWithoutDeletedPositions() throws Exception {
         // The sidecar moves the second photo into the deleted period.
-        byte[] sidecar = "{\"title\": \"21.jpg\", \"photoTakenTime\": {\"timestamp\": \"1584705600\"}}".getBytes(StandardCharsets.UTF_8);
-        byte[] takeout = zip(ZipEntry.DEFLATED, Map.of(
-                "p/20.jpg", photo(20), "p/21.jpg", photo(28), "p/21.jpg.json", sidecar, "p/22.jpg", photo(22), "a.mbox", mailbox(mail("kept", "text"))));
+        byte[] sidecar = "{\"title\": \"21.jpg\", \"photoTakenTime\": {\"timestamp\": \"1584705600\"}}"
+                .getBytes(StandardCharsets.UTF_8);
+        byte[] takeout = zip(
+                ZipEntry.DEFLATED,
+                Map.of(
+                        "p/20.jpg",
+                        photo(20),
+                        "p/21.jpg",
+                        photo(28),
+                        "p/21.jpg.json",
+                        sidecar,
+                        "p/22.jpg",
+                        photo(22),
+                        "a.mbox",
+                        mailbox(mail("kept", "text"))));
         upload(write("takeout.zip", takeout), true);
         assertArrayEquals(photo(28), media.bytes(media.url("google.photos", "21.jpg") + "/original"));
 
@@ -256,7 +314,8 @@ class MediaIT {
 
     @Test
     void anUploadThatIsNotKeptLeavesPreviews() throws Exception {
-        byte[] archive = tgz(Map.of("big.jpg", new TestPhoto(Instant.parse("2020-04-01T00:00:00Z"), 2400, 1200, 1).bytes()));
+        byte[] archive =
+                tgz(Map.of("big.jpg", new TestPhoto(Instant.parse("2020-04-01T00:00:00Z"), 2400, 1200, 1).bytes()));
         upload(write("a.tgz", archive), false);
         Await.until("the upload is deleted", () -> !Files.exists(stored(archive)));
         String url = media.url("media", "big.jpg");

@@ -1,30 +1,31 @@
 package datapunk.lake.app.e2e;
 
-import java.net.http.HttpResponse.BodyHandlers;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import datapunk.lake.bus.store.ItemId;
+import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.util.zip.CRC32;
-import java.util.stream.Collectors;
-import java.util.zip.GZIPOutputStream;
+import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.io.IOException;
-import javax.imageio.ImageIO;
-import datapunk.lake.bus.store.ItemId;
-import io.vertx.core.json.JsonObject;
-import java.util.Map;
-import java.sql.SQLException;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import java.sql.SQLException;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import javax.imageio.ImageIO;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /** Reads the photos and emails of a lake through its API. */
 record MediaLake(LakeUnderTest lake) {
@@ -99,7 +100,8 @@ record MediaLake(LakeUnderTest lake) {
 
     /** The width of a thumbnail. */
     int width(String url, int size) throws IOException, InterruptedException {
-        return ImageIO.read(new ByteArrayInputStream(bytes(url + "/thumbnail?size=" + size))).getWidth();
+        return ImageIO.read(new ByteArrayInputStream(bytes(url + "/thumbnail?size=" + size)))
+                .getWidth();
     }
 
     static byte[] zip(int method, Map<String, byte[]> files) throws IOException {
@@ -134,8 +136,8 @@ record MediaLake(LakeUnderTest lake) {
     }
 
     static String mail(String subject, String text) {
-        return "From: a@example.org\nMessage-ID: <" + subject + "@example.org>\nDate: Sat, 1 Feb 2020 10:00:00 +0000\nSubject: "
-                + subject + "\n\n" + text + "\n\n";
+        return "From: a@example.org\nMessage-ID: <" + subject
+                + "@example.org>\nDate: Sat, 1 Feb 2020 10:00:00 +0000\nSubject: " + subject + "\n\n" + text + "\n\n";
     }
 
     static byte[] mailbox(String... mails) {

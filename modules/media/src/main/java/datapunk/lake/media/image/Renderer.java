@@ -1,6 +1,5 @@
 package datapunk.lake.media.image;
 
-import java.util.stream.Collectors;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.media.catalogue.MediaFaults;
@@ -20,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Turns photos and videos into upright JPEGs without metadata. All methods block. Thread-safe. */
 public final class Renderer {
@@ -103,7 +103,9 @@ public final class Renderer {
                 faults.put(input, e.fault());
             }
         }
-        for (List<Photo> batch : photos.stream().collect(Collectors.partitioningBy(Photo::convert)).values()) {
+        for (List<Photo> batch : photos.stream()
+                .collect(Collectors.partitioningBy(Photo::convert))
+                .values()) {
             if (batch.size() > 1) {
                 run(thumbnails(batch, target), batch.getFirst().input(), target, 2);
             }
@@ -136,7 +138,10 @@ public final class Renderer {
             throw MediaFaults.TOOL_MISSING.exception();
         }
         if (!ImageFile.knows(input.type())) {
-            return new Photo(input, 1, input.type().startsWith("image/hei") || input.type().equals("image/avif"));
+            return new Photo(
+                    input,
+                    1,
+                    input.type().startsWith("image/hei") || input.type().equals("image/avif"));
         }
         ImageFile image = ImageFile.filter(input.file(), input.type(), OutputStream.nullOutputStream());
         if (image.pixels() > MAX_PIXELS || image.pixels() < 0) {

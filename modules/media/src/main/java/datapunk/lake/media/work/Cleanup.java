@@ -24,7 +24,9 @@ final class Cleanup {
     /** Follows undo, removal and deletion. Progress is recorded last, so that a kill only repeats the work. */
     void run(Owner owner) throws IOException {
         List<Day> days = catalogue.read(
-                "changed_days", row -> new Day(row.getLong(0), row.getInteger(1), row.getInteger(2), row.getInteger(3)), owner.shard());
+                "changed_days",
+                row -> new Day(row.getLong(0), row.getInteger(1), row.getInteger(2), row.getInteger(3)),
+                owner.shard());
         for (int from = 0; from < days.size(); from += DAYS_AT_ONCE) {
             List<Day> some = days.subList(from, Math.min(days.size(), from + DAYS_AT_ONCE));
             removeAll(
@@ -44,7 +46,11 @@ final class Cleanup {
             catalogue.write("remove_scans", owner.shard(), undone.toArray(UUID[]::new));
         }
         if (!days.isEmpty()) {
-            catalogue.write("advance", owner.shard(), days.getFirst().generation(), days.getFirst().epoch());
+            catalogue.write(
+                    "advance",
+                    owner.shard(),
+                    days.getFirst().generation(),
+                    days.getFirst().epoch());
         }
     }
 

@@ -1,9 +1,9 @@
 package datapunk.lake.media.work;
 
-import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.model.hash.Hash64;
 import datapunk.lake.pg.Database;
+import datapunk.lake.pg.SqlFaults;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;

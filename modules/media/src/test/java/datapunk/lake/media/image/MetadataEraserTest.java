@@ -1,28 +1,29 @@
 package datapunk.lake.media.image;
 
-import datapunk.lake.testkit.OtherPrograms;
-import java.awt.image.BufferedImage;
-import java.nio.ByteBuffer;
-import java.awt.Color;
-import org.junit.jupiter.params.provider.CsvSource;
-import datapunk.lake.bus.FaultException;
-import java.nio.file.Files;
-import java.io.IOException;
-import javax.imageio.ImageIO;
-import java.time.Instant;
-import java.util.List;
-import datapunk.lake.media.catalogue.MediaFaults;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.StandardOpenOption;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import datapunk.lake.testkit.TestPhoto;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.media.catalogue.MediaFaults;
+import datapunk.lake.testkit.OtherPrograms;
+import datapunk.lake.testkit.TestPhoto;
+import java.awt.Color;
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.List;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Other programs write the positions, and ExifTool looks for them. */
 class MetadataEraserTest {
@@ -37,7 +38,14 @@ class MetadataEraserTest {
         Files.write(folder.resolve("in.jpg"), new TestPhoto(Instant.EPOCH, 128, 64, 6).bytes());
         String name = "photo." + extension;
         OtherPrograms.run(folder, "vips", "copy", "in.jpg", name);
-        OtherPrograms.run(folder, "exiftool", "-m", "-GPSLatitude=52.1234", "-XMP:GPSLatitude=52.1234", "-XMP:City=Secretville", name);
+        OtherPrograms.run(
+                folder,
+                "exiftool",
+                "-m",
+                "-GPSLatitude=52.1234",
+                "-XMP:GPSLatitude=52.1234",
+                "-XMP:City=Secretville",
+                name);
         if (extension.equals("jpg")) { // as motion photos and depth maps are stored
             Files.write(folder.resolve(name), Files.readAllBytes(folder.resolve(name)), StandardOpenOption.APPEND);
         }
@@ -47,13 +55,26 @@ class MetadataEraserTest {
     @ParameterizedTest
     @CsvSource({"mp4,video/mp4", "mov,video/quicktime", "mkv,video/x-matroska"})
     void aVideoLosesItsPositionAndItsDataTracks(String extension, String type) throws Exception {
-        Files.write(folder.resolve("in.jpg"), TestPhoto.at("2020-01-01T00:00:00Z").bytes());
-        Files.writeString(folder.resolve("log.srt"), "1\n00:00:00,000 --> 00:00:01,000\nSecretville GPS (13.0, 52.1234, 19)\n");
+        Files.write(
+                folder.resolve("in.jpg"), TestPhoto.at("2020-01-01T00:00:00Z").bytes());
+        Files.writeString(
+                folder.resolve("log.srt"), "1\n00:00:00,000 --> 00:00:01,000\nSecretville GPS (13.0, 52.1234, 19)\n");
         String name = "video." + extension;
         boolean boxes = !extension.equals("mkv");
         OtherPrograms.run(
-                folder, "ffmpeg", "-i", "in.jpg", "-i", "log.srt", "-c:v", "mpeg4", "-c:s", boxes ? "mov_text" : "srt",
-                "-metadata", "location=+52.1234+013.0000/", name);
+                folder,
+                "ffmpeg",
+                "-i",
+                "in.jpg",
+                "-i",
+                "log.srt",
+                "-c:v",
+                "mpeg4",
+                "-c:s",
+                boxes ? "mov_text" : "srt",
+                "-metadata",
+                "location=+52.1234+013.0000/",
+                name);
         if (boxes) {
             OtherPrograms.run(folder, "exiftool", "-Keys:GPSCoordinates=52.1234 13", "-XMP:City=Secretville", name);
         }
@@ -61,7 +82,9 @@ class MetadataEraserTest {
     }
 
     private void check(String name, String type) throws Exception {
-        Path file = Files.copy(folder.resolve(name), Files.createDirectory(folder.resolve("work")).resolve("file"));
+        Path file = Files.copy(
+                folder.resolve(name),
+                Files.createDirectory(folder.resolve("work")).resolve("file"));
         assertTrue(metadata(file).contains("52.1234"));
         BufferedImage before = picture(file, type, "before");
         new MetadataEraser(renderer).erase(file, type);
@@ -80,12 +103,16 @@ class MetadataEraserTest {
 
     private BufferedImage picture(Path file, String type, String name) throws IOException {
         var input = new Renderer.Input(Files.copy(file, folder.resolve(name)), type);
-        return ImageIO.read(renderer.render(input, Renderer.Target.of(256, false)).toFile());
+        return ImageIO.read(
+                renderer.render(input, Renderer.Target.of(256, false)).toFile());
     }
 
     @Test
     void aTruncatedVideoIsRefused() throws IOException {
-        byte[] start = ByteBuffer.allocate(40).putInt(1000).put("mdat".getBytes(StandardCharsets.US_ASCII)).array();
+        byte[] start = ByteBuffer.allocate(40)
+                .putInt(1000)
+                .put("mdat".getBytes(StandardCharsets.US_ASCII))
+                .array();
         Path file = Files.write(folder.resolve("file"), start);
         var refused = assertThrows(FaultException.class, () -> new MetadataEraser(renderer).erase(file, "video/mp4"));
         assertEquals(MediaFaults.NOT_ERASED, refused.fault());

@@ -1,34 +1,35 @@
 package datapunk.lake.media.image;
 
-import datapunk.lake.testkit.OtherPrograms;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.awt.image.BufferedImage;
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
-import java.awt.Color;
-import java.time.Duration;
-import datapunk.lake.bus.Fault;
-import java.nio.file.Files;
-import java.io.IOException;
-import javax.imageio.ImageIO;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import datapunk.lake.media.catalogue.MediaFaults;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import datapunk.lake.testkit.TestPhoto;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import datapunk.lake.bus.Fault;
+import datapunk.lake.media.catalogue.MediaFaults;
+import datapunk.lake.testkit.OtherPrograms;
+import datapunk.lake.testkit.TestPhoto;
+import java.awt.Color;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RendererTest {
     private static final Renderer.Target SMALL = Renderer.Target.of(256, false);
@@ -62,18 +63,26 @@ class RendererTest {
     void allOrientationsAreUprightAndHaveNoMetadata(boolean vips) throws IOException {
         List<Renderer.Input> inputs = new ArrayList<>();
         for (int orientation = 1; orientation <= 8; orientation++) {
-            inputs.add(input("o" + orientation, "image/jpeg", new TestPhoto(Instant.EPOCH, 1200, 600, orientation).bytes()));
+            inputs.add(input(
+                    "o" + orientation, "image/jpeg", new TestPhoto(Instant.EPOCH, 1200, 600, orientation).bytes()));
         }
         assertEquals(Map.of(), renderer(vips).render(inputs, SMALL));
         List<String> seen = new ArrayList<>();
         for (Renderer.Input input : inputs) {
             seen.add(redCorner(ImageIO.read(input.output().toFile())));
-            assertFalse(Files.readString(input.output(), StandardCharsets.ISO_8859_1).contains("Exif"));
+            assertFalse(Files.readString(input.output(), StandardCharsets.ISO_8859_1)
+                    .contains("Exif"));
         }
         assertEquals(
                 List.of(
-                        "316x158 R...", "316x158 .R..", "316x158 ...R", "316x158 ..R.",
-                        "158x316 R...", "158x316 .R..", "158x316 ...R", "158x316 ..R."),
+                        "316x158 R...",
+                        "316x158 .R..",
+                        "316x158 ...R",
+                        "316x158 ..R.",
+                        "158x316 R...",
+                        "158x316 .R..",
+                        "158x316 ...R",
+                        "158x316 ..R."),
                 seen);
     }
 
@@ -83,7 +92,10 @@ class RendererTest {
         byte[] photo = TestPhoto.at("2020-01-01T00:00:00Z").bytes();
         var png = new ByteArrayOutputStream();
         ImageIO.write(new BufferedImage(400, 300, BufferedImage.TYPE_INT_ARGB), "png", png);
-        byte[] bomb = ByteBuffer.wrap(png.toByteArray()).putInt(16, 100_000).putInt(20, 100_000).array();
+        byte[] bomb = ByteBuffer.wrap(png.toByteArray())
+                .putInt(16, 100_000)
+                .putInt(20, 100_000)
+                .array();
         byte[] svg = "<svg xmlns='http://www.w3.org/2000/svg' width='9' height='9'><script>alert(1)</script></svg>"
                 .getBytes(StandardCharsets.UTF_8);
         var transparent = input("f", "image/png", png.toByteArray());
@@ -105,13 +117,16 @@ class RendererTest {
                         "media-damaged",
                         "shown",
                         "shown"),
-                inputs.stream().map(one -> faults.containsKey(one) ? faults.get(one).code() : "shown").toList());
+                inputs.stream()
+                        .map(one -> faults.containsKey(one) ? faults.get(one).code() : "shown")
+                        .toList());
         assertTrue(new Color(ImageIO.read(transparent.output().toFile()).getRGB(5, 5)).getGreen() > 250);
     }
 
     @Test
     void coloursSurviveWithAndWithoutAProfile() throws Exception {
-        var plain = input("plain", "image/jpeg", TestPhoto.at("2020-01-01T00:00:00Z").bytes());
+        var plain = input(
+                "plain", "image/jpeg", TestPhoto.at("2020-01-01T00:00:00Z").bytes());
         OtherPrograms.run(folder, "vips", "icc_transform", "plain", "p3.jpeg", "p3", "--input-profile", "srgb");
         OtherPrograms.run(folder, "vips", "colourspace", "plain", "grey.jpeg", "b-w");
         var wide = input("wide", "image/jpeg", Files.readAllBytes(folder.resolve("p3.jpeg")));
@@ -134,7 +149,8 @@ class RendererTest {
         Renderer renderer = withDecoder("mkfifo never; read line <never", Duration.ofMillis(300));
         var input = input("a", "image/heic", new byte[10]);
         assertEquals(MediaFaults.TIMEOUT, renderer.render(List.of(input), SMALL).get(input));
-        ProcessHandle.current().children()
+        ProcessHandle.current()
+                .children()
                 .filter(child -> child.info().commandLine().orElse("").contains(folder.toString()))
                 .forEach(child -> child.onExit().orTimeout(1, TimeUnit.MINUTES).join());
     }
@@ -146,16 +162,20 @@ class RendererTest {
         List<String> seen = Files.readAllLines(folder.resolve("seen"));
         assertEquals("1500000", seen.getFirst());
         assertTrue(seen.contains("VIPS_BLOCK_UNTRUSTED=1"));
-        assertTrue(seen.stream().noneMatch(line -> line.startsWith("HOME=") || line.startsWith("DJL_")), seen::toString);
+        assertTrue(
+                seen.stream().noneMatch(line -> line.startsWith("HOME=") || line.startsWith("DJL_")), seen::toString);
     }
 
     @Test
     void aVideoIsTurnedAndAPlaylistIsNotFollowed() throws Exception {
-        Files.write(folder.resolve("frame.jpg"), TestPhoto.at("2020-01-01T00:00:00Z").bytes());
+        Files.write(
+                folder.resolve("frame.jpg"),
+                TestPhoto.at("2020-01-01T00:00:00Z").bytes());
         OtherPrograms.run(folder, "ffmpeg", "-i", "frame.jpg", "-c:v", "mpeg4", "plain.mp4");
         OtherPrograms.run(folder, "exiftool", "-Rotation=90", "plain.mp4");
         var video = input("a", "video/mp4", Files.readAllBytes(folder.resolve("plain.mp4")));
-        var playlist = input("b", "video/mp4", "ffconcat version 1.0\nfile plain.mp4\n".getBytes(StandardCharsets.UTF_8));
+        var playlist =
+                input("b", "video/mp4", "ffconcat version 1.0\nfile plain.mp4\n".getBytes(StandardCharsets.UTF_8));
         var renderer = new Renderer(Tools.installed());
         assertEquals(Map.of(playlist, MediaFaults.DAMAGED), renderer.render(List.of(video, playlist), SMALL));
         assertEquals("237x316 .R..", redCorner(ImageIO.read(video.output().toFile())));

@@ -1,17 +1,18 @@
 package datapunk.lake.media.source;
 
-import java.nio.file.Files;
-import java.io.IOException;
-import java.time.Instant;
-import datapunk.lake.model.Owner;
-import java.nio.file.Path;
-import java.util.Set;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.UUID;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import datapunk.lake.model.Owner;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class FileCacheTest {
     private static final FileCache.Key KEY = new FileCache.Key(new Owner(1), new UUID(1, 1), "whole");

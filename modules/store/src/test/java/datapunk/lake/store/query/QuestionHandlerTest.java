@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import datapunk.lake.bus.store.EntryQuestions;
 import datapunk.lake.bus.store.Question;
-import datapunk.lake.bus.store.VitalQuestions;
 import datapunk.lake.bus.store.gallery.GalleryQuestions;
+import datapunk.lake.bus.store.vitals.VitalQuestions;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -5,7 +5,7 @@ import datapunk.lake.bus.store.EntryQuestions;
 import datapunk.lake.bus.store.LifePart;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.Question.Series.Step;
-import datapunk.lake.bus.store.VitalQuestions;
+import datapunk.lake.bus.store.vitals.VitalQuestions;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.problem.AddressCheck;

@@ -1,13 +1,13 @@
 package datapunk.lake.app.cli.media;
 
-import java.util.stream.Collectors;
+import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import datapunk.lake.app.output.TextFormat;
+import java.util.stream.Collectors;
 
 /** Says after an import how much space the copies of its packed media can take. */
 public final class CopyNotice {
@@ -18,9 +18,12 @@ public final class CopyNotice {
 
     /** The sentence for an import report, if it has much media that cannot be read in place. */
     public static Optional<String> of(JsonObject report) {
-        List<JsonObject> lines = report.getJsonArray("files", new JsonArray()).stream().map(JsonObject.class::cast).toList();
+        List<JsonObject> lines = report.getJsonArray("files", new JsonArray()).stream()
+                .map(JsonObject.class::cast)
+                .toList();
         Set<String> zips = lines.stream()
-                .filter(line -> "zip".equals(line.getString("format")) && !line.getString("path").contains("!/"))
+                .filter(line -> "zip".equals(line.getString("format"))
+                        && !line.getString("path").contains("!/"))
                 .map(line -> line.getString("path"))
                 .collect(Collectors.toSet());
         long bytes = lines.stream()
@@ -29,9 +32,11 @@ public final class CopyNotice {
                 .sum();
         return bytes < WORTH_MENTIONING
                 ? Optional.empty()
-                : Optional.of("Photos and emails that cannot be read inside their archive are copied into the lake, which takes"
-                        + " up to " + TextFormat.bytes(bytes) + ". More than 1 GB waits for your confirmation. See: "
-                        + CommandName.with("media"));
+                : Optional.of(
+                        "Photos and emails that cannot be read inside their archive are copied into the lake, which takes"
+                                + " up to " + TextFormat.bytes(bytes)
+                                + ". More than 1 GB waits for your confirmation. See: "
+                                + CommandName.with("media"));
     }
 
     private static boolean isPacked(JsonObject line, Set<String> zips) {

@@ -1,17 +1,17 @@
 package datapunk.lake.app.cli.media;
 
-import java.util.ArrayList;
-import java.util.concurrent.Callable;
-import datapunk.lake.model.program.CommandName;
-import java.util.function.Function;
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.client.MediaClient;
+import datapunk.lake.app.output.TextFormat;
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import datapunk.lake.app.output.TextFormat;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import datapunk.lake.app.client.MediaClient;
 
 /** Shows and starts the background work on the files of photos and emails. */
 @Command(
@@ -61,7 +61,8 @@ public final class MediaCommand implements Callable<Integer> {
         }
         copyLine(status.getJsonObject("copy")).ifPresent(lines::add);
         if (status.getLong("unsavedUploads") > 0) {
-            lines.add("Saving the media of " + TextFormat.number(status.getLong("unsavedUploads"), "upload") + " before deletion.");
+            lines.add("Saving the media of " + TextFormat.number(status.getLong("unsavedUploads"), "upload")
+                    + " before deletion.");
         }
         if (status.getLong("thumbnailsPending") > 0) {
             lines.add("Making " + TextFormat.number(status.getLong("thumbnailsPending"), "thumbnail") + ".");
@@ -73,13 +74,15 @@ public final class MediaCommand implements Callable<Integer> {
     }
 
     private static Optional<String> copyLine(JsonObject copy) {
-        String what = TextFormat.number(copy.getLong("files"), "file") + " (" + TextFormat.bytes(copy.getLong("bytes")) + "; "
-                + TextFormat.bytes(copy.getLong("freeBytes")) + " free)";
+        String what = TextFormat.number(copy.getLong("files"), "file") + " (" + TextFormat.bytes(copy.getLong("bytes"))
+                + "; " + TextFormat.bytes(copy.getLong("freeBytes")) + " free)";
         return Optional.ofNullable(
                 switch (copy.getString("state")) {
-                    case "running" -> "Copying " + what + " out of archives. The archives must stay where they are until then.";
-                    case "waiting" -> what + " can only be shown after being copied out of their archives. Start with: "
-                            + CommandName.with("media copy");
+                    case "running" ->
+                        "Copying " + what + " out of archives. The archives must stay where they are until then.";
+                    case "waiting" ->
+                        what + " can only be shown after being copied out of their archives. Start with: "
+                                + CommandName.with("media copy");
                     case "no-space" -> "Not enough disk space to copy " + what + " out of archives.";
                     default -> null;
                 });

@@ -77,7 +77,8 @@ public final class PhotoFiles {
 
     private static List<List<Told>> around(LakeSnapshot snapshot, Period period) {
         try (var budget = new EntryBudget()) {
-            return Photos.around(RowSource.of(snapshot), new Period(period.from() - ZONE_MARGIN, period.to() + ZONE_MARGIN), budget);
+            return Photos.around(
+                    RowSource.of(snapshot), new Period(period.from() - ZONE_MARGIN, period.to() + ZONE_MARGIN), budget);
         }
     }
 

@@ -2,7 +2,7 @@ package datapunk.lake.store.query.entry;
 
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Period;
-import datapunk.lake.bus.store.VitalQuestions;
+import datapunk.lake.bus.store.vitals.VitalQuestions;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.store.query.json.JsonAnswer;

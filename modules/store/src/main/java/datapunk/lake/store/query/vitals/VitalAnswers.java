@@ -3,7 +3,7 @@ package datapunk.lake.store.query.vitals;
 import com.fasterxml.jackson.core.JsonGenerator;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Period;
-import datapunk.lake.bus.store.VitalQuestions;
+import datapunk.lake.bus.store.vitals.VitalQuestions;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.store.query.json.JsonAnswer;
 import datapunk.lake.store.query.scan.ItemScan;

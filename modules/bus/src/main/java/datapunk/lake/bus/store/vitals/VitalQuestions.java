@@ -1,5 +1,8 @@
-package datapunk.lake.bus.store;
+package datapunk.lake.bus.store.vitals;
 
+import datapunk.lake.bus.store.Period;
+import datapunk.lake.bus.store.Question;
+import datapunk.lake.bus.store.Scope;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import java.util.Arrays;
