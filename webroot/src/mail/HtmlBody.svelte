@@ -22,6 +22,7 @@
     summary { color: #59636f; cursor: pointer }`
   /** Taller content scrolls. This also ends the growth of content that is sized relative to the frame. */
   const TALLEST = 30_000
+  const SMALLEST_ZOOM = 0.5
 
   const srcdoc = $derived(
     `<!doctype html><meta http-equiv="Content-Security-Policy" content="${POLICY}"><meta http-equiv="x-dns-prefetch-control" content="off"><meta name="referrer" content="no-referrer"><${'style'}>${STYLE}</${'style'}><body dir="auto">${html}`,
@@ -46,6 +47,8 @@
     for (const image of page.querySelectorAll<HTMLImageElement>('img[data-part]')) imageUrl(Number(image.dataset.part)).then((url) => (image.src = url), onerror)
     const root = page.documentElement
     const measure = () => (height = Math.min(TALLEST, Math.ceil(root.getBoundingClientRect().height) + (page.defaultView?.innerHeight ?? 0) - root.clientHeight))
+    // Layouts of a fixed width are scaled down to fit a phone.
+    if (root.clientWidth) page.body.style.zoom = String(Math.max(SMALLEST_ZOOM, root.clientWidth / root.scrollWidth))
     observer?.disconnect()
     observer = new ResizeObserver(() => requestAnimationFrame(measure))
     observer.observe(root)

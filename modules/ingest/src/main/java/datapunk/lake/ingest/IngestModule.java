@@ -23,7 +23,6 @@ import datapunk.lake.ingest.reread.RereadableFinder;
 import datapunk.lake.ingest.source.InputSource;
 import datapunk.lake.ingest.source.WalkFunction;
 import datapunk.lake.ingest.transform.SecretFilter;
-import datapunk.lake.ingest.transform.SecretVerticle;
 import datapunk.lake.ingest.transform.TransformVerticle;
 import datapunk.lake.ingest.transform.Transformer;
 import datapunk.lake.ingest.validate.ValidateVerticle;

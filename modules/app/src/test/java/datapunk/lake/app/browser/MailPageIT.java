@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -162,6 +163,7 @@ class MailPageIT extends BrowserTestCase {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("slow")
     void aThreadLeadsToItsSenderAndTheirAppointment(boolean phone) {
         try (BrowserSession session = open(phone ? Screen.PHONE : Screen.DESKTOP, "#/life")) {
             session.byTestId("recent-mail").getByText("All email").click();
@@ -195,8 +197,12 @@ class MailPageIT extends BrowserTestCase {
         requests.clear();
         try (BrowserSession session = open(phone ? Screen.PHONE : Screen.DESKTOP, "#/mail")) {
             rows(session).first().click();
+            // The sandbox also blocks the listeners that Playwright adds to the frame.
+            session.expecting("Blocked script execution in 'about:srcdoc'");
             FrameLocator mail = session.page.frameLocator("iframe");
             assertThat(mail.getByAltText("Logo")).hasJSProperty("naturalWidth", 1);
+            assertThat(mail.locator("script, [onerror], svg, iframe, form, link"))
+                    .hasCount(0);
             assertThat(mail.locator("body")).containsText("Password: •••");
             assertThat(session.byTestId("mail-notices")).containsText("2 remote images were blocked");
             session.assertAccessible();
@@ -237,10 +243,12 @@ class MailPageIT extends BrowserTestCase {
     }
 
     @Test
+    @Tag("slow")
     void searchResultsAndFiltersLeadToEmailsAndContacts() {
         try (BrowserSession session = open(Screen.DESKTOP, "#/search?find=newsletter")) {
             session.byTestId("find").click();
-            session.awaitText("Open email").click();
+            session.byTestId("mail-actions").locator("a").click();
+            session.byTestId("entry-card").getByText("Open email").click();
             assertThat(session.page.locator("h1")).hasText("Newsletter");
             session.page.keyboard().press("Escape");
             assertThat(rows(session)).hasCount(2);
@@ -251,7 +259,6 @@ class MailPageIT extends BrowserTestCase {
             session.awaitText("No emails match");
 
             session.go("#/search?find=bees").byTestId("find").click();
-            session.awaitText("Open contact").click();
             session.awaitText("All people").click();
             assertThat(session.page.getByTestId("contact")).hasCount(2);
             session.byTestId("people-search").fill("mar");

@@ -1,5 +1,7 @@
 package datapunk.lake.ingest.transform;
 
+import datapunk.lake.bus.ingest.IngestApi.TextRange;
+import datapunk.lake.bus.ingest.IngestApi.TitledText;
 import datapunk.lake.bus.store.RereadApi.ReadSettings;
 import datapunk.lake.bus.store.StoreWriteApi.RejectedRecord;
 import datapunk.lake.model.ItemRecord;
@@ -29,6 +31,21 @@ public final class SecretFilter {
     /** The value of {@link ReadSettings#masking} for a filter that is on or off. */
     public static int version(boolean enabled) {
         return enabled ? VERSION : ReadSettings.UNMASKED;
+    }
+
+    /** The secrets in a text. */
+    public static List<TextRange> find(TitledText titled) {
+        String text = titled.text();
+        var masks = new Masks();
+        if (SecretMask.isSecretUnder(titled.title(), text.strip())) {
+            masks.add(0, text.length());
+        } else if (!SecretHints.excludeSecrets(text, false)) {
+            if (text.startsWith("{") || text.startsWith("[")) {
+                SecretJson.mask(text, masks);
+            }
+            SecretMask.text(text, 0, text.length(), masks);
+        }
+        return masks.ranges();
     }
 
     /** The number of values masked since the last call. */

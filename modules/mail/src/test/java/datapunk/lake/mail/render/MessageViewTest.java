@@ -11,7 +11,7 @@ import datapunk.lake.bus.mail.MailApi.MailFile;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.formats.mail.MailBytes;
 import datapunk.lake.formats.mail.MimeMessage;
-import datapunk.lake.ingest.transform.SecretVerticle;
+import datapunk.lake.ingest.transform.SecretFilter;
 import datapunk.lake.mail.header.StoredHeaders;
 import datapunk.lake.mail.query.StoredEmail;
 import io.vertx.core.json.JsonObject;
@@ -41,7 +41,7 @@ class MessageViewTest {
     private static final String PNG =
             "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg==";
     private static final Secrets SECRETS =
-            new Secrets(texts -> texts.stream().map(SecretVerticle::find).toList());
+            new Secrets(texts -> texts.stream().map(SecretFilter::find).toList());
     private static final StoredEmail STORED =
             new StoredEmail(new ItemId(0, new UUID(0, 1)), "Hello", "Stored text", new StoredHeaders(new JsonObject()));
 
