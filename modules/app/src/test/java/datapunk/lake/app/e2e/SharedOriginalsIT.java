@@ -1,5 +1,8 @@
 package datapunk.lake.app.e2e;
 
+import datapunk.lake.testkit.TestPhoto;
+import java.util.zip.ZipEntry;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import datapunk.lake.app.client.LakeClient;
@@ -99,6 +102,25 @@ class SharedOriginalsIT {
         assertEquals("done", again.getString("status"), again::encodePrettily);
         assertEquals(1, again.getJsonObject("originals").getInteger("files"));
         return again;
+    }
+
+    @Test
+    void anotherHostShowsThePhotosOfAnUpload() throws Exception {
+        byte[] zipped = TestPhoto.at("2020-03-01T12:00:00Z").bytes();
+        byte[] packed = TestPhoto.at("2020-03-02T12:00:00Z").bytes();
+        byte[] archive = MediaLake.zip(
+                ZipEntry.DEFLATED, Map.of("a.tgz", MediaLake.tgz(Map.of("packed.jpg", packed)), "zipped.jpg", zipped));
+        try (var first = host("a")) {
+            new LakeHttp(first).upload(new LakeHttp.Upload(Files.write(folder.resolve("photos.zip"), archive)));
+            new MediaLake(first).settle();
+        }
+        try (var second = host("b")) {
+            var media = new MediaLake(second);
+            assertArrayEquals(zipped, media.bytes(media.url("media", "zipped.jpg") + "/original"));
+            assertArrayEquals(packed, media.bytes(media.url("media", "packed.jpg") + "/original"));
+            assertEquals(640, media.width(media.url("media", "zipped.jpg"), 1024));
+            assertEquals(2, stored().size(), "the upload and one copy");
+        }
     }
 
     @Test

@@ -115,6 +115,14 @@ public final class Copies {
         return any;
     }
 
+    /** Keeps the search for pending copies fast. */
+    void settle(Owner owner) {
+        int settled;
+        do {
+            settled = catalogue.write("copy_settle", owner.shard());
+        } while (settled > 0);
+    }
+
     /** A bucket that was imported from may be gone for ever, which must not stop the other work. */
     private boolean isAvailable(Source source) {
         try {

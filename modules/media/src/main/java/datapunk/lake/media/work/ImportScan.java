@@ -1,5 +1,8 @@
 package datapunk.lake.media.work;
 
+import datapunk.lake.bus.FaultException;
+import java.util.concurrent.CancellationException;
+import java.util.logging.Level;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.archive.ZipPart;
 import datapunk.lake.media.catalogue.Catalogue;
@@ -160,6 +163,11 @@ final class ImportScan {
             }
         } catch (IOException e) {
             unreadable(!source.key().isEmpty(), e);
+        } catch (FaultException | CancellationException e) {
+            throw e;
+        } catch (RuntimeException | StackOverflowError e) {
+            LOG.log(Level.SEVERE, "event=media-scan-broken import=" + importId, e);
+            complete = false;
         }
     }
 

@@ -38,6 +38,7 @@ public final class Maintenance implements Job.Work {
             }
             if (copies.copyPacked(owner) || changed) {
                 located.run();
+                copies.settle(owner);
             }
         }
     }

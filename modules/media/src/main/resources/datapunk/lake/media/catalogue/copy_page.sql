@@ -4,7 +4,7 @@ select f.*, s.origin, s.place, s.path as source_path, s.key, s.name, s.bytes, s.
 from media_file f
 join media_source s on s.shard_key = f.shard_key and s.id = f.source
 where f.shard_key = $1 and f.source = $2 and (f.entry, f.start) > ($3::bigint, $4::bigint)
-  and (not $5 or f.packing = 'packed' and not f.skipped)
+  and (not $5 or f.packing = 'packed' and not f.settled)
   and exists (select from item_shown(f.shard_key, f.stream, f.t, f.item))
   and ($6 or not exists (
       select from media_file o join media_source c on c.shard_key = o.shard_key and c.id = o.source

@@ -4,6 +4,9 @@ with scans as (
 ), sources as (
     update media_source set scanned_by = null where shard_key = $1 and $2 and scanned_by is not null
 ), files as (
-    update media_file set skipped = false where shard_key = $1 and packing = 'packed' and skipped and $2
+    update media_file f set settled = false
+    where f.shard_key = $1 and f.packing = 'packed' and f.settled and $2 and not exists (
+        select from media_file o join media_source c on c.shard_key = o.shard_key and c.id = o.source
+        where o.shard_key = $1 and o.item = f.item and c.origin = 'copy')
 )
 delete from thumbnail where shard_key = $1 and image is null

@@ -22,7 +22,7 @@ create index media_source_key on media_source (shard_key, key) where key <> '';
 -- Where a source has the bytes of an item. stream and t are those of the item.
 -- entry: the number of the archive entry, in the order of a walk. start, length: the range within that entry.
 -- packing: 'none', 'stored' or 'deflated' (in the outermost zip), or 'packed' (readable only by a walk).
--- erased: a copy without metadata. skipped: it could not be copied.
+-- erased: a copy without metadata. settled: it has a copy, or copying it has failed.
 create table media_file (
     shard_key  int         not null,
     item       uuid        not null,
@@ -39,12 +39,12 @@ create table media_file (
     zip_bytes  bigint      not null default 0,
     zip_crc    bigint      not null default 0,
     erased     boolean     not null default false,
-    skipped    boolean     not null default false,
+    settled    boolean     not null default false,
     primary key (shard_key, item, source)
 );
 create index media_file_source on media_file (shard_key, source, entry, start);
 create index media_file_time on media_file (shard_key, stream, t);
-create index media_file_packed on media_file (shard_key, source) where packing = 'packed';
+create index media_file_packed on media_file (shard_key, source) where packing = 'packed' and not settled;
 
 -- An import whose files were scanned for media. complete: all of them could be read.
 create table media_scan (
