@@ -86,10 +86,16 @@
   }
 
   // After the viewer, the grid continues at the photo that was shown last.
+  // The gallery may have been reloaded since the viewer opened.
+  async function focusViewed() {
+    const photo = viewer.list?.at(viewer.index)
+    const index = photo ? await gallery.indexOf(photo) : -1
+    if (index >= 0) await focus(index)
+  }
   const isViewing = $derived(!!router.route.photo)
   let wasViewing = false
   $effect(() => {
-    if (wasViewing && !isViewing) untrack(() => viewer.list === gallery && void focus(viewer.index))
+    if (wasViewing && !isViewing) untrack(() => focusViewed()).catch((e: unknown) => lake.report(e))
     wasViewing = isViewing
   })
 </script>

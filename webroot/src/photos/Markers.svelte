@@ -28,7 +28,7 @@
     {@const isInferred = marker.clusters.every((cluster) => !cluster.photo.at)}
     {#if Math.abs(x) < width / 2 && Math.abs(y - size / 2) < height / 2}
       <div class="marker" class:inferred={isInferred} style:translate="{x}px {y}px" title={isInferred ? w.photos.inferred : undefined}>
-        <Tile photo={marker.photo} aria-label={marker.count > 1 ? w.photos.marker(marker.count, labelOf(marker.photo)) : labelOf(marker.photo)} data-testid="photo-marker" onclick={() => onopen(marker)}>
+        <Tile photo={marker.photo} label={marker.count > 1 ? w.photos.marker(marker.count, labelOf(marker.photo)) : labelOf(marker.photo)} data-testid="photo-marker" onclick={() => onopen(marker)}>
           {#if marker.count > 1}<b class="small num" aria-hidden="true">{count(marker.count)}</b>{/if}
         </Tile>
       </div>

@@ -20,13 +20,13 @@
   const Icon = $derived(['media-pending', 'media-not-copied'].includes(picture.code) ? Hourglass : ImageOff)
 </script>
 
-<span class="thumbnail" title={picture.reason || undefined} aria-hidden="true" data-testid={picture.reason ? 'no-thumbnail' : 'thumbnail'} {@attach whenVisible((is) => (isWanted = is || !!picture.url))}>
+<span class="thumbnail" title={picture.reason || undefined} data-testid={picture.reason ? 'no-thumbnail' : 'thumbnail'} {@attach whenVisible((is) => (isWanted = is || !!picture.url))}>
   {#if picture.url}
     <img src={picture.url} alt="" draggable="false" />
   {:else if picture.reason}
-    <Icon size={20} strokeWidth={1.75} /><span class="reason small">{picture.reason}</span>
+    <Icon size={20} strokeWidth={1.75} aria-hidden="true" /><span class="reason small">{picture.reason}</span>
   {/if}
-  {#if isVideo(photo)}<span class="video small num"><Play size={12} fill="currentColor" />{photo.file?.seconds ? playTime(photo.file.seconds) : ''}</span>{/if}
+  {#if isVideo(photo)}<span class="video small num"><Play size={12} fill="currentColor" aria-hidden="true" />{photo.file?.seconds ? playTime(photo.file.seconds) : ''}</span>{/if}
 </span>
 
 <style>

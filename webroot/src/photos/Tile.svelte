@@ -6,10 +6,10 @@
   import Thumbnail from './Thumbnail.svelte'
 
   /** A thumbnail as a button that fills its parent. */
-  let { photo, fileId, children, ...button }: { photo: Photo; fileId?: string; children?: Snippet } & HTMLButtonAttributes = $props()
+  let { photo, fileId, label, children, ...button }: { photo: Photo; fileId?: string; label?: string; children?: Snippet } & HTMLButtonAttributes = $props()
 </script>
 
-<button aria-label={labelOf(photo)} aria-haspopup="dialog" data-testid="photo" {...button}><Thumbnail {photo} {...fileId ? { fileId } : {}} />{@render children?.()}</button>
+<button aria-haspopup="dialog" data-testid="photo" {...button}><span class="visually-hidden">{label ?? labelOf(photo)}</span><Thumbnail {photo} {...fileId ? { fileId } : {}} />{@render children?.()}</button>
 
 <style>
   button {

@@ -121,8 +121,12 @@ class LiveDeletionIT extends LiveTestCase {
     @Test
     void deletingATimeAndRemovingAKindReachWhatIsHeld() throws Exception {
         Device phone = phone();
-        execute("alter table stream add constraint holding check (shard_key <> %d)"
-                .formatted(phone.owner().shard()));
+        // The second message has no point, so a compaction that finds it alone needs an obstacle of its own.
+        List<String> tables = List.of("stream", "rejected_message");
+        for (String table : tables) {
+            execute("alter table %s add constraint holding check (shard_key <> %d)"
+                    .formatted(table, phone.owner().shard()));
+        }
         send(lake, phone, TUESDAY, points(0, 30));
         send(lake, phone, TUESDAY, List.of("{at the clinic " + (MONDAY + 700)));
         String quoted = "count(*) filter (where position('clinic' in data) > 0) from tail";
@@ -138,7 +142,9 @@ class LiveDeletionIT extends LiveTestCase {
                 StoreWriteApi.REMOVE_KINDS,
                 new StoreWriteApi.RemoveKinds(phone.owner(), Optional.empty(), Set.of(ObservationKind.FIX)));
 
-        execute("alter table stream drop constraint holding");
+        for (String table : tables) {
+            execute("alter table " + table + " drop constraint holding");
+        }
         execute("update tail set held = null where shard_key = " + phone.owner().shard());
         assertEquals(new Counts(63, 30, 1, 0, 32), journals(phone).getFirst().counts());
         assertEquals("0", select(phone, "count(*) from fix"));
