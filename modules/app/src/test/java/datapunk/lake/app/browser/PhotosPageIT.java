@@ -100,7 +100,8 @@ class PhotosPageIT extends BrowserTestCase {
     void aDayShowsItsPhotosOnAPhoneAndAVideoSeeks() {
         try (BrowserSession session = open(Screen.PHONE, "#/day/2021-05-11")) {
             assertThat(session.byTestId("story").getByTestId("photo")).hasCount(3);
-            assertThat(session.byTestId("photo-marker").locator("> :last-child")).hasText("3");
+            assertThat(session.byTestId("photo-marker").locator("> :last-child"))
+                    .hasText("3");
             session.assertAccessible();
             tile(session, "dinner.jpg").click();
             assertViewing(session, "dinner.jpg", "2 of 3");
@@ -135,7 +136,8 @@ class PhotosPageIT extends BrowserTestCase {
     void tripsPlacesYearsTheMapAndSearchShowPhotos() {
         for (Screen screen : List.of(Screen.DESKTOP, Screen.PHONE)) {
             try (BrowserSession session = open(screen, "#/trip/2021-05-10")) {
-                assertThat(session.byTestId("photo-marker").locator("> :last-child")).hasText("4");
+                assertThat(session.byTestId("photo-marker").locator("> :last-child"))
+                        .hasText("4");
                 session.assertAccessible();
                 tile(session, "dinner.jpg").click();
                 assertViewing(session, "dinner.jpg", "2 of 4");

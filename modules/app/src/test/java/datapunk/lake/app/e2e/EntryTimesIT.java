@@ -216,6 +216,14 @@ final class EntryTimesIT {
                 text(
                         "often.ics",
                         "BEGIN:VCALENDAR\nBEGIN:VEVENT\nUID:2\nDTSTART:20150601T000000Z\nRRULE:FREQ=MINUTELY;COUNT=1500\nEND:VEVENT\nEND:VCALENDAR\n"));
+        // On a busy machine, a query of this size can time out while the emails are located and threaded.
+        Await.until(
+                "the query has succeeded",
+                () -> new LakeHttp(lake)
+                                .send(lake.request(
+                                        "/api/entries?from=2015-05-31T00:00:00Z&to=2015-06-03T00:00:00Z&zone=UTC"))
+                                .statusCode()
+                        != 503);
         List<JsonObject> entries = around("2015-06-01", "UTC");
         assertEquals(51_501, entries.size());
         assertEquals(

@@ -1,7 +1,5 @@
 package datapunk.lake.app.e2e;
 
-import datapunk.lake.testkit.TestPhoto;
-import java.util.zip.ZipEntry;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -14,6 +12,7 @@ import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.objects.ObjectStore;
 import datapunk.lake.objects.StoredObject;
 import datapunk.lake.testkit.TestDatabase;
+import datapunk.lake.testkit.TestPhoto;
 import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -29,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,8 +1,7 @@
 package datapunk.lake.media.work;
 
 import datapunk.lake.bus.FaultException;
-import java.util.concurrent.CancellationException;
-import java.util.logging.Level;
+import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.archive.ZipPart;
 import datapunk.lake.media.catalogue.Catalogue;
@@ -29,7 +28,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 
@@ -228,6 +229,7 @@ final class ImportScan {
 
     private void flush() {
         if (!sources.isEmpty()) {
+            workspace.ask(StoreWriteApi.REST, new StoreWriteApi.Rest()); // yields to interactive queries
             catalogue.write(
                     "scan_add",
                     owner.shard(),
