@@ -60,7 +60,7 @@ public final class Scratch implements Closeable {
         }
     }
 
-    /** Fails unless a folder has room for these bytes. @param purpose for the message, such as "download a.zip" */
+    /** Fails unless a folder has room for these bytes. {@code purpose} is, for example, "download a.zip". */
     public static void requireSpace(Path folder, long bytes, String purpose) throws IOException {
         long free = Files.getFileStore(folder).getUsableSpace();
         if (bytes > 0 && free - RESERVE < bytes) {

@@ -14,6 +14,7 @@ import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.e2e.Await;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,7 +119,7 @@ class MailPageIT extends BrowserTestCase {
     @BeforeAll
     void fill(@TempDir Path folder) throws IOException {
         PlaywrightAssertions.setDefaultAssertionTimeout((double) Await.GUARD.toMillis());
-        sender = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        sender = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         sender.createContext("/", exchange -> {
             requests.add(exchange.getRequestURI().getPath() + " "
                     + exchange.getRequestHeaders().getFirst("Referer"));

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class StreetsPresetIT extends BrowserTestCase {
     private static final String SERVICE = "https://tiles.openfreemap.org";
-    private static final String POINT = "<trkpt lat=\"49.65\" lon=\"15.55\"><time>%s</time></trkpt>";
 
     StreetsPresetIT() {
         super(data -> RestartableLake.withoutToken(data, 8));
@@ -34,7 +33,8 @@ class StreetsPresetIT extends BrowserTestCase {
     void fill(@TempDir Path folder) throws IOException {
         var gpx = new StringBuilder("<gpx version=\"1.1\" xmlns=\"http://www.topografix.com/GPX/1/1\"><trk><trkseg>");
         for (int minute = 0; minute <= 90; minute++) {
-            gpx.append(POINT.formatted(Instant.parse("2024-05-01T10:00:00Z").plusSeconds(60L * minute)));
+            gpx.append("<trkpt lat=\"49.65\" lon=\"15.55\"><time>%s</time></trkpt>"
+                    .formatted(Instant.parse("2024-05-01T10:00:00Z").plusSeconds(60L * minute)));
         }
         Path file = Files.writeString(folder.resolve("stay.gpx"), gpx + "</trkseg></trk></gpx>");
         try (LakeClient client = lake.client()) {
@@ -48,7 +48,7 @@ class StreetsPresetIT extends BrowserTestCase {
     @Test
     void oneClickShowsStreetsThroughTheLakeAndUndoTurnsThemOff() throws IOException {
         List<String> requested = new CopyOnWriteArrayList<>();
-        HttpServer tiles = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+        HttpServer tiles = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         tiles.createContext("/", exchange -> {
             requested.add(exchange.getRequestURI().getPath());
             exchange.sendResponseHeaders(200, -1);

@@ -11,6 +11,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -183,7 +184,10 @@ class DeletionIT {
         assertEquals(List.of("newer.zip", "takeout.zip"), stored());
 
         assertEquals(List.of("newer.zip remove", "takeout.zip remove"), actions(lake.client.delete(deletion("drop"))));
-        awaitStored();
+        try (var zip = FileSystems.newFileSystem(takeout)) {
+            Files.copy(zip.getPath("Takeout/Mail/all.mbox"), folder.resolve("the saved email"));
+        }
+        awaitStored("the saved email");
         var reread = http.post("/api/imports/" + id + "/reread", JsonObject.of());
         assertEquals(409, reread.statusCode());
         assertTrue(reread.body().contains("removed when you deleted a period"), reread::body);

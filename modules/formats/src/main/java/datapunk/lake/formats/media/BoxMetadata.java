@@ -154,6 +154,6 @@ public final class BoxMetadata {
     }
 
     private static String name(ByteBuffer bytes, int at) {
-        return new String(bytes.array(), at, 4, StandardCharsets.ISO_8859_1);
+        return StandardCharsets.ISO_8859_1.decode(bytes.slice(at, 4)).toString();
     }
 }

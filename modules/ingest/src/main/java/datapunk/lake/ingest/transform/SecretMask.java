@@ -1,8 +1,6 @@
 package datapunk.lake.ingest.transform;
 
 import datapunk.lake.ingest.transform.SecretNames.Secret;
-import datapunk.lake.ingest.transform.numbers.BankAccount;
-import datapunk.lake.ingest.transform.numbers.CardNumber;
 
 /**
  * Replaces passwords, tokens, cookies, keys and numbers of cards in a text by {@code •••}, and leaves everything else. A

@@ -54,7 +54,7 @@ record Contact(List<Card> cards) {
         }
         Comparator<Card> order = Comparator.comparing(
                         (Card card) -> card.name().isEmpty() || card.name().contains("@"))
-                .thenComparing(card -> -card.text().length());
+                .thenComparingInt(card -> -card.text().length());
         return byPerson.values().stream()
                 .map(group -> new Contact(group.stream().sorted(order).toList()))
                 .toList();

@@ -58,7 +58,7 @@ public final class People {
                 ? List.of()
                 : cards(request.owner(), ids).stream()
                         .filter(card -> ids.contains(card.id()))
-                        .sorted(Comparator.comparing(card -> ids.indexOf(card.id())))
+                        .sorted(Comparator.comparingInt(card -> ids.indexOf(card.id())))
                         .toList();
         List<Row> appointments = queries.list(
                         "appointments",

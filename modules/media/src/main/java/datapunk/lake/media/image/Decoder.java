@@ -19,9 +19,6 @@ import java.util.stream.Stream;
 final class Decoder {
     private static final long MEMORY_KIB = 1_500_000;
     private static final int MAX_ERROR_BYTES = 4096;
-    /** Some systems refuse a limit, which must not stop the program. CPU time also ends one that outlives the lake. */
-    private static final String LIMITED =
-            "ulimit -c 0; ulimit -d %d 2>/dev/null; ulimit -t %d 2>/dev/null; exec nice -n %d \"$@\"";
 
     private static final List<String> INHERITED = List.of("PATH", "LD_LIBRARY_PATH", "LANG");
 
@@ -49,11 +46,17 @@ final class Decoder {
 
     /** Runs a command in a folder, at a low priority if nobody waits for it. */
     static Exit run(List<String> command, Path folder, Duration limit, boolean background) throws IOException {
+        // Some systems refuse a limit, which must not stop the program. CPU time also ends one that outlives the lake.
         long cpuSeconds = Runtime.getRuntime().availableProcessors() * (limit.toSeconds() + 1);
         List<String> words = new ArrayList<>(List.of(
                 "/bin/sh",
                 "-c",
-                String.format(Locale.ROOT, LIMITED, MEMORY_KIB, cpuSeconds, background ? 10 : 0),
+                String.format(
+                        Locale.ROOT,
+                        "ulimit -c 0; ulimit -d %d 2>/dev/null; ulimit -t %d 2>/dev/null; exec nice -n %d \"$@\"",
+                        MEMORY_KIB,
+                        cpuSeconds,
+                        background ? 10 : 0),
                 "sh"));
         words.addAll(command);
         Path log = folder.resolve("errors");

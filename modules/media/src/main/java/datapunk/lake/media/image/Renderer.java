@@ -220,11 +220,12 @@ public final class Renderer {
     private List<String> frame(Input input, Target target) {
         List<String> command = ffmpeg(input);
         // The first step gives square pixels.
-        String scale =
-                "scale=iw*sar:ih,scale='min(%1$d,iw)':'min(%1$d,ih)':force_original_aspect_ratio=decrease,setsar=1";
+        String scale = String.format(
+                Locale.ROOT,
+                "scale=iw*sar:ih,scale='min(%1$d,iw)':'min(%1$d,ih)':force_original_aspect_ratio=decrease,setsar=1",
+                target.pixels());
         command.addAll(List.of("-map", "0:v:0", "-frames:v", "1", "-q:v", "4", "-map_metadata", "-1", "-vf"));
-        command.addAll(
-                List.of(String.format(Locale.ROOT, scale, target.pixels()), "-f", "mjpeg", input.name() + ".jpg"));
+        command.addAll(List.of(scale, "-f", "mjpeg", input.name() + ".jpg"));
         return command;
     }
 

@@ -33,7 +33,7 @@ public final class Thumbnails {
 
     /** A thumbnail, or why there is none. */
     private record Outcome(
-            UUID item, byte @Nullable [] image, @Nullable Fault fault) {}
+            UUID item, @Nullable Body image, @Nullable Fault fault) {}
 
     private final Workspace workspace;
     private final MediaFiles files;
@@ -79,7 +79,7 @@ public final class Thumbnails {
         if (outcome.image() == null) {
             throw Objects.requireNonNull(outcome.fault()).exception();
         }
-        return Body.wrap(outcome.image());
+        return outcome.image();
     }
 
     /** A database that cannot be written to must not keep the picture from being shown. */
@@ -136,7 +136,9 @@ public final class Thumbnails {
                     workspace.renderer().render(List.copyOf(inputs.keySet()), Renderer.Target.of(SMALL, background));
             for (Map.Entry<Renderer.Input, UUID> input : inputs.entrySet()) {
                 Fault fault = faults.get(input.getKey());
-                byte[] image = fault == null ? Files.readAllBytes(input.getKey().output()) : null;
+                Body image = fault == null
+                        ? Body.wrap(Files.readAllBytes(input.getKey().output()))
+                        : null;
                 outcomes.add(new Outcome(input.getValue(), image, fault));
             }
         }
@@ -159,7 +161,8 @@ public final class Thumbnails {
                         owner.shard(),
                         lasting.stream().map(Outcome::item).toArray(UUID[]::new),
                         lasting.stream()
-                                .map(one -> one.image() == null ? null : Buffer.buffer(one.image()))
+                                .map(one ->
+                                        one.image() == null ? null : one.image().buffer())
                                 .toArray(Buffer[]::new),
                         lasting.stream()
                                 .map(one ->

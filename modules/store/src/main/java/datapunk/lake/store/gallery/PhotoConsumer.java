@@ -17,8 +17,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** Keeps the table of photos up to date: with the media items, and with the timeline that places them. */
@@ -56,7 +56,7 @@ public final class PhotoConsumer implements ChangeConsumer {
 
     @Override
     public boolean advance(Connection connection, int shard, ChangeBuilder shown) throws SQLException {
-        SortedSet<Integer> days = new TreeSet<>();
+        NavigableSet<Integer> days = new TreeSet<>();
         changedDays.next(connection, shard, Integer.MAX_VALUE).values().forEach(days::addAll);
         if (!days.isEmpty()) {
             update(connection, shard, shown, (database, table) -> new Regrouping(database, table).run(days));

@@ -88,9 +88,9 @@ public final class WorkoutsAnswer {
             }
             List<List<Told>> workouts = merged(records);
             if (page.size() < size
-                    || workouts.size() > question.limit()
+                    || (workouts.size() > question.limit()
                             && start(position.orElseThrow())
-                                    < best(workouts.get(question.limit())).start() - CONTEXT) {
+                                    < best(workouts.get(question.limit())).start() - CONTEXT)) {
                 return workouts;
             }
         }
@@ -109,7 +109,7 @@ public final class WorkoutsAnswer {
     private boolean isWanted(Entry entry) {
         return question.period().contains(entry.start())
                 && after.map(last -> entry.start() < start(last)
-                                || entry.start() == start(last) && entry.id().compareTo(last.id()) < 0)
+                                || (entry.start() == start(last) && entry.id().compareTo(last.id()) < 0))
                         .orElse(true);
     }
 

@@ -35,7 +35,7 @@ final class Nights {
     /** A sleep record. Times are UTC milliseconds. */
     record Span(long start, long end, State state) {}
 
-    /** A night or nap. @param isInBed whether {@code millis} is time in bed because no sleep was recorded */
+    /** A night or nap. With {@code isInBed}, no sleep was recorded and {@code millis} is time in bed. */
     record Night(long end, long millis, boolean isInBed) {}
 
     private record Edge(long time, State state, int change) {}

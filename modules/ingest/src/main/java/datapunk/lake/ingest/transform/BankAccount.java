@@ -1,14 +1,14 @@
-package datapunk.lake.ingest.transform.numbers;
+package datapunk.lake.ingest.transform;
 
 /** Recognises international numbers of bank accounts (IBAN), whose groups look like the number of a card. */
-public final class BankAccount {
+final class BankAccount {
     private static final int SHORTEST = 15;
     private static final int LONGEST = 34;
 
     private BankAccount() {}
 
     /** The end of an account's number that begins with this word, or the begin. */
-    public static int end(String in, int from, int end) {
+    static int end(String in, int from, int end) {
         if (end - from < SHORTEST
                 || !isUpper(in, from)
                 || !isUpper(in, from + 1)

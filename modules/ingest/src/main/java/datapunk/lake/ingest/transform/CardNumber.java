@@ -1,7 +1,7 @@
-package datapunk.lake.ingest.transform.numbers;
+package datapunk.lake.ingest.transform;
 
 /** Recognises the numbers of payment cards by their first digits, their length, their groups and their check digit. */
-public final class CardNumber {
+final class CardNumber {
     private static final int SHORTEST = 14;
     private static final int LONGEST = 16;
     /** Fewest digits of a group; the last may have one less. */
@@ -16,7 +16,7 @@ public final class CardNumber {
      *
      * @param from where a digit stands that no other one precedes
      */
-    public static int end(String text, int from) {
+    static int end(String text, int from) {
         if (text.length() < from + SHORTEST || text.charAt(from) < '2' || text.charAt(from) > '6') {
             return from;
         }
