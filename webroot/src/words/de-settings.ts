@@ -18,7 +18,7 @@ export const settings: typeof import('./en-settings').settings = {
     unread: 'Nicht oder teilweise gelesene Dateien',
     actions: {
       remove: 'Wird entfernt. Ihre übrigen Punkte bleiben im Lake.',
-      'remove-all': 'Wird mit dem gesamten Inhalt entfernt. Nur bereits importierte Daten bleiben erhalten.',
+      'remove-all': 'Wird mit dem gesamten Inhalt entfernt. Importierte Daten bleiben erhalten; Fotos, Videos und E-Mails werden vorher gesichert.',
       keep: 'Bleibt erhalten und enthält diese Standorte weiterhin.',
       'keep-folder': 'Bleibt erhalten. Einige dieser Dateien enthalten die Standorte weiterhin.',
       external: 'Liegt außerhalb des Lakes und wird nie geändert. Die Datei enthält diese Standorte weiterhin.',

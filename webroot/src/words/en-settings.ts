@@ -19,7 +19,7 @@ export const settings = {
     unread: 'Unread or partly read files',
     actions: {
       remove: 'Will be removed. Its other points stay in the lake.',
-      'remove-all': 'Will be removed with all its contents. Only data already imported from it is kept.',
+      'remove-all': 'Will be removed with all its contents. Its imported data is kept, and its photos, videos and emails are saved first.',
       keep: 'Kept. It still contains these locations.',
       'keep-folder': 'Kept. Some of these files still contain the locations.',
       external: 'Stored outside the lake and never modified. It still contains these locations.',
