@@ -40,16 +40,26 @@ public final class MediaFiles {
 
     /** The locations of an item, or those of the file that a sidecar describes. Never empty. */
     List<Location> locations(Item item) {
+        return find(item)
+                .or(() -> {
+                    if (isLocating(item.owner())) {
+                        throw MediaFaults.PENDING.exception();
+                    }
+                    return find(item); // The scan may have ended since the first lookup.
+                })
+                .orElseThrow(MediaFaults.UNKNOWN::exception);
+    }
+
+    private Optional<List<Location>> find(Item item) {
         Catalogue catalogue = workspace.catalogue();
         List<Location> own = catalogue.locations(item.owner(), item.id().item());
         if (!own.isEmpty()) {
-            return own;
+            return Optional.of(own);
         }
         return workspace.ask(PhotoFilesApi.FIND, new PhotoFilesApi.FindFiles(item.owner(), item.id())).items().stream()
                 .map(file -> catalogue.locations(item.owner(), file))
                 .filter(found -> !found.isEmpty())
-                .findFirst()
-                .orElseThrow(() -> (isLocating(item.owner()) ? MediaFaults.PENDING : MediaFaults.UNKNOWN).exception());
+                .findFirst();
     }
 
     /** Whether an import of this account has not been scanned yet. */
