@@ -5,6 +5,7 @@
   import { entryClock, entryZoneLabel } from '../logic/entry-time'
   import { distanceText, fileName, spanText } from '../logic/format'
   import { sourceName } from '../logic/sources'
+  import ItemActions from '../parts/ItemActions.svelte'
   import PhotoPreview from '../photos/PhotoPreview.svelte'
   import { devices } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'
@@ -108,6 +109,7 @@
   <div class="actions">
     {#if statements?.some((s) => s.source === 'mail')}<a class="button primary" href={href('mail', entry.id)}>{w.mail.read}</a>{/if}
     <button type="button" class="button" onclick={onclose}>{w.close}</button>
+    <ItemActions ids={[entry.id]} title={entry.title} ondone={onclose} />
   </div>
 </div>
 

@@ -9,7 +9,7 @@
   import MessageBody from './MessageBody.svelte'
 
   /** One email of a thread: a single row, or its headers and content. */
-  let { email, open, ontoggle }: { email: Email; open: boolean; ontoggle: () => void } = $props()
+  let { email, open, ontoggle, onremoved }: { email: Email; open: boolean; ontoggle: () => void; onremoved: () => void } = $props()
 
   const FEW_RECIPIENTS = 8
   let showsAll = $state(false)
@@ -46,7 +46,7 @@
         </p>
       {/if}
     {/each}
-    <MessageBody {email} />
+    <MessageBody {email} {onremoved} />
   {:else}
     <p class="dim snippet" dir="auto">{email.snippet}</p>
   {/if}

@@ -5,6 +5,7 @@
   import * as api from '../api/mail'
   import { bytes, isoOf, today } from '../logic/format'
   import { formatRoute } from '../logic/url'
+  import ItemActions from '../parts/ItemActions.svelte'
   import { saveAs } from '../settings/saveFile'
   import { w } from '../words'
   import HtmlBody from './HtmlBody.svelte'
@@ -14,7 +15,7 @@
   import PlainBody from './PlainBody.svelte'
 
   /** The content, attachments and actions of an open email. */
-  let { email }: { email: api.Email } = $props()
+  let { email, onremoved }: { email: api.Email; onremoved: () => void } = $props()
 
   const MOST_PREVIEWS = 12
   const isPending = (content: api.Content) => content.unavailable?.code === 'media-pending'
@@ -89,6 +90,7 @@
           <Download size={18} strokeWidth={1.75} aria-hidden="true" />{downloading === null ? w.mail.downloading : w.mail.original}
         </button>
       {/if}
+      <ItemActions ids={[email.id]} title={email.subject} ondone={onremoved} />
     </div>
   {/if}
 </div>

@@ -27,6 +27,11 @@
     if (e.key === 'Escape' && !e.defaultPrevented && !isTyping(e.target) && !document.querySelector('dialog[open]')) router.navigate(list)
   }
 
+  /** The URL names one email of the thread. If that one is removed, it names another, or the list. */
+  function leave(removed: api.Email) {
+    if (removed.id === thread?.id) router.update({ id: messages.findLast((email) => email.id !== removed.id)?.id ?? '' })
+  }
+
   const focus = (heading: HTMLElement) => heading.focus({ preventScroll: true })
   const reveal = (emails: HTMLElement) => untrack(() => {
     if (messages.findIndex(isOpen) > 2) emails.querySelector('article.open')?.scrollIntoView()
@@ -51,7 +56,7 @@
       {#if thread.indexing}<p class="dim" role="status">{w.mail.indexing}</p>{/if}
       <div class="emails" {@attach reveal}>
         {#if thread.earlier}<a class="button" href={formatRoute({ ...list, id: thread.earlier })}>{w.mail.earlier}</a>{/if}
-        {#each messages as email (email.id)}<Message {email} open={isOpen(email)} ontoggle={() => toggled.set(email.id, !isOpen(email))} />{/each}
+        {#each messages as email (email.id)}<Message {email} open={isOpen(email)} ontoggle={() => toggled.set(email.id, !isOpen(email))} onremoved={() => leave(email)} />{/each}
         {#if thread.later}<a class="button" href={formatRoute({ ...list, id: thread.later })}>{w.mail.later}</a>{/if}
       </div>
     {/if}

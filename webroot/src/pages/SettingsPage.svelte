@@ -16,6 +16,7 @@
   import Export from '../settings/Export.svelte'
   import Look from '../settings/Look.svelte'
   import Modes from '../settings/Modes.svelte'
+  import RemovedItems from '../settings/RemovedItems.svelte'
   import SearchIndex from '../settings/SearchIndex.svelte'
   import Section from '../settings/Section.svelte'
   import Streets from '../settings/Streets.svelte'
@@ -105,6 +106,7 @@
       <Devices devices={loaded?.devices} carried={loaded?.carried ?? []} />
       <Modes corrections={loaded?.corrections} />
       <Corrections corrections={loaded?.corrections} places={places.all ?? []} devices={loaded?.devices ?? []} />
+      <RemovedItems />
       <Streets />
       <SearchIndex />
       <ApiKeys />

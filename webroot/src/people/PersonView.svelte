@@ -7,6 +7,7 @@
   import LoadState from '../mail/LoadState.svelte'
   import ThreadList from '../mail/ThreadList.svelte'
   import { ThreadPages } from '../mail/threads.svelte'
+  import ItemActions from '../parts/ItemActions.svelte'
   import { router } from '../state/router.svelte'
   import { w } from '../words'
   import Appointments from './Appointments.svelte'
@@ -37,6 +38,7 @@
 <div class="page" data-idle={loaded.isSettled && pages.isSettled} data-testid="person">
   <div class="above" data-testid="person-actions">
     <a class="button plain" href={formatRoute({ ...router.route, id: '' })}><ArrowLeft size={18} strokeWidth={1.75} aria-hidden="true" />{w.people.back}</a>
+    {#if person?.cards.length}<span><ItemActions ids={person.cards.map((card) => card.id)} title={name} ondone={() => router.update({ id: '' })} /></span>{/if}
   </div>
   <h1 class:visually-hidden={!person} tabindex="-1" {@attach focus}><bdi>{name}</bdi></h1>
   <LoadState of={loaded} />
@@ -69,6 +71,9 @@
 
 <style>
   .above {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: space-between;
     margin: 0 calc(-1 * var(--s12));
   }
 

@@ -4,12 +4,13 @@
   import Download from '@lucide/svelte/icons/download'
   import X from '@lucide/svelte/icons/x'
   import type PhotoSwipe from 'photoswipe'
-  import { onMount, type Snippet, untrack } from 'svelte'
+  import { onMount, untrack } from 'svelte'
   import { ApiError, errorText } from '../api/http'
   import { entry } from '../api/lake'
-  import { mediaAccess, type Photo, photoOf, viewerZone } from '../api/photos'
+  import { mediaAccess, photoOf, viewerZone } from '../api/photos'
   import { bytes, dayOf, isoOf } from '../logic/format'
   import { isVideo, reasonOf } from '../logic/photos'
+  import ItemActions from '../parts/ItemActions.svelte'
   import { lake } from '../state/lake.svelte'
   import { router } from '../state/router.svelte'
   import { toasts } from '../state/toasts.svelte'
@@ -19,8 +20,7 @@
   import { openSlides } from './slides'
   import { viewer } from './viewer.svelte'
 
-  /** Shows the photo that the URL names over the whole page. `actions` adds buttons beside the download. */
-  let { actions }: { actions?: Snippet<[Photo]> } = $props()
+  // Shows the photo that the URL names over the whole page.
 
   /** The controls fade after the mouse has rested for so many milliseconds. */
   const REST = 2000
@@ -123,7 +123,7 @@
   <header class="controls">
     <button class="button plain icon tool" aria-label={w.photos.close} title={w.photos.close} onclick={() => viewer.close()}><X size={20} strokeWidth={1.75} /></button>
     <p class="num" data-testid="photo-number">{list ? w.photos.number(viewer.index + 1, list.total) : ''}</p>
-    {#if photo}{@render actions?.(photo)}{/if}
+    {#if photo}<ItemActions ids={[photo.id]} title={photo.title} ondone={() => viewer.close()} iconsOnly />{/if}
     {#if photo?.file}
       {@const { id, bytes: size } = photo.file}
       {@const label = w.photos.download(size ? bytes(size) : '')}

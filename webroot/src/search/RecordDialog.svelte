@@ -6,6 +6,7 @@
   import { kindLabel, startsTrip } from '../logic/search-rows'
   import { sourceName } from '../logic/sources'
   import { formatRoute } from '../logic/url'
+  import ItemActions from '../parts/ItemActions.svelte'
   import { lake } from '../state/lake.svelte'
   import { href } from '../state/router.svelte'
   import { w } from '../words'
@@ -58,6 +59,7 @@
     {#if record && date}<a class="button" href={href('day', date)}>{w.search.openDay}</a>{/if}
     {#if record?.source === 'lake' && date && startsTrip(lake.life, date)}<a class="button" href={href('trip', date)}>{w.search.openTrip}</a>{/if}
     {#if record}<a class="button" href={formatRoute(similarTo(id))}>{w.search.similar}</a>{/if}
+    {#if record && record.source !== 'lake'}<ItemActions ids={[id]} title={record.title} ondone={() => dialog.close()} />{/if}
     <button class="button" onclick={() => dialog.close()}>{w.close}</button>
   </div>
 </dialog>

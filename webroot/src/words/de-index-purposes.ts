@@ -1,7 +1,9 @@
 /** The purposes of the indexes, by name. The English ones come from the server. */
 export const purposes = {
+  hidden_item_time: 'Findet die ausgeblendeten Datensätze eines Tages.',
   map: 'Zählt die Punkte je Kartenzelle, für Kacheln und Abfragen nach Gebiet.',
   provenance: 'Hält fest, welche Datei welchen Datensatz enthält, zum Rückgängigmachen.',
+  removed_item_pkey: 'Prüft, ob ein Datensatz ausgeblendet oder gelöscht wurde.',
   text: 'Findet Datensätze nach ihren Wörtern. Es ist ein Lucene-Index im Datenordner.',
   vector: 'Findet Datensätze nach ihrer Bedeutung.',
   account_name_key: 'Hält Kontonamen eindeutig.',

@@ -6,6 +6,7 @@ import { entries } from './de-entries'
 import { live } from './de-live'
 import { photos } from './de-photos'
 import { mail } from './de-mail'
+import { items } from './de-items'
 import { people } from './de-people'
 import { vitals } from './de-vitals'
 import { apiKeys } from './de-keys'
@@ -361,6 +362,7 @@ export const de: Words = {
   photos,
   mail,
   people,
+  items,
   vitals,
   apiKeys,
   settings,

@@ -6,6 +6,7 @@ import { entries } from './en-entries'
 import { live } from './en-live'
 import { photos } from './en-photos'
 import { mail } from './en-mail'
+import { items } from './en-items'
 import { people } from './en-people'
 import { vitals } from './en-vitals'
 import { apiKeys } from './en-keys'
@@ -358,6 +359,7 @@ export const en = {
   photos,
   mail,
   people,
+  items,
   vitals,
   apiKeys,
   settings,

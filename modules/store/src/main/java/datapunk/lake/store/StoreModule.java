@@ -1,5 +1,7 @@
 package datapunk.lake.store;
 
+import datapunk.lake.store.removal.RemovalVerticle;
+import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.LakeModule;
 import datapunk.lake.pg.Database;
@@ -53,6 +55,7 @@ public final class StoreModule implements LakeModule {
     private final Database unchecked;
 
     private final Database database;
+    private final WriteConnections connections;
     private final StoreWriter writer;
     private final BackgroundThrottle throttle = new BackgroundThrottle(System::nanoTime);
     private final SqlThreads threads;
@@ -66,8 +69,9 @@ public final class StoreModule implements LakeModule {
         this.unchecked = Database.at(config.databaseUrl());
         this.database = Schema.detectingRewinds(unchecked);
         this.threads = new SqlThreads(vertx, database.gate(), throttle);
+        this.connections = database.writers(WRITERS);
         this.writer = new StoreWriter(
-                database.writers(WRITERS),
+                connections,
                 config.hints(),
                 new Places(config.files().dataFolderId(), config.files().sharedOriginals()));
     }
@@ -121,6 +125,9 @@ public final class StoreModule implements LakeModule {
                 .onSuccess(deployments::add)
                 .compose(id ->
                         vertx.deployVerticle(new StoreWriteVerticle(bus, writer, threads, throttle, changes::publish)))
+                .onSuccess(deployments::add)
+                .compose(id -> vertx.deployVerticle(new RemovalVerticle(
+                        bus, queryPool, new RemovalVerticle.Writing(connections, threads, config.hints(), changes::publish))))
                 .onSuccess(deployments::add)
                 .compose(id -> vertx.deployVerticle(
                         new StoreIndexesVerticle(bus, database, config.hints(), throttle, changes::publish)))

@@ -1,5 +1,6 @@
 package datapunk.lake.web;
 
+import datapunk.lake.web.api.RemovalRoutes;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.mcp.McpEndpoint;
 import datapunk.lake.web.alerts.AlertRoutes;
@@ -157,6 +158,7 @@ final class WebRoutes {
         new UploadRoutes(uploads).add(router);
         new ImportRoutes(bus, uploads, config.keepOriginals(), config.sample(), InstantSource.system()).add(router);
         new KindRoutes(bus).add(router);
+        new RemovalRoutes(bus).add(router);
         MappingRoute.add(router, bus);
         new FolderRoutes(bus).add(router);
         new WebhookRoutes(bus, new WebhookClient(vertx, WebConfig.OWNER)).add(router);

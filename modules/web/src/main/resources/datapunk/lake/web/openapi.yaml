@@ -1450,6 +1450,83 @@ paths:
                 $ref: '#/components/schemas/Photo'
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/items/hide:
+    post:
+      tags: [lake]
+      operationId: hideItems
+      summary: Hide items until they are restored.
+      description: |
+        An ID stands for its whole entry. If any is unknown, the reply is `item-unknown` (404) and nothing changes.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ItemSelection'}
+      responses:
+        '200':
+          description: The change is committed.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ItemOutcome'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/items/delete:
+    post:
+      tags: [lake]
+      operationId: deleteItems
+      summary: Permanently delete items.
+      description: |
+        Later imports skip them. The reply names the imported files that contain them.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ItemDeletion'}
+      responses:
+        '200':
+          description: The change is committed.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ItemOutcome'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/items/restore:
+    post:
+      tags: [lake]
+      operationId: restoreItems
+      summary: Restore hidden items.
+      description: |
+        A deleted item is not restored, but the next import of its file adds it again.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ItemSelection'}
+      responses:
+        '200':
+          description: The change is committed.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ItemOutcome'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/items/removed:
+    get:
+      tags: [lake]
+      operationId: removedItems
+      summary: List the hidden and deleted items, the latest first.
+      parameters:
+        - {name: offset, in: query, description: How many to skip., schema: {type: integer, minimum: 0, default: 0}}
+        - {name: limit, in: query, description: The page size., schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+      responses:
+        '200':
+          description: A page.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [items, total]
+                properties:
+                  items: {type: array, items: {$ref: '#/components/schemas/RemovedItem'}}
+                  total: {type: integer}
+        default: {$ref: '#/components/responses/Problem'}
   /api/media/status:
     get:
       tags: [lake]
@@ -4469,6 +4546,64 @@ components:
                   Only `remove` removes the file. With any other action, it still contains the points. `keep-folder`:
                   some files of an uploaded folder contain them, but it is not known which. `external`: the file is on
                   your own disk.
+                enum: [remove, keep, keep-folder, external]
+    ItemSelection:
+      type: object
+      required: [ids]
+      properties:
+        ids:
+          type: array
+          description: IDs of entries, photos, emails, contacts or search results.
+          minItems: 1
+          maxItems: 100
+          items: {type: string}
+        zone: {type: string, default: UTC, description: The time zone for which the entries were requested.}
+    ItemDeletion:
+      type: object
+      required: [ids]
+      properties:
+        ids:
+          type: array
+          description: IDs of entries, photos, emails, contacts or search results.
+          minItems: 1
+          maxItems: 100
+          items: {type: string}
+        zone: {type: string, default: UTC, description: The time zone for which the entries were requested.}
+        originals:
+          type: string
+          description: Which uploads that contain the items are removed. `auto` removes those with no other record.
+          enum: [auto, keep, drop]
+          default: auto
+        dryRun: {type: boolean, default: false, description: 'Gives the same reply, but changes nothing.'}
+    RemovedItem:
+      type: object
+      required: [id, kind, title, time, deleted, removed]
+      properties:
+        id: {type: string}
+        kind: {type: string}
+        title: {type: string, description: 'Empty for a deleted item, except in the reply to its deletion.'}
+        time: {type: [string, 'null'], format: date-time}
+        deleted: {type: boolean}
+        removed: {type: string, format: date-time, description: When it was hidden or deleted.}
+    ItemOutcome:
+      type: object
+      required: [items, files]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/RemovedItem'}}
+        files:
+          type: array
+          description: The imported files that contain the deleted items.
+          items:
+            type: object
+            required: [name, bytes, action]
+            properties:
+              name: {type: string}
+              bytes: {type: integer}
+              contents: {type: object, additionalProperties: {type: integer}}
+              locationOnly: {type: boolean}
+              action:
+                type: string
+                description: As for a deleted period. Only `remove` removes the file.
                 enum: [remove, keep, keep-folder, external]
     Corrections:
       type: object

@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli;
 
+import datapunk.lake.app.cli.items.ItemsCommand;
 import datapunk.lake.app.cli.alerts.AlertsCommand;
 import datapunk.lake.app.cli.cluster.ClusterCommand;
 import datapunk.lake.app.cli.diagnostics.LogsCommand;
@@ -50,6 +51,7 @@ import picocli.CommandLine.ScopeType;
             LifeCommands.Year.class,
             EditCommand.class,
             DeleteCommand.class,
+            ItemsCommand.class,
             KeysCommand.class,
             BackupCommand.class,
             RestoreCommand.class,

@@ -15,6 +15,8 @@ public record ItemId(long time, UUID item) {
     public static final long NO_TIME = Long.MAX_VALUE;
 
     private static final int BYTES = 24;
+    private static final long FIRST_TIME = -62_135_596_800_000L;
+    private static final long LAST_TIME = 253_402_300_799_999L;
 
     /** Reads what {@link #text} wrote; empty for any other text. */
     public static Optional<ItemId> parse(String text) {
@@ -23,6 +25,11 @@ public record ItemId(long time, UUID item) {
         }
         var bytes = ByteBuffer.wrap(Base64.getUrlDecoder().decode(text));
         return Optional.of(new ItemId(bytes.getLong(), new UUID(bytes.getLong(), bytes.getLong())));
+    }
+
+    /** Whether its time is in the years 1 to 9999, where items can be. */
+    public boolean hasTime() {
+        return time >= FIRST_TIME && time <= LAST_TIME;
     }
 
     /** The ID as text that needs no escaping in a URL. */

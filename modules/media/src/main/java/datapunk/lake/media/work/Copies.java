@@ -162,7 +162,7 @@ public final class Copies {
 
     /** Replaces the copies that hold deleted emails or positions. Returns whether there were any. */
     boolean rewrite(Owner owner) throws IOException {
-        UUID[] redacted = workspace.redacted(owner).toArray(UUID[]::new);
+        UUID[] redacted = workspace.redactedInCopies(owner).toArray(UUID[]::new);
         List<Source> dirty = catalogue.read("dirty", Source::of, owner.shard(), redacted);
         for (Source source : dirty) {
             if (workspace.sources().isUnchanged(source)) {

@@ -69,7 +69,7 @@ final class SourceCopy {
         if (peek() == null) {
             return new Result(List.of(), false);
         }
-        redacted = workspace.redacted(owner);
+        redacted = workspace.redactedInCopies(owner);
         try (var writer = new CopyWriter(workspace, owner);
                 Scratch scratch = workspace.scratch();
                 LocalCopy local = workspace.sources().fetch(source)) {

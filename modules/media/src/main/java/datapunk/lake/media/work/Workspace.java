@@ -1,5 +1,6 @@
 package datapunk.lake.media.work;
 
+import java.util.HashSet;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
@@ -44,10 +45,17 @@ public record Workspace(
         return Catalogue.await(() -> bus.ask(call, request));
     }
 
-    /** The items that must be stored and served without a position. Blocks. */
+    /** The items that must be served without a position. Blocks. */
     public Set<UUID> redacted(Owner owner) {
         return ask(PhotoFilesApi.REDACTED, new PhotoFilesApi.FindRedacted(owner))
                 .items();
+    }
+
+    /** The items that must be copied without a position, including hidden ones. Blocks. */
+    Set<UUID> redactedInCopies(Owner owner) {
+        Set<UUID> items = new HashSet<>(redacted(owner));
+        items.addAll(catalogue.read("hidden_redacted", row -> row.getUUID(0), owner.shard()));
+        return items;
     }
 
     /** All accounts. Blocks. */

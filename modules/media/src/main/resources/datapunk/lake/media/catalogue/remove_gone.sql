@@ -8,7 +8,7 @@ with gone as (
           and f.t >= case when d.day = -2147483648 then '-infinity' else to_timestamp(d.day * 86400::float8) end
           and f.t <= case when d.day = -2147483648 then '-infinity' else to_timestamp((d.day + 1) * 86400::float8) end
     ) f
-    where not exists (select from item_shown($1, d.stream, f.t, f.item))
+    where not exists (select from item_stored($1, d.stream, f.t, f.item))
     limit 5000
 ), copies as (
     update media_source set dirty = true

@@ -13,5 +13,5 @@ from jsonb_to_recordset($3::jsonb) f(
         item uuid, source uuid, type text, path text, entry bigint, start bigint, length bigint, packing text,
         zip_offset bigint, zip_bytes bigint, zip_crc bigint, erased boolean, feed text, kind text, t timestamptz)
 join stream s on s.shard_key = $1 and s.feed = f.feed and s.kind = f.kind
-cross join item_shown($1, s.id::int, f.t, f.item) i
+cross join item_stored($1, s.id::int, f.t, f.item) i
 on conflict (shard_key, item, source) do nothing

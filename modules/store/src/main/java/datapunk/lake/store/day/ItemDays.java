@@ -1,5 +1,7 @@
 package datapunk.lake.store.day;
 
+import datapunk.lake.store.day.StoredDays.Known;
+import datapunk.lake.store.day.StoredDays.Merged;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.Item;
 import datapunk.lake.model.Span;
@@ -93,7 +95,7 @@ public final class ItemDays implements StoredDays<ItemTable> {
                 MAX_GAP,
                 (first, last) -> CopyReader.read(
                         connection,
-                        "select t, id, payload from item where " + range(first, last) + " order by t",
+                        "select t, id, payload from stored_item where " + range(first, last) + " order by t",
                         row -> {
                             long millis = row.instant();
                             int day = day(millis);
@@ -136,7 +138,8 @@ public final class ItemDays implements StoredDays<ItemTable> {
         return remaining;
     }
 
-    private static int day(long millis) {
+    /** The day of an item time; {@code Long.MIN_VALUE} is the time of items that have none. */
+    public static int day(long millis) {
         return millis == Long.MIN_VALUE ? DayTable.TIMELESS : (int) Math.floorDiv(millis, Fix.DAY);
     }
 
@@ -210,6 +213,7 @@ public final class ItemDays implements StoredDays<ItemTable> {
             }
         }
         copy.end();
+        new HiddenItems(connection, shard, stream).keepHidden(days.keySet());
     }
 
     private void forget(Collection<Integer> days) throws SQLException {

@@ -1,5 +1,6 @@
 package datapunk.lake.store.deletion;
 
+import java.util.function.Predicate;
 import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
 import datapunk.lake.bus.store.deletion.DeletionReport.Action;
 import datapunk.lake.bus.store.deletion.DeletionReport.AffectedFile;
@@ -23,8 +24,8 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
 /**
- * Finds the imported files that contain deleted positions, and marks those uploads for removal that the user's choice
- * allows. A file without such positions is never touched. Runs within the caller's transaction.
+ * Finds the imported files that contain deleted positions or items, and marks those uploads for removal that the user's choice
+ * allows. Any other file is never touched. Runs within the caller's transaction.
  */
 public final class AffectedFiles {
     private static final int MAX_NAMES = 5;
@@ -34,6 +35,7 @@ public final class AffectedFiles {
     private final int shard;
     private final Map<String, AffectedFile> found = new HashMap<>();
     private final List<String> dropped = new ArrayList<>();
+    private Predicate<Contents> expendable = Contents::locationOnly;
 
     /** For one deletion, or one import, of this account. */
     public AffectedFiles(Connection connection, int shard) {
@@ -43,15 +45,27 @@ public final class AffectedFiles {
 
     /** Applies a deletion to all imports, and returns the files that contain its positions. */
     public List<AffectedFile> ofDeletion(DeletedTime time, OriginalsPolicy policy) throws SQLException {
+        var media = RedactedMedia.read(connection, shard, List.of(time));
+        return of(prepare("affected_imports", shard, time.start(), time.end()), media, policy);
+    }
+
+    /** Returns the files of the readings that had deleted items. By default, only uploads of one record go. */
+    public List<AffectedFile> ofItems(Set<UUID> readings, RedactedMedia media, OriginalsPolicy policy)
+            throws SQLException {
+        expendable = Contents::isOneRecord;
+        return of(prepare("reading_imports", shard, connection.createArrayOf("uuid", readings.toArray())), media, policy);
+    }
+
+    private List<AffectedFile> of(PreparedStatement query, RedactedMedia media, OriginalsPolicy policy)
+            throws SQLException {
         Map<UUID, Set<Integer>> imports = new LinkedHashMap<>();
-        try (var statement = prepare("affected_imports", shard, time.start(), time.end());
-                var rows = statement.executeQuery()) {
+        try (query;
+                var rows = query.executeQuery()) {
             while (rows.next()) {
                 imports.put(rows.getObject(1, UUID.class), Set.of((Integer[])
                         rows.getArray(2).getArray()));
             }
         }
-        var media = RedactedMedia.read(connection, shard, List.of(time));
         for (var affected : imports.entrySet()) {
             collect(affected.getKey(), affected.getValue(), _ -> policy, media);
         }
@@ -122,7 +136,7 @@ public final class AffectedFiles {
     }
 
     private void add(Input input, Contents contents, OriginalsPolicy policy) {
-        boolean remove = policy == OriginalsPolicy.DROP || (policy == OriginalsPolicy.AUTO && contents.locationOnly());
+        boolean remove = policy == OriginalsPolicy.DROP || (policy == OriginalsPolicy.AUTO && expendable.test(contents));
         Action action = !input.uploaded() ? Action.EXTERNAL : remove ? Action.REMOVE : Action.KEEP;
         long bytes = input.bytes() >= 0 ? input.bytes() : new File(input.path()).length();
         var file = new AffectedFile(input.name(), bytes, contents.groups(), contents.locationOnly(), action);

@@ -41,6 +41,11 @@ record Contents(Map<String, Long> groups, boolean locationOnly) {
         return new Contents(groups, locationOnly);
     }
 
+    /** Whether the file has one record and nothing that was not read. */
+    boolean isOneRecord() {
+        return !groups.containsKey(UNREAD) && groups.values().stream().mapToLong(n -> n).sum() == 1;
+    }
+
     private static boolean isLocationData(ObservationKind kind, String format) {
         return switch (kind) {
             // A location profile, a region event or a trip of a location history; elsewhere settings or an album.

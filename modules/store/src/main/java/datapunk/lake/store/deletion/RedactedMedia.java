@@ -1,5 +1,7 @@
 package datapunk.lake.store.deletion;
 
+import java.sql.PreparedStatement;
+import java.util.UUID;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.store.day.DeletedTime;
 import java.sql.Connection;
@@ -11,10 +13,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The photos that have lost their position. All photos of a folder share one line of the ledger, so their names tell
+ * The photos that have lost their position or are being deleted. All photos of a folder share one line of the ledger, so their names tell
  * which files of it are affected.
  */
-final class RedactedMedia {
+public final class RedactedMedia {
     /** {@code NAME.EXT.supplemental-metadata(1).json} and its shorter forms, which describe {@code NAME(1).EXT}. */
     private static final Pattern SIDECAR = Pattern.compile("(.+?)(\\.[^.]+)(?:\\.s[a-z-]*)?(\\(\\d+\\))?\\.json");
 
@@ -32,14 +34,29 @@ final class RedactedMedia {
                 statement.setInt(1, shard);
                 statement.setLong(2, time.start());
                 statement.setLong(3, time.end());
-                try (var rows = statement.executeQuery()) {
-                    while (rows.next()) {
-                        media.photos.add(new Photo(rows.getBoolean(1), rows.getString(2), rows.getString(3)));
-                    }
-                }
+                media.add(statement);
             }
         }
         return media;
+    }
+
+    /** Those of these items that are photos. Call it after they are marked as deleted, while they still exist. */
+    public static RedactedMedia ofDeletedItems(Connection connection, int shard, List<UUID> items) throws SQLException {
+        var media = new RedactedMedia();
+        try (var statement = connection.prepareStatement(Sql.of(RedactedMedia.class, "deleted_media"))) {
+            statement.setInt(1, shard);
+            statement.setObject(2, connection.createArrayOf("uuid", items.toArray()));
+            media.add(statement);
+        }
+        return media;
+    }
+
+    private void add(PreparedStatement query) throws SQLException {
+        try (var rows = query.executeQuery()) {
+            while (rows.next()) {
+                photos.add(new Photo(rows.getBoolean(1), rows.getString(2), rows.getString(3)));
+            }
+        }
     }
 
     /** Whether the file at this path is where the reader of a folder found one of these positions. */

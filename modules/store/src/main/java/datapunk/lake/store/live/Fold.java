@@ -1,5 +1,6 @@
 package datapunk.lake.store.live;
 
+import datapunk.lake.store.write.DeletedItems;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.Ledger.Counts;
 import datapunk.lake.bus.store.Observations;
@@ -203,7 +204,7 @@ final class Fold {
         }
         senderRoom.require(journal.device(), names.keySet());
         Observations stated = gathered.build();
-        Observations kept = deleted.without(stated);
+        Observations kept = deleted.without(new DeletedItems(connection, shard).without(stated));
         long gone = stated.size() - kept.size();
         if (gone > 0) {
             cells.keySet().retainAll(Unwanted.cellsOf(kept));

@@ -44,7 +44,8 @@ public final class Schema {
             "V029_alerts",
             "V030_media",
             "V031_mail",
-            "V032_gallery");
+            "V032_gallery",
+            "V033_removed_items");
 
     private Schema() {}
 

@@ -1,5 +1,6 @@
 package datapunk.lake.store.write;
 
+import datapunk.lake.bus.store.group.FileGroupApi;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.Change;
@@ -135,6 +136,7 @@ final class ChunkCommit {
 
     private List<Stored> store(List<Part> parts) throws SQLException {
         DeletedTimes deletedTimes = DeletedTimes.read(connection, shard);
+        var deletedItems = new DeletedItems(connection, shard);
         Map<Long, Locality> localities = new HashMap<>();
         Map<Long, String> devices = new TreeMap<>();
         List<Contribution<Observations>> kept = new ArrayList<>();
@@ -142,7 +144,11 @@ final class ChunkCommit {
             Append append = part.append();
             localities.putAll(append.localities());
             append.devices().forEach(devices::putIfAbsent);
-            kept.add(new Contribution<>(deletedTimes.without(append.observations()), part.reading(), part.earlier()));
+            Observations wanted = deletedItems.without(append.observations());
+            if (wanted.size() < append.observations().size()) {
+                deletedItems.note(List.of(part.reading()));
+            }
+            kept.add(new Contribution<>(deletedTimes.without(wanted), part.reading(), part.earlier()));
             deletedTimes.note(statements, shard, part.reading(), append.observations());
         }
         var pending = new PendingFixes(localities);

@@ -7,5 +7,5 @@ select i.id, i.payload,
 from (
 %3$s
 ) d(t, id, payload, begins, ends)
-join item i on i.shard_key = %1$d and i.stream = %2$d and i.t = d.t and i.id = d.id and i.payload = d.payload
+join stored_item i on i.shard_key = %1$d and i.stream = %2$d and i.t = d.t and i.id = d.id and i.payload = d.payload
 where num_nonnulls(i.geom, i.links, i.attributes) > 0

@@ -1,5 +1,6 @@
 package datapunk.lake.web.api;
 
+import java.util.List;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.correction.CorrectionJson;
@@ -102,9 +103,9 @@ final class DeletionRoutes {
         return Fault.user("correction-malformed", "Invalid deletion: " + why).exception();
     }
 
-    static JsonObject json(DeletionReport report) {
+    static JsonArray json(List<DeletionReport.AffectedFile> affected) {
         var files = new JsonArray();
-        for (var file : report.files()) {
+        for (var file : affected) {
             files.add(new JsonObject()
                     .put("name", file.name())
                     .put("bytes", file.bytes())
@@ -112,6 +113,10 @@ final class DeletionRoutes {
                     .put("locationOnly", file.locationOnly())
                     .put("action", file.action().name().toLowerCase(Locale.ROOT).replace('_', '-')));
         }
+        return files;
+    }
+
+    static JsonObject json(DeletionReport report) {
         return new JsonObject()
                 .put("observations", report.observations())
                 .put("originals", new JsonArray(report.originals()))
@@ -120,6 +125,6 @@ final class DeletionRoutes {
                 .put("zone", report.zone().map(ZoneId::getId).orElse(null))
                 .put("removed", new JsonObject(new TreeMap<>(report.removed())))
                 .put("redacted", new JsonObject(new TreeMap<>(report.redacted())))
-                .put("files", files);
+                .put("files", json(report.files()));
     }
 }

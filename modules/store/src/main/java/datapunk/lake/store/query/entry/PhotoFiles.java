@@ -22,16 +22,13 @@ public final class PhotoFiles {
     /** A wall-clock time may be stored this far from its instant. */
     private static final long ZONE_MARGIN = 17 * 3_600_000L;
 
-    private static final long FIRST_TIME = -62_135_596_800_000L;
-    private static final long LAST_TIME = 253_402_300_799_999L;
-
     private record Known(List<Period> periods, long changed, Set<UUID> items) {}
 
     private final Map<Owner, Known> redacted = new ConcurrentHashMap<>();
 
     /** The files of the photo that has this item. */
     public static List<UUID> of(LakeSnapshot snapshot, ItemId id) {
-        if (id.time() < FIRST_TIME || id.time() > LAST_TIME) {
+        if (!id.hasTime()) {
             return List.of();
         }
         return around(snapshot, new Period(id.time(), id.time() + 1)).stream()
@@ -75,7 +72,7 @@ public final class PhotoFiles {
         }
     }
 
-    private static List<List<Told>> around(LakeSnapshot snapshot, Period period) {
+    static List<List<Told>> around(LakeSnapshot snapshot, Period period) {
         try (var budget = new EntryBudget()) {
             return Photos.around(
                     RowSource.of(snapshot), new Period(period.from() - ZONE_MARGIN, period.to() + ZONE_MARGIN), budget);

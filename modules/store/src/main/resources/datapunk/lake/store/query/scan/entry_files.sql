@@ -9,7 +9,7 @@ with stated as (
 ), places as (
     select stated.*, (
         select count(*)
-        from item b
+        from stored_item b
         where b.shard_key = $1 and b.stream = stated.stream
           and (b.t, b.id, b.payload) < (stated.t, stated.id, stated.payload)
           and b.t >= case when isfinite(stated.t) then to_timestamp(stated.day * 86400.0) else '-infinity' end)::int as place

@@ -1,6 +1,6 @@
 select s.kind, sum(d.keys)
 from stream s
-join (select stream, keys from item_day where shard_key = $1
+join (select stream, keys from item_day where shard_key = $1 and keys > 0
       union all
       select stream, keys from series where shard_key = $1) d on d.stream = s.id
 where s.shard_key = $1

@@ -1,0 +1,99 @@
+package datapunk.lake.app.cli.items;
+
+import picocli.CommandLine.ArgGroup;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import datapunk.lake.app.cli.options.CommandException;
+import java.util.function.Function;
+import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.client.ItemClient;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import picocli.CommandLine.Mixin;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Hides, deletes and restores single items. */
+@Command(
+        name = "items",
+        description = {
+            "Hide, delete or restore single items, such as a photo or an email.",
+            "The search command prints their IDs. Put -- before an ID that starts with a hyphen."
+        },
+        synopsisSubcommandLabel = "[COMMAND]")
+public final class ItemsCommand implements Callable<Integer> {
+    private static final String IDS = "The IDs of up to 100 items.";
+
+    @Mixin
+    private GlobalOptions shared = new GlobalOptions();
+
+    /** What happens to uploaded files. */
+    static final class Originals {
+        @Option(names = "--keep-originals", description = "Keep even an uploaded file that holds only this item.")
+        boolean keep;
+
+        @Option(
+                names = "--drop-originals",
+                description = "Remove every uploaded file that contains the items, after saving its other media.")
+        boolean drop;
+    }
+
+    @Override
+    public Integer call() {
+        return list(shared, 0);
+    }
+
+    @Command(name = "list", description = "List the hidden and deleted items, the latest first.")
+    int list(
+            @Mixin GlobalOptions options,
+            @Option(names = "--offset", paramLabel = "N", description = "Skip this many items.") int offset) {
+        return run(options, client -> client.removed(offset), page -> ItemsText.list(page, offset));
+    }
+
+    @Command(name = "hide", description = "Hide items from all pages, searches and exports until you restore them.")
+    int hide(
+            @Mixin GlobalOptions options,
+            @Parameters(paramLabel = "ID", arity = "1..*", description = IDS) List<String> ids) {
+        return run(options, client -> client.hide(ids), ItemsText::hidden);
+    }
+
+    @Command(name = "restore", description = "Show hidden items again, or let the next import add deleted ones.")
+    int restore(
+            @Mixin GlobalOptions options,
+            @Parameters(paramLabel = "ID", arity = "1..*", description = IDS) List<String> ids) {
+        return run(options, client -> client.restore(ids), ItemsText::restored);
+    }
+
+    @Command(name = "delete", description = "Permanently delete items. Later imports skip them.")
+    int delete(
+            @Mixin GlobalOptions options,
+            @Parameters(paramLabel = "ID", arity = "1..*", description = IDS) List<String> ids,
+            @ArgGroup @Nullable Originals originals,
+            @Option(names = "--yes", description = "Delete without confirmation. This cannot be undone.") boolean yes) {
+        String policy = originals == null ? "auto" : originals.keep ? "keep" : originals.drop ? "drop" : "auto";
+        if (!yes) {
+            run(options, client -> client.delete(ids, policy, true), preview -> ItemsText.deleted(preview, false));
+            if (!options.canAsk()) {
+                throw new CommandException("Nothing was deleted. Add --yes to delete. This cannot be undone.");
+            }
+            if (!options.confirms("Delete permanently?")) {
+                throw new CommandException("Nothing was deleted.");
+            }
+        }
+        return run(options, client -> client.delete(ids, policy, false), done -> ItemsText.deleted(done, true));
+    }
+
+    private int run(
+            GlobalOptions options, Function<ItemClient, JsonObject> request, Function<JsonObject, List<String>> text) {
+        try (var lake = options.requireRunning()) {
+            JsonObject reply = request.apply(new ItemClient(lake));
+            if (options.json || shared.json) {
+                System.out.println(reply.encode());
+            } else {
+                text.apply(reply).forEach(options.terminal()::say);
+            }
+        }
+        return 0;
+    }
+}

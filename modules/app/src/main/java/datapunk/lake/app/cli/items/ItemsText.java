@@ -1,0 +1,74 @@
+package datapunk.lake.app.cli.items;
+
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import datapunk.lake.model.program.CommandName;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.stream.Stream;
+import datapunk.lake.app.output.TextFormat;
+
+/** The replies about hidden and deleted items as lines of text. */
+final class ItemsText {
+    private static final int TITLE_WIDTH = 60;
+
+    private ItemsText() {}
+
+    static List<String> list(JsonObject page, int offset) {
+        List<String> lines = new ArrayList<>(objects(page, "items")
+                .map(item -> item.getString("id") + (item.getBoolean("deleted") ? "  deleted  " : "  hidden   ")
+                        + describe(item))
+                .toList());
+        long next = (long) offset + lines.size();
+        if (next < page.getLong("total")) {
+            lines.add("More: " + CommandName.with("items list --offset " + next));
+        }
+        return page.getLong("total") == 0 ? List.of("No items are hidden or deleted.") : lines;
+    }
+
+    static List<String> hidden(JsonObject reply) {
+        List<String> lines = new ArrayList<>(objects(reply, "items")
+                .map(item -> (item.getBoolean("deleted") ? "Already deleted: " : "Hidden: ") + describe(item))
+                .toList());
+        lines.add("To undo: " + CommandName.with("items restore ID"));
+        return lines;
+    }
+
+    static List<String> restored(JsonObject reply) {
+        return objects(reply, "items")
+                .map(item -> (item.getBoolean("deleted") ? "Import its file again to add it: " : "Restored: ")
+                        + describe(item))
+                .toList();
+    }
+
+    static List<String> deleted(JsonObject reply, boolean done) {
+        Stream<String> items =
+                objects(reply, "items").map(item -> (done ? "Deleted: " : "Will be deleted: ") + describe(item));
+        Stream<String> files = objects(reply, "files")
+                .map(file -> TextFormat.printable(file.getString("name")) + ": " + action(file, done));
+        return Stream.concat(items, files).toList();
+    }
+
+    private static String action(JsonObject file, boolean done) {
+        return switch (file.getString("action")) {
+            case "remove" -> done ? "this upload is removed." : "this upload will be removed.";
+            case "keep" -> "this upload is kept and still contains it. To remove it, add --drop-originals.";
+            case "keep-folder" -> "this uploaded folder is kept and still contains it.";
+            default -> "your own file still contains it. The lake never modifies it.";
+        };
+    }
+
+    private static String describe(JsonObject item) {
+        String time = item.getString("time");
+        return Stream.of(
+                        item.getString("kind").replace('_', ' '),
+                        time == null ? "" : time.substring(0, time.indexOf('T')),
+                        TextFormat.line(item.getString("title"), TITLE_WIDTH))
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(", "));
+    }
+
+    private static Stream<JsonObject> objects(JsonObject reply, String name) {
+        return reply.getJsonArray(name).stream().map(JsonObject.class::cast);
+    }
+}

@@ -1,0 +1,66 @@
+package datapunk.lake.bus.store.removal;
+
+import datapunk.lake.bus.BusMessage;
+import datapunk.lake.bus.Call;
+import datapunk.lake.bus.Done;
+import java.time.Duration;
+import datapunk.lake.model.Feed;
+import java.time.Instant;
+import datapunk.lake.bus.store.ItemId;
+import java.util.List;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.Owner;
+import java.util.UUID;
+import java.time.ZoneId;
+import datapunk.lake.model.Item;
+import datapunk.lake.bus.store.deletion.DeletionReport.AffectedFile;
+import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
+
+/**
+ * Calls of {@code store} that hide or delete single items. An ID stands for its whole entry, such as a photo with its
+ * sidecar. If any ID is unknown, the fault is {@code item-unknown} and nothing changes.
+ */
+public final class RemovalApi {
+    /** The most IDs in one request. */
+    public static final int MAX_IDS = 100;
+
+    private static final Duration DEADLINE = Duration.ofMinutes(10);
+
+    /** Hides items until they are restored. */
+    public static final Call<Selection, Outcome> HIDE = new Call<>("store.items.hide", DEADLINE);
+
+    /** Deletes items, hidden or not, and keeps them out of later imports. */
+    public static final Call<Delete, Outcome> DELETE = new Call<>("store.items.delete", DEADLINE);
+
+    /** Shows hidden items again, and lets later imports add deleted ones. */
+    public static final Call<Selection, Outcome> RESTORE = new Call<>("store.items.restore", DEADLINE);
+
+    /** Lists what is hidden or deleted, the latest first. */
+    public static final Call<ListRemoved, RemovedPage> LIST = new Call<>("store.items.removed", DEADLINE);
+
+    /** Removes all versions of items that their source has changed or deleted. Later imports can add them. */
+    public static final Call<Withdraw, Done> WITHDRAW = new Call<>("store.items.withdraw", DEADLINE);
+
+    private RemovalApi() {}
+
+    /** IDs of entries, photos, emails, contacts or search results, as they were listed for a viewer in this zone. */
+    public record Selection(Owner owner, List<ItemId> ids, ZoneId zone) implements BusMessage {}
+
+    /** Requests a deletion. A dry run has the same outcome, but changes nothing. */
+    public record Delete(Selection selection, OriginalsPolicy originals, boolean dryRun) implements BusMessage {}
+
+    /** Requests a page of the list. */
+    public record ListRemoved(Owner owner, int offset, int limit) implements BusMessage {}
+
+    /** Names items by their feed and {@link Item#id}. */
+    public record Withdraw(Owner owner, Feed feed, ObservationKind kind, List<UUID> items) implements BusMessage {}
+
+    /** A hidden or deleted entry. The lake keeps no title of a deleted one, so only its deletion returns that. */
+    public record Removed(ItemId id, String kind, String title, boolean deleted, Instant at) {}
+
+    /** The entries that changed, and the imported files that contain the deleted ones. */
+    public record Outcome(List<Removed> items, List<AffectedFile> files) implements BusMessage {}
+
+    /** A page of the list, and the length of the whole list. */
+    public record RemovedPage(List<Removed> items, long total) implements BusMessage {}
+}

@@ -1,0 +1,46 @@
+package datapunk.lake.store.day;
+
+import java.util.Collection;
+import java.sql.Connection;
+import java.sql.SQLException;
+import datapunk.lake.pg.Sql;
+
+/** Moves the items of one stream between {@code item} and {@code hidden_item}, as {@code removed_item} says. */
+public record HiddenItems(Connection connection, int shard, Stream stream) {
+    /** Hides what an import has written again. Costs one query while nothing in the stream is hidden. */
+    void keepHidden(Collection<Integer> days) throws SQLException {
+        if (days.isEmpty()) {
+            return;
+        }
+        try (var statement = connection.prepareStatement(sql("hidden_any"));
+                var any = statement.executeQuery()) {
+            if (!any.next()) {
+                return;
+            }
+        }
+        hide(days);
+    }
+
+    /** Hides the items of these days that are marked as hidden. */
+    public void hide(Collection<Integer> days) throws SQLException {
+        run("hidden_add", days);
+        run("hidden_count", days);
+    }
+
+    /** Shows the hidden items of these days that are no longer marked. */
+    public void show(Collection<Integer> days) throws SQLException {
+        run("hidden_remove", days);
+        run("hidden_count", days);
+    }
+
+    private void run(String name, Collection<Integer> days) throws SQLException {
+        try (var statement = connection.prepareStatement(sql(name))) {
+            statement.setObject(1, days.stream().mapToInt(Integer::intValue).toArray());
+            statement.executeUpdate();
+        }
+    }
+
+    private String sql(String name) {
+        return Sql.of(HiddenItems.class, name).formatted(shard, stream.id());
+    }
+}

@@ -1,0 +1,164 @@
+package datapunk.lake.store.removal;
+
+import datapunk.lake.store.deletion.AffectedFiles;
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import java.sql.Connection;
+import datapunk.lake.store.day.DayRemoval;
+import datapunk.lake.store.block.DaySlice;
+import datapunk.lake.model.table.DayTable;
+import datapunk.lake.store.write.DeletedItems;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.store.day.HiddenItems;
+import java.util.stream.IntStream;
+import datapunk.lake.store.day.ItemDays;
+import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.model.table.ItemTable;
+import java.util.LinkedHashMap;
+import java.util.List;
+import datapunk.lake.store.day.Locks;
+import java.util.Map;
+import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
+import datapunk.lake.model.Owner;
+import java.sql.SQLException;
+import java.util.Set;
+import datapunk.lake.store.block.SupportBitmap;
+import datapunk.lake.store.day.Supports;
+import datapunk.lake.store.write.TransactionChange;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import datapunk.lake.bus.store.removal.RemovalApi.Removed;
+import datapunk.lake.bus.store.removal.RemovalApi.Outcome;
+import datapunk.lake.store.day.Stream;
+import datapunk.lake.store.deletion.RedactedMedia;
+import datapunk.lake.store.write.Statements;
+
+/** Hides, deletes or restores entries within one transaction, which keeps all imports of the account waiting. */
+final class ItemRemoval {
+    private static final Fault UNKNOWN = Fault.missing(
+            "item-unknown", "Item not found. Use the ID of an entry, a photo, an email, a contact or a search result.");
+    private static final Fault NOT_REMOVED =
+            Fault.missing("item-unknown", "No hidden or deleted item has this ID.");
+
+    private final Connection connection;
+    private final Statements statements;
+    private final int shard;
+    private final TransactionChange change;
+    private final RemovedList list;
+
+    ItemRemoval(Connection connection, Owner owner, TransactionChange change) throws SQLException {
+        this.connection = connection;
+        this.statements = new Statements(connection, ItemRemoval.class);
+        this.shard = owner.shard();
+        this.change = change;
+        this.list = new RemovedList(connection, shard);
+        Locks.deletion(connection, shard);
+    }
+
+    /** Hides entries, each given with the IDs of its items. */
+    Outcome hide(Map<ItemId, List<ItemId>> entries) throws SQLException {
+        List<Part> parts = new ArrayList<>();
+        List<Removed> removed = mark(entries, false, parts);
+        for (var days : changedDays(parts).entrySet()) {
+            new HiddenItems(connection, shard, days.getKey()).hide(days.getValue());
+        }
+        return new Outcome(removed, List.of());
+    }
+
+    /** Deletes entries, each given with the IDs of its items. */
+    Outcome delete(Map<ItemId, List<ItemId>> entries, OriginalsPolicy originals) throws SQLException {
+        List<Part> parts = new ArrayList<>();
+        List<Removed> removed = mark(entries, true, parts);
+        var media = RedactedMedia.ofDeletedItems(connection, shard, parts.stream().map(Part::id).toList());
+        Map<UUID, Long> readings = remove(parts);
+        new DeletedItems(connection, shard).count(readings);
+        return new Outcome(removed, new AffectedFiles(connection, shard).ofItems(readings.keySet(), media, originals));
+    }
+
+    Outcome restore(List<ItemId> entries) throws SQLException {
+        List<Removed> restored = new ArrayList<>();
+        List<Part> parts = new ArrayList<>();
+        for (ItemId entry : entries.stream().distinct().toList()) {
+            restored.add(list.find(entry).orElseThrow(NOT_REMOVED::exception));
+            parts.addAll(Part.read(statements, "hidden_parts", shard, entry.text()));
+            statements.update("unmark", shard, entry.text());
+        }
+        for (var days : changedDays(parts).entrySet()) {
+            new HiddenItems(connection, shard, days.getKey()).show(days.getValue());
+        }
+        if (restored.stream().anyMatch(Removed::deleted)) {
+            new DeletedItems(connection, shard).allowAgain();
+        }
+        return new Outcome(restored, List.of());
+    }
+
+    void withdraw(Stream stream, List<UUID> items) throws SQLException {
+        remove(Part.read(
+                statements, "source_parts", shard, stream.id(), connection.createArrayOf("uuid", items.toArray())));
+    }
+
+    /** Records the entries as removed, and adds their stored items to {@code parts}. Repeating it has no effect. */
+    private List<Removed> mark(Map<ItemId, List<ItemId>> entries, boolean deleted, List<Part> parts)
+            throws SQLException {
+        List<Removed> removed = new ArrayList<>();
+        for (var entry : entries.entrySet()) {
+            String id = entry.getKey().text();
+            List<Part> found = Part.read(statements, "hidden_parts", shard, id);
+            for (ItemId item : entry.getValue()) {
+                long time = item.hasTime() ? item.time() : Long.MIN_VALUE;
+                found.addAll(Part.read(statements, "parts", shard, item.item(), time));
+            }
+            for (Part part : found) {
+                statements.update("mark", part.id(), part.time(), id, deleted, shard, part.stream().id());
+            }
+            if (deleted) {
+                statements.update("mark_deleted", shard, id);
+            }
+            removed.add(list.find(entry.getKey()).orElseThrow(UNKNOWN::exception));
+            parts.addAll(found);
+        }
+        return removed;
+    }
+
+    /** Locks the streams of these items, and logs their days as changed. */
+    private Map<Stream, Set<Integer>> changedDays(List<Part> parts) throws SQLException {
+        Map<Stream, Set<Integer>> days = new LinkedHashMap<>();
+        for (Part part : parts) {
+            days.computeIfAbsent(part.stream(), _ -> new TreeSet<>()).add(part.day());
+            change.builder().day(part.stream(), part.day());
+            change.builder().span(part.span());
+        }
+        Locks.streams(connection, shard, days.keySet().stream().map(Stream::id).toList());
+        return days;
+    }
+
+    /** Removes items from their days, and returns how many each reading has lost. */
+    private Map<UUID, Long> remove(List<Part> parts) throws SQLException {
+        Map<UUID, Long> readings = new TreeMap<>();
+        for (var changed : changedDays(parts).entrySet()) {
+            Stream stream = changed.getKey();
+            Map<UUID, List<Part>> gone =
+                    parts.stream().filter(part -> part.stream().equals(stream)).collect(Collectors.groupingBy(Part::id));
+            var days = new ItemDays(connection, shard, stream, change.builder());
+            Map<Integer, SupportBitmap> remaining = new TreeMap<>();
+            days.contents(changed.getValue()).forEach((day, slice) -> remaining.put(day, staying(slice, gone)));
+            new DayRemoval(days, new Supports(connection, shard, stream.id()))
+                    .remove(remaining)
+                    .forEach((reading, count) -> readings.merge(reading, count, Long::sum));
+        }
+        return readings;
+    }
+
+    private static SupportBitmap staying(DaySlice<ItemTable> day, Map<UUID, List<Part>> gone) {
+        int[] staying = IntStream.range(0, day.size())
+                .filter(i -> {
+                    int row = day.from() + i;
+                    long time = day.day() == DayTable.TIMELESS ? Long.MIN_VALUE : day.table().time(row);
+                    return gone.getOrDefault(day.table().id(row), List.of()).stream()
+                            .noneMatch(part -> part.time() == time);
+                })
+                .toArray();
+        return SupportBitmap.of(day.size(), staying);
+    }
+}

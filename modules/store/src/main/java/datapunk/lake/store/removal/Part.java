@@ -1,0 +1,40 @@
+package datapunk.lake.store.removal;
+
+import java.util.ArrayList;
+import datapunk.lake.store.day.ItemDays;
+import java.util.List;
+import java.sql.SQLException;
+import java.util.UUID;
+import datapunk.lake.store.day.Stream;
+import datapunk.lake.model.Span;
+import datapunk.lake.store.write.Statements;
+
+/**
+ * One stored item of an entry.
+ *
+ * @param time its stored time in UTC milliseconds, or {@code Long.MIN_VALUE}
+ * @param span when it happened
+ */
+record Part(Stream stream, long time, UUID id, Span span) {
+    /** Reads the rows of a query: stream, kind, feed, time, ID, start and end. */
+    static List<Part> read(Statements statements, String query, Object... values) throws SQLException {
+        List<Part> parts = new ArrayList<>();
+        try (var statement = statements.prepare(query, values);
+                var rows = statement.executeQuery()) {
+            while (rows.next()) {
+                long start = rows.getLong(6);
+                long end = rows.getLong(7);
+                parts.add(new Part(
+                        Stream.of(rows.getLong(1), rows.getString(2), rows.getString(3)),
+                        rows.getLong(4),
+                        rows.getObject(5, UUID.class),
+                        start == Long.MIN_VALUE ? Span.TIMELESS : end > start ? Span.between(start, end) : Span.at(start)));
+            }
+        }
+        return parts;
+    }
+
+    int day() {
+        return ItemDays.day(time);
+    }
+}

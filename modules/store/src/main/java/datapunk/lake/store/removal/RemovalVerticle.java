@@ -1,0 +1,121 @@
+package datapunk.lake.store.removal;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.store.Change;
+import datapunk.lake.bus.Done;
+import datapunk.lake.store.query.entry.EntryParts;
+import java.util.function.Function;
+import io.vertx.core.Future;
+import datapunk.lake.bus.store.ItemId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import datapunk.lake.model.Owner;
+import datapunk.lake.store.query.QuestionHandler;
+import datapunk.lake.bus.store.removal.RemovalApi;
+import java.sql.SQLException;
+import datapunk.lake.store.throttle.SqlThreads;
+import datapunk.lake.bus.store.StoreWriteApi;
+import datapunk.lake.bus.store.StoreWriteApi.UpdateIndex;
+import io.vertx.core.VerticleBase;
+import datapunk.lake.pg.WriteConnections;
+import datapunk.lake.bus.store.removal.RemovalApi.Selection;
+import datapunk.lake.bus.store.removal.RemovalApi.ListRemoved;
+import datapunk.lake.bus.store.removal.RemovalApi.RemovedPage;
+import datapunk.lake.store.day.Stream;
+import io.vertx.sqlclient.Pool;
+import datapunk.lake.store.write.TransactionChange;
+
+/** Answers the calls of {@link RemovalApi}. It replies when the gallery and the timeline have followed. */
+public final class RemovalVerticle extends VerticleBase {
+    /**
+     * How this process writes.
+     *
+     * @param hint whether every commit notifies other processes
+     * @param publish completes when a change has been published to all subscribers
+     */
+    public record Writing(
+            WriteConnections connections, SqlThreads threads, boolean hint, Function<Change, Future<Void>> publish) {}
+
+    private interface Work<T> {
+        T run(ItemRemoval removal) throws SQLException;
+    }
+
+    private record Committed<T>(T result, Optional<Change> change) {}
+
+    private final Bus bus;
+    private final QuestionHandler snapshots;
+    private final Writing writing;
+
+    /** Finds the items of entries through this pool. */
+    public RemovalVerticle(Bus bus, Pool pool, Writing writing) {
+        this.bus = bus;
+        this.snapshots = new QuestionHandler(pool);
+        this.writing = writing;
+    }
+
+    @Override
+    public Future<?> start() {
+        bus.answer(
+                RemovalApi.HIDE,
+                asked -> entries(asked).compose(found -> write(asked.owner(), false, removal -> removal.hide(found))));
+        bus.answer(
+                RemovalApi.DELETE,
+                asked -> entries(asked.selection())
+                        .compose(found -> write(
+                                asked.selection().owner(),
+                                asked.dryRun(),
+                                removal -> removal.delete(found, asked.originals()))));
+        bus.answer(RemovalApi.RESTORE, asked -> write(asked.owner(), false, removal -> removal.restore(asked.ids())));
+        bus.answer(
+                RemovalApi.WITHDRAW,
+                asked -> write(asked.owner(), false, removal -> {
+                    removal.withdraw(Stream.of(asked.feed(), asked.kind()), asked.items());
+                    return Done.DONE;
+                }));
+        bus.answer(RemovalApi.LIST, asked -> writing.threads().read(() -> list(asked)));
+        return Future.succeededFuture();
+    }
+
+    private RemovedPage list(ListRemoved asked) throws SQLException {
+        return writing.connections()
+                .read(c -> new RemovedList(c, asked.owner().shard()).page(asked.offset(), asked.limit()));
+    }
+
+    private Future<Map<ItemId, List<ItemId>>> entries(Selection selection) {
+        return snapshots.read(selection.owner(), snapshot -> {
+            Map<ItemId, List<ItemId>> entries = new LinkedHashMap<>();
+            for (ItemId id : selection.ids()) {
+                // Two IDs of one entry must not become two entries.
+                List<ItemId> parts = EntryParts.of(snapshot, id, selection.zone());
+                if (!entries.containsValue(parts)) {
+                    entries.put(id, parts);
+                }
+            }
+            return entries;
+        });
+    }
+
+    private <T> Future<T> write(Owner owner, boolean dryRun, Work<T> work) {
+        return writing.threads()
+                .write(() -> commit(owner, dryRun, work))
+                .compose(done -> done.change()
+                        .map(change -> writing.publish()
+                                .apply(change)
+                                .compose(_ -> bus.ask(StoreWriteApi.UPDATE_INDEX, new UpdateIndex(owner, true))))
+                        .orElseGet(Future::succeededFuture)
+                        .map(done.result()));
+    }
+
+    private <T> Committed<T> commit(Owner owner, boolean dryRun, Work<T> work) throws SQLException {
+        return writing.connections().transaction(connection -> {
+            var change = new TransactionChange(connection, owner, writing.hint());
+            T result = work.run(new ItemRemoval(connection, owner, change));
+            if (dryRun) {
+                connection.rollback();
+            }
+            return new Committed<>(result, dryRun ? Optional.empty() : change.log());
+        });
+    }
+}

@@ -1,0 +1,20 @@
+-- The number of removed entries, with a page of them or with one.
+with asked as (
+    select ?::int as shard, ?::text as entry
+), removed as (
+    select r.entry, min(r.kind) as kind, bool_and(r.deleted) as deleted, max(r.removed) as removed,
+           coalesce((array_agg(i.title order by i.stated desc) filter (where i.title is not null))[1], '') as title
+    from asked a
+    join removed_item r on r.shard_key = a.shard and (a.entry is null or r.entry = a.entry)
+    left join lateral (
+        select left(i.title, 300) as title, i.stated from hidden_item i
+        where i.shard_key = a.shard and i.stream = r.stream and i.t = r.t and i.id = r.id
+        union all
+        select left(i.title, 300), i.stated from item_shown(a.shard, r.stream, r.t, r.id) i where a.entry is not null
+    ) i on true
+    group by r.entry
+)
+select (select count(*) from removed), p.entry, p.kind, p.title, p.deleted, p.removed
+from (select) one
+left join (select * from removed order by removed desc, entry offset ? limit ?) p on true
+order by p.removed desc, p.entry

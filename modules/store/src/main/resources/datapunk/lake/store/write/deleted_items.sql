@@ -1,0 +1,3 @@
+select id, stream, case when not any_time then mail_millis(t) end
+from removed_item
+where shard_key = ? and id = any (?) and deleted

@@ -1,0 +1,124 @@
+package datapunk.lake.web.api;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.web.auth.Caller;
+import java.time.temporal.ChronoUnit;
+import datapunk.lake.bus.Fault;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpHeaders;
+import java.time.Instant;
+import datapunk.lake.bus.store.ItemId;
+import io.vertx.core.json.JsonArray;
+import datapunk.lake.web.problem.JsonBody;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Locale;
+import datapunk.lake.bus.media.MediaApi;
+import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
+import datapunk.lake.bus.store.removal.RemovalApi;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.time.ZoneId;
+import datapunk.lake.bus.store.removal.RemovalApi.Selection;
+import datapunk.lake.bus.store.removal.RemovalApi.Removed;
+import datapunk.lake.bus.store.removal.RemovalApi.Outcome;
+
+/** The routes that hide, delete and restore single items. */
+public record RemovalRoutes(Bus bus) {
+    private static final int MAX_PAGE = 1000;
+    private static final Set<String> FIELDS = Set.of("ids", "zone");
+    private static final Set<String> DELETE_FIELDS = Set.of("ids", "zone", "originals", "dryRun");
+
+    /** Adds the routes. */
+    public void add(Router router) {
+        router.get("/api/items/removed").handler(this::list);
+        router.post("/api/items/hide")
+                .handler(JsonBody.receiver())
+                .handler(ctx -> send(ctx, bus.ask(RemovalApi.HIDE, selection(ctx, FIELDS))));
+        router.post("/api/items/restore")
+                .handler(JsonBody.receiver())
+                .handler(ctx -> send(ctx, bus.ask(RemovalApi.RESTORE, selection(ctx, FIELDS))));
+        router.post("/api/items/delete").handler(JsonBody.receiver()).handler(this::delete);
+    }
+
+    private void delete(RoutingContext ctx) {
+        Selection selection = selection(ctx, DELETE_FIELDS);
+        JsonObject body = JsonBody.of(ctx);
+        if (!(body.getValue("dryRun", false) instanceof Boolean dryRun)) {
+            throw malformed("dryRun must be true or false.");
+        }
+        OriginalsPolicy originals = Stream.of(OriginalsPolicy.values())
+                .filter(policy -> policy.name().toLowerCase(Locale.ROOT).equals(body.getValue("originals", "auto")))
+                .findFirst()
+                .orElseThrow(() -> malformed("originals must be auto, keep or drop."));
+        var account = new MediaApi.Account(selection.owner());
+        send(
+                ctx,
+                bus.ask(RemovalApi.DELETE, new RemovalApi.Delete(selection, originals, dryRun))
+                        .compose(done -> dryRun ? Future.succeededFuture(done) : cleanUp(account).map(done)));
+    }
+
+    /** The deletion is committed, and the background work would find it later anyway. */
+    private Future<?> cleanUp(MediaApi.Account account) {
+        return bus.ask(MediaApi.WAKE, account).otherwiseEmpty();
+    }
+
+    private static Selection selection(RoutingContext ctx, Set<String> fields) {
+        JsonObject body = JsonBody.of(ctx);
+        for (String name : body.fieldNames()) {
+            if (!fields.contains(name)) {
+                throw malformed("Unknown field \"" + Params.brief(name) + "\".");
+            }
+        }
+        if (!(body.getValue("ids") instanceof JsonArray texts) || texts.isEmpty() || texts.size() > RemovalApi.MAX_IDS) {
+            throw malformed("ids must be a list of 1 to " + RemovalApi.MAX_IDS + " IDs.");
+        }
+        List<ItemId> ids = texts.stream()
+                .map(String::valueOf)
+                .map(text -> ItemId.parse(text)
+                        .orElseThrow(() -> malformed("\"" + Params.brief(text) + "\" is not the ID of an item.")))
+                .toList();
+        if (!(body.getValue("zone", "UTC") instanceof String zone)
+                || !ZoneId.getAvailableZoneIds().contains(zone)) {
+            throw malformed("zone must be a time zone such as Europe/Berlin.");
+        }
+        return new Selection(Caller.of(ctx).owner(), ids, ZoneId.of(zone));
+    }
+
+    private static RuntimeException malformed(String detail) {
+        return Fault.user("body-malformed", detail).exception();
+    }
+
+    private void list(RoutingContext ctx) {
+        var params = new Params(ctx.queryParams());
+        var request = new RemovalApi.ListRemoved(
+                Caller.of(ctx).owner(),
+                params.integer("offset", 0, 0, Integer.MAX_VALUE),
+                params.integer("limit", 100, 1, MAX_PAGE));
+        ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+        bus.ask(RemovalApi.LIST, request)
+                .compose(page -> ctx.json(JsonObject.of("items", json(page.items()), "total", page.total())))
+                .onFailure(ctx::fail);
+    }
+
+    private void send(RoutingContext ctx, Future<Outcome> outcome) {
+        outcome.compose(done -> GenerationHeader.writeLatest(ctx, bus, Caller.of(ctx).owner())
+                        .compose(_ -> ctx.json(JsonObject.of(
+                                "items", json(done.items()), "files", DeletionRoutes.json(done.files())))))
+                .onFailure(ctx::fail);
+    }
+
+    private static JsonArray json(List<Removed> items) {
+        return new JsonArray(items.stream()
+                .map(item -> new JsonObject()
+                        .put("id", item.id().text())
+                        .put("kind", item.kind())
+                        .put("title", item.title())
+                        .put("time", item.id().hasTime() ? Instant.ofEpochMilli(item.id().time()).toString() : null)
+                        .put("deleted", item.deleted())
+                        .put("removed", item.at().truncatedTo(ChronoUnit.MILLIS).toString()))
+                .toList());
+    }
+}

@@ -1,0 +1,33 @@
+import type { AffectedFile, OriginalsPolicy } from './deletions'
+import { getJson, postJson } from './http'
+import { viewerZone } from './photos'
+
+export interface RemovedItem {
+  id: string
+  kind: string
+  /** Empty for a deleted item. */
+  title: string
+  time: string | null
+  deleted: boolean
+  removed: string
+}
+
+export interface Outcome {
+  items: RemovedItem[]
+  /** The imported files that contain the deleted items. */
+  files: AffectedFile[]
+}
+
+export interface RemovedPage {
+  items: RemovedItem[]
+  total: number
+}
+
+async function change(action: string, ids: string[], more = {}): Promise<Outcome> {
+  return (await (await postJson(`/api/items/${action}`, { ids, zone: viewerZone(), ...more })).json()) as Outcome
+}
+
+export const hideItems = (ids: string[]): Promise<Outcome> => change('hide', ids)
+export const restoreItems = (ids: string[]): Promise<Outcome> => change('restore', ids)
+export const deleteItems = (ids: string[], originals: OriginalsPolicy, dryRun: boolean): Promise<Outcome> => change('delete', ids, { originals, dryRun })
+export const removedItems = (offset: number, limit: number, signal?: AbortSignal): Promise<RemovedPage> => getJson(`/api/items/removed?offset=${offset}&limit=${limit}`, signal)

@@ -1,0 +1,91 @@
+<script lang="ts">
+  import { errorText } from '../api/http'
+  import { deleteItems, type Outcome } from '../api/items'
+  import { bytes, fileName } from '../logic/format'
+  import { changeItems } from '../state/removal'
+  import { toasts } from '../state/toasts.svelte'
+  import { w } from '../words'
+
+  interface Props {
+    ids: string[]
+    title: string
+    ondone?: (() => void) | undefined
+    onclose: () => void
+  }
+  /** Shows which files contain an item, and deletes it after confirmation. */
+  let { ids, title, ondone, onclose }: Props = $props()
+
+  const titleId = $props.id()
+  let dialog: HTMLDialogElement
+  let drops = $state(false)
+  let preview = $state.raw<{ drops: boolean; outcome: Outcome } | undefined>()
+  let error = $state('')
+  let busy = $state(false)
+
+  const files = $derived(preview?.outcome.files ?? [])
+  const request = (dryRun: boolean) => deleteItems(ids, drops ? 'drop' : 'auto', dryRun)
+
+  $effect(() => dialog.showModal())
+  $effect(() => {
+    const asked = drops
+    request(true).then((outcome) => asked === drops && (preview = { drops, outcome }), (e: unknown) => (error = errorText(e)))
+  })
+
+  async function confirm() {
+    const [done, close] = [ondone, onclose]
+    busy = true
+    const deleted = await changeItems(request(false), () => {
+      close()
+      done?.()
+    })
+    if (deleted) toasts.info(w.items.deleted)
+    else close()
+  }
+</script>
+
+<dialog bind:this={dialog} {onclose} onkeydown={(e) => e.stopPropagation()} aria-labelledby={titleId} data-testid="delete-item">
+  <h2 id={titleId} dir="auto">{w.items.question(title)}</h2>
+  <div class="body">
+    <p>{w.items.effect}</p>
+    <div aria-live="polite">
+      {#if error}<p class="wrong">{error}</p>{:else if !preview}<p class="dim">{w.items.checking}</p>{/if}
+      {#each files as file, i (i)}
+        <p><b title={file.name}>{fileName(file.name.replace(/\/\*[^/]*$/, ''))}</b> <span class="dim num">{bytes(file.bytes)}</span><br />{w.items.files[file.action]}</p>
+      {/each}
+    </div>
+    {#if drops || files.some((file) => file.action === 'keep')}
+      <label><input type="checkbox" bind:checked={drops} disabled={busy} />{w.items.drop}</label>
+    {/if}
+  </div>
+  <div class="actions">
+    <button class="button" onclick={() => dialog.close()}>{w.cancel}</button>
+    <button class="button danger" disabled={busy || preview?.drops !== drops} onclick={confirm} data-testid="confirm">{w.items.confirm}</button>
+  </div>
+</dialog>
+
+<style>
+  dialog {
+    width: min(480px, calc(100vw - 24px));
+    overflow-wrap: anywhere;
+  }
+
+  .body,
+  .body > div {
+    display: grid;
+    gap: var(--s12);
+  }
+
+  .body {
+    margin-top: var(--s8);
+  }
+
+  label {
+    display: flex;
+    gap: var(--s8);
+    align-items: baseline;
+  }
+
+  .actions {
+    justify-content: flex-end;
+  }
+</style>

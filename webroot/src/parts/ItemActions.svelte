@@ -1,0 +1,35 @@
+<script lang="ts">
+  import EyeOff from '@lucide/svelte/icons/eye-off'
+  import Trash from '@lucide/svelte/icons/trash-2'
+  import { hide } from '../state/removal'
+  import { w } from '../words'
+  import DeleteItemDialog from './DeleteItemDialog.svelte'
+
+  interface Props {
+    ids: string[]
+    title: string
+    /** Called when the item is gone, before the page reloads its data. */
+    ondone?: () => void
+    iconsOnly?: boolean
+  }
+  /** The buttons that hide or delete an item. */
+  let { ids, title, ondone, iconsOnly = false }: Props = $props()
+
+  /** The item that the dialog is open for, even if the page moves on to another. */
+  let deleting = $state.raw<{ ids: string[]; title: string } | undefined>()
+  let busy = $state(false)
+
+  async function onhide() {
+    busy = true
+    await hide(ids, ondone)
+    busy = false
+  }
+</script>
+
+<button type="button" class="button plain" class:icon={iconsOnly} class:tool={iconsOnly} disabled={busy} aria-label={w.items.hide} title={w.items.hideHint} onclick={onhide} data-testid="hide-item">
+  <EyeOff size={iconsOnly ? 20 : 18} strokeWidth={1.75} aria-hidden="true" />{#if !iconsOnly}{w.items.hide}{/if}
+</button>
+<button type="button" class="button plain" class:icon={iconsOnly} class:tool={iconsOnly} disabled={busy} aria-label={w.items.delete} title={w.items.confirm} onclick={() => (deleting = { ids, title })} data-testid="open-delete-item">
+  <Trash size={iconsOnly ? 20 : 18} strokeWidth={1.75} aria-hidden="true" />{#if !iconsOnly}{w.items.delete}{/if}
+</button>
+{#if deleting}<DeleteItemDialog {...deleting} {ondone} onclose={() => (deleting = undefined)} />{/if}

@@ -1,0 +1,54 @@
+<script lang="ts">
+  import { type RemovedItem, removedItems } from '../api/items'
+  import { dateTime } from '../logic/format'
+  import { kindLabel } from '../logic/search-rows'
+  import DeleteItemDialog from '../parts/DeleteItemDialog.svelte'
+  import { lake } from '../state/lake.svelte'
+  import { restore } from '../state/removal'
+  import { w } from '../words'
+  import Section from './Section.svelte'
+
+  /** The hidden and deleted items, to restore them. */
+  const PAGE_SIZE = 20
+  let pages = $state(1)
+  let items = $state.raw<RemovedItem[] | undefined>()
+  let total = $state(0)
+  let deleting = $state.raw<{ ids: string[]; title: string } | undefined>()
+
+  $effect(() => {
+    void lake.dataVersion
+    const stop = new AbortController()
+    Promise.all(Array.from({ length: pages }, (_, page) => removedItems(page * PAGE_SIZE, PAGE_SIZE, stop.signal))).then(
+      (loaded) => ([items, total] = [loaded.flatMap((page) => page.items), loaded[0]?.total ?? 0]),
+      (e: unknown) => lake.report(e),
+    )
+    return () => stop.abort()
+  })
+</script>
+
+<Section title={w.items.title} {items} few={Infinity} none={w.items.none}>
+  {#snippet row(item)}
+    {@const name = item.title || kindLabel(item.kind)}
+    {@const action = item.deleted ? w.items.allow : w.items.restore}
+    <span class="name" data-testid="removed-item"><bdi>{name}</bdi> <span class="dim">{[item.title && kindLabel(item.kind), item.time && dateTime(item.time), item.deleted && w.items.isDeleted].filter(Boolean).join(' · ')}</span></span>
+    <span class="links">
+      <button class="link" aria-label="{action}: {name}" onclick={() => restore([item.id], item.deleted ? w.items.allowed : w.items.restored)} data-testid="restore-item">{action}</button>
+      {#if !item.deleted}<button class="link" aria-label="{w.items.delete} {name}" onclick={() => (deleting = { ids: [item.id], title: item.title })}>{w.items.delete}</button>{/if}
+    </span>
+  {/snippet}
+  {#if items && items.length < total}<p class="line"><button class="link" onclick={() => pages++}>{w.items.more(total - items.length)}</button></p>{/if}
+</Section>
+{#if deleting}<DeleteItemDialog {...deleting} onclose={() => (deleting = undefined)} />{/if}
+
+<style>
+  .name {
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+  .links {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 4px 16px;
+    justify-content: end;
+  }
+</style>

@@ -1,0 +1,30 @@
+import { count } from '../logic/format'
+import type { items as en } from './en-items'
+
+export const items: typeof en = {
+  hide: 'Ausblenden',
+  hideHint: 'Auf allen Seiten, in der Suche und in Exporten ausblenden. In den Einstellungen wiederherstellbar.',
+  hidden: 'Ausgeblendet. In den Einstellungen wiederherstellbar.',
+  undo: 'Rückgängig',
+  delete: 'Löschen…',
+  question: (title) => (title ? `„${title}“ endgültig löschen?` : 'Diesen Eintrag endgültig löschen?'),
+  effect: 'Vorschaubilder und Sucheinträge werden ebenfalls gelöscht, und spätere Importe überspringen den Eintrag. Bestehende Sicherungen enthalten ihn weiterhin.',
+  checking: 'Dateien mit diesem Eintrag werden gesucht…',
+  files: {
+    remove: 'Diese hochgeladene Datei wird entfernt.',
+    keep: 'Diese hochgeladene Datei bleibt erhalten und enthält ihn weiterhin.',
+    'keep-folder': 'Dieser hochgeladene Ordner bleibt erhalten und enthält ihn weiterhin.',
+    external: 'Deine eigene Datei enthält ihn weiterhin. Sie wird nie verändert.',
+  },
+  drop: 'Auch die hochgeladenen Dateien entfernen. Ihre übrigen Datensätze, Fotos und E-Mails bleiben erhalten, können aber nicht mehr neu eingelesen werden.',
+  confirm: 'Endgültig löschen',
+  deleted: 'Endgültig gelöscht.',
+  title: 'Ausgeblendet und gelöscht',
+  none: 'Nichts ist ausgeblendet oder gelöscht.',
+  isDeleted: 'Gelöscht',
+  restore: 'Wiederherstellen',
+  restored: 'Wiederhergestellt.',
+  allow: 'Import erlauben',
+  allowed: 'Importiere die Datei erneut, um den Eintrag wieder aufzunehmen.',
+  more: (n) => `Mehr anzeigen (noch ${count(n)})`,
+}
