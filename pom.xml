@@ -28,6 +28,7 @@
     <module>modules/monitor</module>
     <module>modules/embedding</module>
     <module>modules/search</module>
+    <module>modules/immich</module>
     <module>modules/media</module>
     <module>modules/mail</module>
     <module>modules/mcp</module>
@@ -306,6 +307,11 @@
       <dependency>
         <groupId>datapunk.lake</groupId>
         <artifactId>lake-media</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>datapunk.lake</groupId>
+        <artifactId>lake-immich</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

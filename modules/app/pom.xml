@@ -70,6 +70,10 @@
     </dependency>
     <dependency>
       <groupId>datapunk.lake</groupId>
+      <artifactId>lake-immich</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
       <artifactId>lake-mail</artifactId>
     </dependency>
     <dependency>

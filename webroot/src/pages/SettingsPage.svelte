@@ -14,6 +14,7 @@
   import Corrections from '../settings/Corrections.svelte'
   import Devices from '../settings/Devices.svelte'
   import Export from '../settings/Export.svelte'
+  import Immich from '../settings/Immich.svelte'
   import Look from '../settings/Look.svelte'
   import Modes from '../settings/Modes.svelte'
   import RemovedItems from '../settings/RemovedItems.svelte'
@@ -107,6 +108,7 @@
       <Modes corrections={loaded?.corrections} />
       <Corrections corrections={loaded?.corrections} places={places.all ?? []} devices={loaded?.devices ?? []} />
       <RemovedItems />
+      {#if lake.isOwner}<Immich />{/if}
       <Streets />
       <SearchIndex />
       <ApiKeys />

@@ -1,6 +1,7 @@
 /** The purposes of the indexes, by name. The English ones come from the server. */
 export const purposes = {
   hidden_item_time: 'Findet die ausgeblendeten Datensätze eines Tages.',
+  immich_server_pkey: 'Findet den Immich-Server eines Kontos.',
   map: 'Zählt die Punkte je Kartenzelle, für Kacheln und Abfragen nach Gebiet.',
   provenance: 'Hält fest, welche Datei welchen Datensatz enthält, zum Rückgängigmachen.',
   removed_item_pkey: 'Prüft, ob ein Datensatz ausgeblendet oder gelöscht wurde.',

@@ -43,6 +43,8 @@ export const photos: typeof en = {
   cannotPlay: 'Dein Browser kann dieses Format nicht abspielen. Lade das Original herunter, um es in einer anderen App zu öffnen.',
   wasAt: (where) => `Letzter bekannter Speicherort: ${where}`,
   reasons: {
+    'immich-disconnected': 'Immich ist nicht verbunden.',
+    'immich-missing': 'Immich hat diese Datei nicht mehr.',
     'media-unknown': 'Nur die Metadaten wurden importiert, nicht die Datei.',
     'media-pending': 'Die Datei wird noch gesucht …',
     'media-not-copied': 'Wartet auf das Kopieren aus dem Archiv.',

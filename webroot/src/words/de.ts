@@ -6,6 +6,7 @@ import { entries } from './de-entries'
 import { live } from './de-live'
 import { photos } from './de-photos'
 import { mail } from './de-mail'
+import { immich } from './de-immich'
 import { items } from './de-items'
 import { people } from './de-people'
 import { vitals } from './de-vitals'
@@ -363,6 +364,7 @@ export const de: Words = {
   mail,
   people,
   items,
+  immich,
   vitals,
   apiKeys,
   settings,

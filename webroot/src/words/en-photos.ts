@@ -42,6 +42,8 @@ export const photos = {
   cannotPlay: 'Your browser cannot play this format. Download the original to open it in another app.',
   wasAt: (where: string) => `Last known location: ${where}`,
   reasons: {
+    'immich-disconnected': 'Immich is not connected.',
+    'immich-missing': 'Immich no longer has this file.',
     'media-unknown': 'Only the metadata was imported, not the file.',
     'media-pending': 'Still locating the file…',
     'media-not-copied': 'Waiting to be copied from its archive.',

@@ -6,6 +6,7 @@ import { entries } from './en-entries'
 import { live } from './en-live'
 import { photos } from './en-photos'
 import { mail } from './en-mail'
+import { immich } from './en-immich'
 import { items } from './en-items'
 import { people } from './en-people'
 import { vitals } from './en-vitals'
@@ -360,6 +361,7 @@ export const en = {
   mail,
   people,
   items,
+  immich,
   vitals,
   apiKeys,
   settings,

@@ -1,5 +1,7 @@
 package datapunk.lake.app;
 
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -30,9 +32,7 @@ import org.junit.jupiter.api.Test;
 /** The modules and what each may use. Each rule is shown to fail on a planted class that breaks it. */
 class ArchitectureTest {
     private static final String ROOT = "datapunk.lake";
-    private static final JavaClasses LAKE = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages(ROOT);
+    private static JavaClasses lake;
     private static final JavaClasses PLANTED = new ClassFileImporter().importPackages("datapunk.lake.app.planted");
 
     /** Modules that each module may use; modules without an entry may use none. */
@@ -57,6 +57,7 @@ class ArchitectureTest {
             Map.entry("indexes", Set.of("pg", "bus", "model")),
             Map.entry("alerts", Set.of("edge", "pg", "bus", "model")),
             Map.entry("media", Set.of("objects", "formats", "pg", "geo", "bus", "model")),
+            Map.entry("immich", Set.of("objects", "formats", "pg", "geo", "bus", "model")),
             Map.entry("mail", Set.of("formats", "timeline", "pg", "geo", "bus", "model")),
             Map.entry("mcp", Set.of("bus", "model")),
             Map.entry("web", Set.of("objects", "mcp", "edge", "bus", "model")),
@@ -93,6 +94,7 @@ class ArchitectureTest {
                             "alerts",
                             "media",
                             "mail",
+                            "immich",
                             "search",
                             "embedding")),
             Map.entry("testkit", Set.of("servers")),
@@ -116,9 +118,22 @@ class ArchitectureTest {
 
     /** The modules that answer calls, from the highest to the lowest layer. Calls only go down. */
     private static final List<String> LAYERS = List.of(
-            "web", "alerts", "cluster", "indexes", "mail", "media", "search", "ingest", "cache", "store", "monitor");
+            "web", "alerts", "cluster", "indexes", "mail", "media", "immich", "search", "ingest", "cache", "store", "monitor");
 
     private static final Pattern ADDRESS = Pattern.compile("[a-z]+\\.[a-z]+\\.[a-z]+");
+
+    @BeforeAll
+    static void read() {
+        lake = new ClassFileImporter()
+                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                .importPackages(ROOT);
+    }
+
+    /** The classes take a third of the heap, which later tests in this JVM need. */
+    @AfterAll
+    static void release() {
+        lake = null;
+    }
 
     private static String moduleOf(JavaClass type) {
         String[] parts = type.getPackageName().split("\\.");
@@ -126,25 +141,25 @@ class ArchitectureTest {
     }
 
     private static void holdsAndCanFail(ArchRule rule) {
-        rule.check(LAKE);
+        rule.check(lake);
         assertThrows(AssertionError.class, () -> rule.allowEmptyShould(true).check(PLANTED), rule::getDescription);
     }
 
     @Test
     void allModulesWereRead() {
         Set<String> modules = new TreeSet<>();
-        LAKE.forEach(type -> modules.add(moduleOf(type)));
+        lake.forEach(type -> modules.add(moduleOf(type)));
         assertTrue(
                 modules.containsAll(Set.of(
                         "model", "bus", "formats", "store", "ingest", "warming", "cache", "simulator", "web", "app")),
                 () -> "" + modules);
-        assertTrue(LAKE.size() > 200, () -> LAKE.size() + " classes");
+        assertTrue(lake.size() > 200, () -> lake.size() + " classes");
     }
 
     @Test
     void modulesUseOnlyTheModulesTheyMay() {
         Map<String, Set<String>> wrong = new TreeMap<>();
-        for (JavaClass type : LAKE) {
+        for (JavaClass type : lake) {
             for (var dependency : type.getDirectDependenciesFromSelf()) {
                 JavaClass target = dependency.getTargetClass();
                 String from = moduleOf(type);
@@ -163,7 +178,7 @@ class ArchitectureTest {
 
     @Test
     void packagesAreFreeOfCycles() {
-        slices().matching("datapunk.lake.(**)").should().beFreeOfCycles().check(LAKE);
+        slices().matching("datapunk.lake.(**)").should().beFreeOfCycles().check(lake);
         assertThrows(
                 AssertionError.class,
                 () -> slices().matching("datapunk.lake.app.planted.(*)")
@@ -186,7 +201,7 @@ class ArchitectureTest {
 
     @Test
     void onlyTheOwnerAnswersItsCallsAndPublishesItsTopics() {
-        assertEquals(Set.of(), misplacedEndpoints(BusEndpoints.of(LAKE)));
+        assertEquals(Set.of(), misplacedEndpoints(BusEndpoints.of(lake)));
         assertEquals(Set.of("store.planted"), misplacedEndpoints(BusEndpoints.of(PLANTED)));
     }
 
@@ -206,7 +221,7 @@ class ArchitectureTest {
     @Test
     void addressesNameOwnerNounAndVerbAndAreGivenOnce() {
         Set<String> seen = new TreeSet<>();
-        for (BusEndpoints.Endpoint endpoint : BusEndpoints.of(LAKE)) {
+        for (BusEndpoints.Endpoint endpoint : BusEndpoints.of(lake)) {
             assertTrue(ADDRESS.matcher(endpoint.address()).matches(), endpoint::address);
             assertTrue(LAYERS.contains(endpoint.owner()), endpoint::address);
             assertTrue(seen.add(endpoint.address()), () -> endpoint.address() + " twice");
@@ -231,7 +246,7 @@ class ArchitectureTest {
     @Test
     void messagesAreRecordsOrImmutable() {
         Set<String> classes = new TreeSet<>();
-        for (JavaClass type : LAKE) {
+        for (JavaClass type : lake) {
             if (type.isAssignableTo(BusMessage.class) && !type.isInterface() && !type.isRecord()) {
                 boolean frozen = type.getModifiers().contains(JavaModifier.FINAL)
                         && type.getFields().stream()
@@ -247,7 +262,7 @@ class ArchitectureTest {
     @Test
     void callsGoDownTheLayersOnly() {
         Map<String, Set<String>> wrong = new TreeMap<>();
-        for (JavaClass type : LAKE) {
+        for (JavaClass type : lake) {
             int from = LAYERS.indexOf(moduleOf(type));
             for (var dependency : type.getDirectDependenciesFromSelf()) {
                 String target = dependency.getTargetClass().getPackageName();
@@ -274,7 +289,7 @@ class ArchitectureTest {
                 .dependOnClassesThat(resideInAnyPackage("io.vertx..", "java.sql..")
                         .and(com.tngtech.archunit.base.DescribedPredicate.describe(
                                 "are no SQLException", c -> !c.getSimpleName().equals("SQLException"))))
-                .check(LAKE);
+                .check(lake);
     }
 
     @Test
@@ -304,7 +319,7 @@ class ArchitectureTest {
     @Test
     void featureModulesExposeOneClassAndItsConfiguration() {
         Map<String, Set<String>> seen = new TreeMap<>();
-        for (JavaClass type : LAKE) {
+        for (JavaClass type : lake) {
             boolean top =
                     LAYERS.contains(moduleOf(type)) && type.getPackageName().equals(ROOT + "." + moduleOf(type));
             boolean open = type.getModifiers().contains(JavaModifier.PUBLIC);

@@ -42,7 +42,7 @@ final class StyleRules {
             Map.entry("media/MediaVerticle.java", "hands what a task throws to whoever waits for it"),
             Map.entry("media/source/FileCache.java", "deletes a half-written file, whatever has failed"),
             Map.entry("media/work/ImportScan.java", "a file that breaks its reader must not hinder the others"),
-            Map.entry("media/work/Job.java", "a round that fails is reported and repeated"),
+            Map.entry("pg/job/Job.java", "a round that fails is reported and repeated"),
             Map.entry("search/JobQueue.java", "hands what a task throws to whoever waits for it"),
             Map.entry("search/index/IndexFolder.java", "Lucene throws unchecked exceptions at damaged bytes"),
             Map.entry("store/consumer/Consumers.java", "a consumer that fails must not hinder the others"),

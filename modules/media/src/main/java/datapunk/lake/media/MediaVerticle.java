@@ -1,5 +1,9 @@
 package datapunk.lake.media;
 
+import datapunk.lake.bus.immich.ImmichApi;
+import datapunk.lake.media.serve.ImmichFiles;
+import java.util.function.Supplier;
+import datapunk.lake.pg.job.Job;
 import datapunk.lake.bus.Body;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Done;
@@ -20,7 +24,6 @@ import datapunk.lake.media.serve.Thumbnails;
 import datapunk.lake.media.source.FileCache;
 import datapunk.lake.media.source.Sources;
 import datapunk.lake.media.work.Copies;
-import datapunk.lake.media.work.Job;
 import datapunk.lake.media.work.Maintenance;
 import datapunk.lake.media.work.Workspace;
 import datapunk.lake.model.ObservationKind;
@@ -46,6 +49,7 @@ import java.util.function.Function;
 final class MediaVerticle extends VerticleBase {
     private static final int CONNECTIONS = 3;
     private static final int READERS = 8;
+    private static final int DOWNLOADS = 3;
     private static final int DECODERS = Math.clamp(Runtime.getRuntime().availableProcessors(), 1, 4);
     private static final long EVICT_MILLIS = 60_000;
     private static final Duration AFTER_CHANGE = Duration.ofSeconds(1);
@@ -59,12 +63,14 @@ final class MediaVerticle extends VerticleBase {
     private final Database database;
     private final Workspace workspace;
     private final MediaFiles files;
+    private final ImmichFiles immich;
     private final Thumbnails thumbnails;
     private final ThumbnailBacklog backlog;
     private final Copies copies;
     private final Job maintenance;
     private final Job rendering;
     private final ExecutorService readers = threads(READERS, "media-read");
+    private final ExecutorService downloads = threads(DOWNLOADS, "media-download");
     private final ExecutorService decoders = threads(DECODERS, "media-decode");
 
     MediaVerticle(Vertx vertx, Bus bus, MediaConfig config) {
@@ -79,6 +85,7 @@ final class MediaVerticle extends VerticleBase {
                 new Renderer(config.tools()),
                 config.folderId());
         files = new MediaFiles(workspace);
+        immich = new ImmichFiles(workspace);
         thumbnails = new Thumbnails(workspace, files);
         backlog = new ThumbnailBacklog(workspace, thumbnails, DECODERS);
         copies = new Copies(workspace, config.confirmAbove());
@@ -100,9 +107,19 @@ final class MediaVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        bus.answer(MediaApi.OPEN, item -> run(readers, () -> files.open(item)));
-        bus.answer(MediaApi.DESCRIBE, item -> run(readers, () -> files.describe(item)));
-        bus.answer(MediaApi.THUMBNAIL, request -> thumbnail(request).map(MediaApi.Thumbnail::new));
+        bus.answer(
+                MediaApi.OPEN,
+                item -> either(
+                        item,
+                        asset -> run(downloads, () -> immich.open(asset)),
+                        () -> run(readers, () -> files.open(item))));
+        bus.answer(
+                MediaApi.DESCRIBE,
+                item -> either(
+                        item,
+                        asset -> Future.succeededFuture(ImmichFiles.describe(asset)),
+                        () -> run(readers, () -> files.describe(item))));
+        bus.answer(MediaApi.THUMBNAIL, this::thumbnail);
         bus.answer(MediaApi.STATUS, account -> run(readers, () -> status(account.owner())));
         bus.answer(MediaApi.LINK_KEY, account -> linkKey(account.owner()));
         bus.answer(MediaApi.WAKE, _ -> Future.succeededFuture(wake()));
@@ -138,21 +155,38 @@ final class MediaVerticle extends VerticleBase {
         }
     }
 
-    private Future<Body> thumbnail(MediaApi.ReadThumbnail request) {
+    /** Serves an item from Immich if it is an asset, and otherwise from an imported file. */
+    private <T> Future<T> either(
+            MediaApi.Item item, Function<ImmichApi.Asset, Future<T>> remote, Supplier<Future<T>> local) {
+        return bus.ask(ImmichApi.FIND, item)
+                .compose(found -> found.asset().map(remote).orElseGet(local));
+    }
+
+    private Future<MediaApi.Thumbnail> thumbnail(MediaApi.ReadThumbnail request) {
         MediaApi.Item item = request.item();
-        Future<Optional<Body>> stored = request.size() == MediaApi.SIZES.getFirst()
-                ? thumbnails.stored(item.owner(), item.id().item())
-                : Future.succeededFuture(Optional.empty());
-        return stored.compose(found -> found.map(Future::succeededFuture).orElseGet(() -> {
-            Runnable resume = backlog.pause();
-            Work<Body> make = () -> {
-                if (request.abandoned().getAsBoolean()) {
-                    throw ABANDONED.exception();
-                }
-                return thumbnails.make(item, request.size());
-            };
-            return run(decoders, make).onComplete(_ -> resume.run());
-        }));
+        boolean isSmall = request.size() == MediaApi.SIZES.getFirst();
+        Future<Optional<Body>> stored =
+                isSmall ? thumbnails.stored(item.owner(), item.id().item()) : Future.succeededFuture(Optional.empty());
+        return stored.compose(found -> found.map(image -> Future.succeededFuture(new MediaApi.Thumbnail(image)))
+                .orElseGet(() -> either(item, asset -> proxy(asset, !isSmall), () -> render(request))));
+    }
+
+    private Future<MediaApi.Thumbnail> proxy(ImmichApi.Asset asset, boolean preview) {
+        return bus.ask(ImmichApi.IMAGE, new ImmichApi.ReadImage(asset, preview))
+                .compose(image -> asset.positionDeleted()
+                        ? run(readers, () -> immich.erased(image))
+                        : Future.succeededFuture(image));
+    }
+
+    private Future<MediaApi.Thumbnail> render(MediaApi.ReadThumbnail request) {
+        Runnable resume = backlog.pause();
+        Work<MediaApi.Thumbnail> make = () -> {
+            if (request.abandoned().getAsBoolean()) {
+                throw ABANDONED.exception();
+            }
+            return new MediaApi.Thumbnail(thumbnails.make(request.item(), request.size()));
+        };
+        return run(decoders, make).onComplete(_ -> resume.run());
     }
 
     private Future<MediaApi.LinkKey> linkKey(Owner owner) {
@@ -210,6 +244,7 @@ final class MediaVerticle extends VerticleBase {
     @Override
     public Future<?> stop() {
         readers.shutdownNow();
+        downloads.shutdownNow();
         decoders.shutdownNow();
         return vertx.executeBlocking(
                         () -> {

@@ -1,5 +1,6 @@
 package datapunk.lake.web;
 
+import datapunk.lake.web.media.ImmichRoutes;
 import datapunk.lake.web.api.RemovalRoutes;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.mcp.McpEndpoint;
@@ -151,6 +152,7 @@ final class WebRoutes {
         QuestionRoutes.add(router, answers);
         GalleryRoutes.add(router, bus, answers);
         MailRoutes.add(router, bus);
+        new ImmichRoutes(bus, WebConfig.OWNER).add(router);
         new KeyRoutes(bus).add(router);
         new SearchRoutes(bus).add(router);
         new McpRoute(mcp).add(router);

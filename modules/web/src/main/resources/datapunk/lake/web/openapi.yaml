@@ -1450,6 +1450,70 @@ paths:
                 $ref: '#/components/schemas/Photo'
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/immich:
+    get:
+      tags: [imports]
+      operationId: immichStatus
+      summary: Get the Immich server and the state of its sync.
+      description: Owner only. The API key is never returned.
+      responses:
+        '200':
+          description: The status.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ImmichStatus'}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      tags: [imports]
+      operationId: connectImmich
+      summary: Connect an Immich server and start a sync.
+      description: Owner only. Fails with `immich-failed` (502) if the server cannot be reached or refuses the key.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [url, apiKey]
+              properties:
+                url: {type: string, maxLength: 500}
+                apiKey: {type: string, maxLength: 500}
+      responses:
+        '200':
+          description: The status.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ImmichStatus'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [imports]
+      operationId: disconnectImmich
+      summary: Disconnect the Immich server.
+      description: Owner only.
+      parameters:
+        - {name: remove, in: query, description: Also removes its photos from the lake., schema: {type: boolean, default: false}}
+      responses:
+        '200':
+          description: The status.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ImmichStatus'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/immich/sync:
+    post:
+      tags: [imports]
+      operationId: syncImmich
+      summary: Start a sync with Immich.
+      description: Owner only. It runs in the background.
+      parameters:
+        - {name: full, in: query, description: 'Compares all assets, not only changed ones.', schema: {type: boolean, default: false}}
+      responses:
+        '200':
+          description: The status.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ImmichStatus'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/items/hide:
     post:
       tags: [lake]
@@ -4547,6 +4611,15 @@ components:
                   some files of an uploaded folder contain them, but it is not known which. `external`: the file is on
                   your own disk.
                 enum: [remove, keep, keep-folder, external]
+    ImmichStatus:
+      type: object
+      required: [state, assets]
+      properties:
+        state: {type: string, enum: [disconnected, syncing, synced, failed, removing]}
+        assets: {type: integer, description: How many of its photos and videos the lake shows.}
+        url: {type: string}
+        synced: {type: string, format: date-time, description: When a sync last succeeded.}
+        problem: {type: string, description: Why the last sync failed.}
     ItemSelection:
       type: object
       required: [ids]

@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli;
 
+import datapunk.lake.app.cli.media.ImmichCommand;
 import datapunk.lake.app.cli.items.ItemsCommand;
 import datapunk.lake.app.cli.alerts.AlertsCommand;
 import datapunk.lake.app.cli.cluster.ClusterCommand;
@@ -40,6 +41,7 @@ import picocli.CommandLine.ScopeType;
             ImportCommand.class,
             ImportsCommand.class,
             WatchCommand.class,
+            ImmichCommand.class,
             DevicesCommand.class,
             PauseCommands.Pause.class,
             PauseCommands.Resume.class,

@@ -1,5 +1,6 @@
 package datapunk.lake.app.run;
 
+import datapunk.lake.immich.ImmichModule;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.config.MonitoringConfig;
 import datapunk.lake.app.config.ObjectsConfig;
@@ -189,6 +190,7 @@ public final class RunningLake implements AutoCloseable {
                 new CacheModule(vertx, bus, cache),
                 new IngestModule(vertx, bus, stores, backends::freeBytes, config.maskSecrets()),
                 new SearchModule(vertx, bus, backends.databaseUrl(), config.search()),
+                new ImmichModule(vertx, bus, backends.databaseUrl(), stores.temporary()),
                 new MediaModule(
                         vertx,
                         bus,

@@ -56,8 +56,13 @@ public final class MediaApi {
     /** Requests one of the {@link #SIZES}. It is not made if the request is abandoned while it waits for its turn. */
     public record ReadThumbnail(Item item, int size, BooleanSupplier abandoned) implements BusMessage {}
 
-    /** A JPEG. */
-    public record Thumbnail(Body image) implements BusMessage {}
+    /** A JPEG, or a WebP from Immich. */
+    public record Thumbnail(Body image, String type) implements BusMessage {
+        /** A JPEG. */
+        public Thumbnail(Body image) {
+            this(image, "image/jpeg");
+        }
+    }
 
     /**
      * The file of an item.

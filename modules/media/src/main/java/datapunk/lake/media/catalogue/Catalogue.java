@@ -1,5 +1,6 @@
 package datapunk.lake.media.catalogue;
 
+import datapunk.lake.pg.job.Job;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Queries;
 import datapunk.lake.pg.Writes;
@@ -42,27 +43,12 @@ public final class Catalogue {
 
     /** Runs a query and waits for it. */
     public <T> List<T> read(String name, Function<Row, T> value, @Nullable Object... parameters) {
-        return await(() -> query(name, value, parameters));
+        return Job.await(() -> query(name, value, parameters));
     }
 
     /** Runs a statement that writes and waits for it. Returns the number of rows that it returned. */
     public int write(String name, @Nullable Object... parameters) {
-        return await(() -> update(name, _ -> true, parameters)).size();
-    }
-
-    /** Starts nothing after an interrupt, because the work that it would record may have been cut short. */
-    public static <T> T await(Supplier<Future<T>> work) {
-        try {
-            if (Thread.currentThread().isInterrupted()) {
-                throw new InterruptedException();
-            }
-            return work.get().toCompletionStage().toCompletableFuture().get();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CancellationException("The lake is stopping.");
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
-        }
+        return Job.await(() -> update(name, _ -> true, parameters)).size();
     }
 
     /** The locations of an item that still exists, the best one first. */

@@ -1,6 +1,6 @@
 package datapunk.lake.media.serve;
 
-import datapunk.lake.media.work.Job;
+import datapunk.lake.pg.job.Job;
 import datapunk.lake.media.work.Workspace;
 import datapunk.lake.model.Owner;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package datapunk.lake.media.serve;
 
+import datapunk.lake.pg.job.Job;
 import datapunk.lake.bus.Body;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
@@ -66,7 +67,7 @@ public final class Thumbnails {
         if (!locations.getFirst().isVisual()) {
             throw MediaFaults.UNSUPPORTED.exception();
         }
-        Optional<Body> stored = Catalogue.await(() -> stored(item.owner(), id));
+        Optional<Body> stored = Job.await(() -> stored(item.owner(), id));
         if (size != SMALL) {
             var key = new FileCache.Key(item.owner(), id, "size " + size);
             return Body.wrap(Files.readAllBytes(workspace.cache().get(key, file -> makeLarge(locations, size, file))));
@@ -112,7 +113,7 @@ public final class Thumbnails {
         }
         if (!readable.isEmpty()) {
             List<Outcome> outcomes = render(readable, true);
-            Catalogue.await(() -> store(owner, outcomes));
+            Job.await(() -> store(owner, outcomes));
         }
     }
 

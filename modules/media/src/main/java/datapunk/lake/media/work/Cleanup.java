@@ -1,5 +1,6 @@
 package datapunk.lake.media.work;
 
+import datapunk.lake.pg.job.Job;
 import datapunk.lake.media.catalogue.Catalogue;
 import datapunk.lake.model.Owner;
 import java.io.IOException;
@@ -72,7 +73,7 @@ final class Cleanup {
     private void removeAll(String statement, Object... parameters) throws IOException {
         List<UUID> items;
         do {
-            items = Catalogue.await(() -> catalogue.update(statement, row -> row.getUUID(0), parameters));
+            items = Job.await(() -> catalogue.update(statement, row -> row.getUUID(0), parameters));
             workspace.cache().remove(Set.copyOf(items));
         } while (!items.isEmpty());
     }

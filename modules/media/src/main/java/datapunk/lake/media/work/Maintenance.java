@@ -1,5 +1,6 @@
 package datapunk.lake.media.work;
 
+import datapunk.lake.pg.job.Job;
 import datapunk.lake.model.Owner;
 import java.io.IOException;
 import java.util.HashSet;

@@ -1,5 +1,6 @@
 package datapunk.lake.media.work;
 
+import datapunk.lake.pg.job.Job;
 import java.util.HashSet;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.BusMessage;
@@ -42,7 +43,7 @@ public record Workspace(
 
     /** Makes a call and waits for it. */
     public <Q extends BusMessage, A extends BusMessage> A ask(Call<Q, A> call, Q request) {
-        return Catalogue.await(() -> bus.ask(call, request));
+        return Job.await(() -> bus.ask(call, request));
     }
 
     /** The items that must be served without a position. Blocks. */

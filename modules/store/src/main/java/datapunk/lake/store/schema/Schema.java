@@ -45,7 +45,8 @@ public final class Schema {
             "V030_media",
             "V031_mail",
             "V032_gallery",
-            "V033_removed_items");
+            "V033_removed_items",
+            "V034_immich");
 
     private Schema() {}
 

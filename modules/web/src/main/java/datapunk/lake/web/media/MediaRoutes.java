@@ -110,12 +110,12 @@ public final class MediaRoutes {
         var closed = new AtomicBoolean();
         ctx.addEndHandler(_ -> closed.set(true));
         bus.ask(MediaApi.THUMBNAIL, new MediaApi.ReadThumbnail(item(ctx), size, closed::get))
-                .onSuccess(thumbnail -> sendImage(ctx, thumbnail.image()))
+                .onSuccess(thumbnail -> sendImage(ctx, thumbnail.image(), thumbnail.type()))
                 .onFailure(ctx::fail);
     }
 
     /** The browser revalidates it each time, so that a deleted photo or an ended session shows nothing. */
-    private static void sendImage(RoutingContext ctx, Body image) {
+    private static void sendImage(RoutingContext ctx, Body image, String type) {
         var crc = new CRC32C();
         crc.update(image.copy());
         String tag = '"' + Long.toHexString(crc.getValue()) + '-' + image.size() + '"';
@@ -125,7 +125,7 @@ public final class MediaRoutes {
         if (tag.equals(ctx.request().getHeader(HttpHeaders.IF_NONE_MATCH))) {
             response.setStatusCode(304).end();
         } else {
-            response.putHeader(HttpHeaders.CONTENT_TYPE, "image/jpeg").end(image.buffer());
+            response.putHeader(HttpHeaders.CONTENT_TYPE, type).end(image.buffer());
         }
     }
 

@@ -55,13 +55,14 @@ public record Photo(List<ItemId> parts, String title, Optional<MediaFile> file, 
                 items.stream().map(Told::storedId).toList(), first.entry().title(), file(items), capture);
     }
 
-    /** The file to show: a still before a live photo's video or a raw file, and the original before an edited copy. */
+    /** The file to show: a still before a video or raw file, the original before an edited copy, a local one first. */
     static Optional<MediaFile> file(List<Told> items) {
         return items.stream()
                 .filter(item -> item.details().file().isPresent())
                 .min(Comparator.comparingInt(Photo::rank)
                         .thenComparing(
-                                item -> TakeoutName.of(item.entry().title()).isEdited()))
+                                item -> TakeoutName.of(item.entry().title()).isEdited())
+                        .thenComparing(item -> item.entry().source().equals(Photos.IMMICH)))
                 .flatMap(item -> item.details().file());
     }
 

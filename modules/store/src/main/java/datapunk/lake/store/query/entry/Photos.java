@@ -23,6 +23,7 @@ import java.util.UUID;
 /** Loads the photos and videos of a period, each with its sidecar and copies, which may be stored at any other time. */
 public final class Photos {
     static final String SIDECARS = "google.photos";
+    static final String IMMICH = "immich";
 
     private static final int STATED = 13;
     private static final int PAYLOAD = 14;
@@ -144,6 +145,10 @@ public final class Photos {
     private static Location locationOf(Row row) {
         var attributes = new JsonObject(Objects.requireNonNullElse(row.getString(ItemScan.ATTRIBUTES), "{}"));
         String title = Objects.requireNonNullElse(row.getString(ItemScan.TITLE), "");
+        // An Immich asset has no relatives by name, so it gets a folder of its own.
+        if (row.getString(ItemScan.FEED).equals(IMMICH)) {
+            return new Location(row.getUUID(ItemScan.ID).toString(), title);
+        }
         return new Location(
                 attributes.getValue("folder") instanceof String folder ? folder.intern() : "",
                 attributes.getValue("fileName") instanceof String name ? name : title);
@@ -171,7 +176,9 @@ public final class Photos {
         }
         if (!item.locations.contains(location)) {
             item.locations.add(location);
-            stems(location).stream().filter(known::add).forEach(unsearched::add);
+            if (!told.entry().source().equals(IMMICH)) {
+                stems(location).stream().filter(known::add).forEach(unsearched::add);
+            }
         }
         String[] files = row.getArrayOfStrings(ItemScan.MEDIA);
         for (int i = 1; files != null && i < files.length; i++) {
@@ -179,17 +186,38 @@ public final class Photos {
         }
     }
 
+    /** An Immich asset with the name and size of an imported file is the same photo. */
+    private Map<List<?>, UUID> localFiles() {
+        Map<List<?>, UUID> files = new HashMap<>();
+        if (found.values().stream().anyMatch(item -> item.shown.entry().source().equals(IMMICH))) {
+            found.forEach((key, item) -> {
+                if (!item.shown.entry().source().equals(IMMICH) && item.shown.details().file().isPresent()) {
+                    files.merge(nameAndSize(item.shown), key.id(), (a, b) -> a.compareTo(b) <= 0 ? a : b);
+                }
+            });
+        }
+        return files;
+    }
+
+    private static List<?> nameAndSize(Told file) {
+        return List.of(
+                file.entry().title(), file.details().file().map(MediaFile::bytes).orElse(0L));
+    }
+
     private List<List<Told>> groups() {
         for (int round = 0; round < ROUNDS; round++) {
             loadRelatives();
         }
         Map<MediaItem, Told> shown = new HashMap<>();
+        Map<List<?>, UUID> files = localFiles();
         found.forEach((key, item) -> {
             boolean isSidecar = item.shown.entry().source().equals(SIDECARS);
             // Without a web address, a sidecar is identified by its title, which other photos may have too.
             UUID id = isSidecar && item.shown.entry().link().isEmpty()
                     ? UUID.nameUUIDFromBytes(key.toString().getBytes(StandardCharsets.UTF_8))
-                    : key.id();
+                    : item.shown.entry().source().equals(IMMICH)
+                            ? files.getOrDefault(nameAndSize(item.shown), key.id())
+                            : key.id();
             shown.put(
                     new MediaItem(
                             id, isSidecar, key.time(), item.shown.entry().title(), item.locations, item.companions),

@@ -1,5 +1,9 @@
-package datapunk.lake.media.work;
+package datapunk.lake.pg.job;
 
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import io.vertx.core.Future;
+import java.util.function.Supplier;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.model.hash.Hash64;
 import datapunk.lake.pg.Database;
@@ -119,6 +123,21 @@ public final class Job {
         }
         problem = Optional.of(why);
         schedule(AFTER_FAILURE);
+    }
+
+    /** Waits for a future. Starts nothing after an interrupt, because the work so far may have been cut short. */
+    public static <T> T await(Supplier<Future<T>> work) {
+        try {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new InterruptedException();
+            }
+            return work.get().toCompletionStage().toCompletableFuture().get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException("The lake is stopping.");
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
+        }
     }
 
     /** Interrupts it and waits briefly. */

@@ -1,0 +1,97 @@
+package datapunk.lake.app.cli.media;
+
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import datapunk.lake.model.program.CommandName;
+import java.util.function.Function;
+import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.client.ImmichRequests;
+import io.vertx.core.json.JsonObject;
+import picocli.CommandLine.Mixin;
+import java.util.Objects;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import datapunk.lake.app.output.TextFormat;
+import java.io.Console;
+
+/** Connects, syncs and disconnects an Immich server. */
+@Command(
+        name = "immich",
+        description = "Show the photos of an Immich server, without copying them.",
+        synopsisSubcommandLabel = "[COMMAND]")
+public final class ImmichCommand implements Callable<Integer> {
+    @Mixin
+    private GlobalOptions shared = new GlobalOptions();
+
+    @Override
+    public Integer call() {
+        return status(shared);
+    }
+
+    @Command(name = "status", description = "Show the server and the state of its sync.")
+    int status(@Mixin GlobalOptions options) {
+        return run(options, ImmichRequests::status);
+    }
+
+    @Command(
+            name = "connect",
+            description = {
+                "Connect a server. The API key is read from the terminal or from standard input.",
+                "It needs the permissions asset.read, asset.view, asset.download and user.read."
+            })
+    int connect(
+            @Mixin GlobalOptions options,
+            @Parameters(paramLabel = "URL", description = "The address at which you open Immich.") String url) {
+        return run(options, lake -> lake.connect(url, readKey(options)));
+    }
+
+    @Command(name = "sync", description = "Retrieve the changes now, instead of within the hour.")
+    int sync(
+            @Mixin GlobalOptions options,
+            @Option(names = "--full", description = "Compare all assets, which also finds locked and deleted ones.")
+                    boolean full) {
+        return run(options, lake -> lake.sync(full));
+    }
+
+    @Command(name = "disconnect", description = "Forget the server and its API key.")
+    int disconnect(
+            @Mixin GlobalOptions options,
+            @Option(names = "--remove", description = "Also remove its photos from the lake.") boolean remove) {
+        return run(options, lake -> lake.disconnect(remove));
+    }
+
+    private static String readKey(GlobalOptions options) {
+        Console console = System.console();
+        if (console != null && options.canAsk()) {
+            return new String(Objects.requireNonNullElse(console.readPassword("API key: "), new char[0]));
+        }
+        return Objects.requireNonNullElse(IO.readln(), "");
+    }
+
+    private int run(GlobalOptions options, Function<ImmichRequests, JsonObject> request) {
+        try (var lake = options.requireRunning()) {
+            JsonObject status = request.apply(new ImmichRequests(lake));
+            if (options.json || shared.json) {
+                System.out.println(status.encode());
+            } else {
+                options.terminal().say(TextFormat.printable(text(status)));
+            }
+        }
+        return 0;
+    }
+
+    private static String text(JsonObject status) {
+        String url = status.getString("url");
+        String assets = "The lake has " + TextFormat.number(status.getLong("assets"), "asset") + " from Immich.";
+        return switch (status.getString("state")) {
+            case "syncing" -> "Syncing with " + url + " in the background. " + assets;
+            case "synced" -> "Synced with " + url + " at " + status.getString("synced") + ". " + assets;
+            case "failed" -> "The last sync with " + url + " failed: " + status.getString("problem") + " " + assets;
+            case "removing" -> "Disconnected. Its assets are being removed.";
+            default ->
+                status.getLong("assets") > 0
+                        ? "Not connected. " + assets + " To remove them: " + CommandName.with("immich disconnect --remove")
+                        : "Not connected. To connect: " + CommandName.with("immich connect URL");
+        };
+    }
+}

@@ -1,0 +1,88 @@
+package datapunk.lake.bus.immich;
+
+import datapunk.lake.bus.BusMessage;
+import datapunk.lake.bus.Call;
+import datapunk.lake.bus.Done;
+import java.time.Duration;
+import java.time.Instant;
+import datapunk.lake.bus.media.MediaApi;
+import java.util.Optional;
+import datapunk.lake.model.Owner;
+import java.nio.file.Path;
+import java.util.UUID;
+
+/** Calls of {@code immich}. Faults: {@code immich-disconnected}, {@code immich-missing} and {@code immich-failed}. */
+public final class ImmichApi {
+    private static final Duration SHORT = Duration.ofMinutes(2);
+
+    /** Checks a URL and an API key with the server, stores them and starts a sync. */
+    public static final Call<Connect, Done> CONNECT = new Call<>("immich.server.connect", SHORT);
+
+    /** Forgets the server and its key. */
+    public static final Call<Disconnect, Done> DISCONNECT = new Call<>("immich.server.disconnect", SHORT);
+
+    /** Returns the server and the state of its sync. */
+    public static final Call<ReadStatus, Status> STATUS = new Call<>("immich.status.read", SHORT);
+
+    /** Starts a sync. */
+    public static final Call<Sync, Done> SYNC = new Call<>("immich.sync.start", SHORT);
+
+    /** Returns the asset that an item stands for, if it is from Immich. Makes no request to the server. */
+    public static final Call<MediaApi.Item, Found> FIND = new Call<>("immich.asset.find", SHORT);
+
+    /** Returns Immich's thumbnail or preview of an asset, which is a JPEG or a WebP. */
+    public static final Call<ReadImage, MediaApi.Thumbnail> IMAGE = new Call<>("immich.image.read", SHORT);
+
+    /** Writes the original of an asset to a new file. */
+    public static final Call<Download, Done> DOWNLOAD = new Call<>("immich.original.download", Duration.ofMinutes(10));
+
+    private ImmichApi() {}
+
+    /** Requests a connection. */
+    public record Connect(Owner owner, String url, String apiKey) implements BusMessage {
+        @Override
+        public String toString() {
+            return "Connect[" + url + "]";
+        }
+    }
+
+    /** Requests the end of a connection, and perhaps the removal of its photos. */
+    public record Disconnect(Owner owner, boolean removeAssets) implements BusMessage {}
+
+    /** Requests the status. */
+    public record ReadStatus(Owner owner) implements BusMessage {}
+
+    /** Requests a sync. A full one compares all assets, instead of those that have changed. */
+    public record Sync(Owner owner, boolean full) implements BusMessage {}
+
+    /** What the connection is doing. */
+    public enum State {
+        /** There is no server. */
+        DISCONNECTED,
+        /** A sync is running or due. */
+        SYNCING,
+        /** The last sync succeeded. */
+        SYNCED,
+        /** The last sync failed. */
+        FAILED,
+        /** The assets of a disconnected server are being removed. */
+        REMOVING
+    }
+
+    /** The connection, and how many of its photos and videos the lake has. */
+    public record Status(
+            State state, Optional<String> url, long assets, Optional<Instant> synced, Optional<String> problem)
+            implements BusMessage {}
+
+    /** A photo or video in Immich. Its size is 0 if it is unknown. */
+    public record Asset(Owner owner, UUID id, String name, String type, long bytes, boolean positionDeleted) {}
+
+    /** The result of a search. */
+    public record Found(Optional<Asset> asset) implements BusMessage {}
+
+    /** Requests the thumbnail, or the larger preview. */
+    public record ReadImage(Asset asset, boolean preview) implements BusMessage {}
+
+    /** Requests an original. */
+    public record Download(Asset asset, Path target) implements BusMessage {}
+}

@@ -1,0 +1,5 @@
+/** The assets of an Immich server. */
+@NullMarked
+package datapunk.lake.formats.immich;
+
+import org.jspecify.annotations.NullMarked;

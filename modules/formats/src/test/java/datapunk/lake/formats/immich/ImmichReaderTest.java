@@ -1,0 +1,52 @@
+package datapunk.lake.formats.immich;
+
+import java.time.Instant;
+import datapunk.lake.model.ItemRecord;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import datapunk.lake.model.Span;
+import datapunk.lake.formats.CollectingSink;
+import datapunk.lake.formats.SampleFiles;
+
+class ImmichReaderTest {
+    private static final List<ItemRecord> SAMPLE =
+            CollectingSink.of(new ImmichReader(), SampleFiles.of("immich-assets")).items();
+
+    @Test
+    void aPhotoHasItsInstantZoneAndNamedPeople() {
+        ItemRecord photo = SAMPLE.getFirst();
+        assertEquals(Span.at(Instant.parse("2021-05-10T07:30:00.250Z").toEpochMilli()), photo.span());
+        assertEquals(List.of("Maren"), photo.texts().people());
+        assertEquals("The harbour", photo.texts().body());
+        assertTrue(photo.shape().isPresent());
+        assertTrue(photo.attributes().contains("\"utcOffsetMinutes\":120"), photo.attributes());
+        assertFalse(photo.attributes().contains("seconds"));
+        assertEquals(ImmichReader.itemId("0b6f1c1e-7a51-4c0b-9d55-1f0d3a6b2c01"), photo.id());
+    }
+
+    @Test
+    void bothFormsOfADurationAreRead() {
+        for (ItemRecord video : SAMPLE.subList(1, 3)) {
+            assertTrue(video.attributes().contains("\"seconds\":65.5"), video.attributes());
+            assertTrue(video.shape().isEmpty());
+        }
+    }
+
+    @Test
+    void onlyATimeWithoutAZoneIsWallClockTime() {
+        assertEquals(
+                List.of(false, true, false),
+                SAMPLE.stream().map(item -> item.attributes().contains("utcAssumed")).toList());
+    }
+
+    @Test
+    void anIdThatCouldChangeAUrlIsRejected() {
+        var sink = CollectingSink.of(
+                new ImmichReader(), "{'immichAssets':[{'id':'../users/me','fileCreatedAt':'2021-05-10T07:30:00Z'}]}");
+        assertEquals(List.of(), sink.items());
+        assertEquals(1, sink.counted("assets"));
+    }
+}

@@ -1,0 +1,77 @@
+package datapunk.lake.immich;
+
+import java.util.Comparator;
+import datapunk.lake.formats.immich.ImmichReader;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import datapunk.lake.formats.json.ParsedTimestamp;
+import datapunk.lake.model.hash.Sha256;
+import java.util.UUID;
+
+/**
+ * What the lake keeps of an asset.
+ *
+ * @param json the fields that {@link ImmichReader} reads
+ * @param isShown whether it is in Immich's timeline or archive
+ */
+record AssetSummary(String id, JsonObject json, boolean isShown) {
+    /** The values of {@code visibility} that are synced. Locked assets and the videos of live photos are not. */
+    static final List<String> VISIBLE = List.of("timeline", "archive");
+
+    private static final List<String> FIELDS = List.of(
+            "id", "type", "originalFileName", "originalMimeType", "fileCreatedAt", "localDateTime", "duration", "isFavorite");
+    private static final List<String> EXIF = List.of(
+            "latitude", "longitude", "timeZone", "description", "fileSizeInByte", "exifImageWidth", "exifImageHeight", "make", "model");
+    private static final int VERSION_LENGTH = 16;
+
+    /** Summarises an {@code AssetResponseDto}. */
+    static AssetSummary of(JsonObject asset) {
+        if (asset.getValue("visibility") == null) {
+            throw ImmichClient.failed("This Immich is too old. Update it to version 1.133 or later.");
+        }
+        JsonObject json = only(asset, FIELDS).put("exifInfo", only(asset.getValue("exifInfo"), EXIF));
+        if (asset.getValue("people") instanceof JsonArray people) {
+            json.put(
+                    "people",
+                    people.stream()
+                            .map(person -> only(person, List.of("name")))
+                            .sorted(Comparator.comparing(JsonObject::encode))
+                            .toList());
+        }
+        // updatedAt misses some changes. The checksum is not stored, so a deleted position cannot be guessed from this.
+        String version = new Sha256().add(json.encode() + asset.getValue("checksum")).hex();
+        return new AssetSummary(
+                String.valueOf(asset.getValue("id")),
+                json.put("version", version.substring(0, VERSION_LENGTH)),
+                VISIBLE.contains(String.valueOf(asset.getValue("visibility")))
+                        && !Objects.equals(asset.getValue("isTrashed"), true));
+    }
+
+    private static JsonObject only(@Nullable Object source, List<String> fields) {
+        var json = new JsonObject();
+        if (source instanceof JsonObject object) {
+            fields.stream()
+                    .filter(name -> object.getValue(name) != null)
+                    .forEach(name -> json.put(name, object.getValue(name)));
+        }
+        return json;
+    }
+
+    UUID item() {
+        return ImmichReader.itemId(id);
+    }
+
+    String version() {
+        return json.getString("version");
+    }
+
+    /** UTC milliseconds; 0 if the time is invalid, which the reader reports. */
+    long time() {
+        return ParsedTimestamp.parse(String.valueOf(json.getValue("fileCreatedAt")))
+                .map(ParsedTimestamp::millis)
+                .orElse(0L);
+    }
+}

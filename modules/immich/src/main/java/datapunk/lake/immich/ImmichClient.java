@@ -1,0 +1,213 @@
+package datapunk.lake.immich;
+
+import datapunk.lake.bus.Body;
+import io.vertx.core.buffer.Buffer;
+import java.time.DateTimeException;
+import java.time.format.DateTimeFormatter;
+import io.vertx.core.json.DecodeException;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.FaultException;
+import java.util.function.Function;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import java.time.Instant;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import datapunk.lake.bus.media.MediaApi;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
+import java.nio.file.Path;
+import io.vertx.core.Promise;
+import io.vertx.core.http.RequestOptions;
+import java.util.concurrent.TimeUnit;
+import java.util.UUID;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.streams.Pipe;
+import io.vertx.core.file.OpenOptions;
+import javax.net.ssl.SSLException;
+import io.vertx.core.http.PoolOptions;
+
+/** The requests to Immich's API. It follows no redirect, so that the key goes to no other server. */
+final class ImmichClient {
+    /** The server does not have an asset, or does not show it to this key. */
+    static final Fault MISSING =
+            Fault.missing("immich-missing", "Immich no longer has this file, or has not made its preview yet.");
+
+    static final int PAGE_SIZE = 500;
+
+    private static final int CONNECTIONS = 6;
+    private static final int WAITING = 500;
+    private static final int IDLE_SECONDS = 30;
+    private static final int TOTAL_SECONDS = 90;
+    private static final int MAX_BYTES = 16 << 20;
+
+    /** The owner of a key, and the server's time. */
+    record User(String id, Instant now) {}
+
+    /** A page of assets. */
+    record Page(List<JsonObject> assets, boolean hasMore) {}
+
+    private record Request(HttpMethod method, String path, String permission, Buffer body) {
+        static Request get(String path, String permission) {
+            return new Request(HttpMethod.GET, path, permission, Buffer.buffer());
+        }
+    }
+
+    private final Vertx vertx;
+    private final HttpClient client;
+
+    ImmichClient(Vertx vertx) {
+        this.vertx = vertx;
+        this.client = vertx.createHttpClient(
+                new HttpClientOptions().setConnectTimeout(10_000).setReadIdleTimeout(IDLE_SECONDS),
+                new PoolOptions().setHttp1MaxSize(CONNECTIONS).setMaxWaitQueueSize(WAITING));
+    }
+
+    Future<User> user(Server server) {
+        return send(
+                server,
+                Request.get("/users/me", "user.read"),
+                response -> json(server, response).map(user -> {
+                    if (!(user.getValue("id") instanceof String id)) {
+                        throw notImmich(server);
+                    }
+                    return new User(id, time(response.getHeader(HttpHeaders.DATE)));
+                }));
+    }
+
+    private static Instant time(@Nullable String header) {
+        try {
+            return Instant.from(DateTimeFormatter.RFC_1123_DATE_TIME.parse(Objects.requireNonNullElse(header, "")));
+        } catch (DateTimeException _) {
+            return Instant.now();
+        }
+    }
+
+    /** The assets that have changed since a time, including those in the trash. Pages start at 1. */
+    Future<Page> page(Server server, String visibility, Optional<Instant> since, int number) {
+        var search = JsonObject.of("visibility", visibility, "page", number, "size", PAGE_SIZE, "order", "asc")
+                .put("withExif", true)
+                .put("withPeople", true)
+                .put("withDeleted", true);
+        since.ifPresent(time -> search.put("updatedAfter", time.toString()));
+        return send(
+                server,
+                new Request(HttpMethod.POST, "/search/metadata", "asset.read", search.toBuffer()),
+                response -> json(server, response).map(result -> {
+                    if (!(result.getValue("assets") instanceof JsonObject assets
+                            && assets.getValue("items") instanceof JsonArray items
+                            && items.stream().allMatch(JsonObject.class::isInstance))) {
+                        throw notImmich(server);
+                    }
+                    return new Page(
+                            items.stream().map(JsonObject.class::cast).toList(),
+                            !items.isEmpty() && assets.getValue("nextPage") != null);
+                }));
+    }
+
+    Future<JsonObject> asset(Server server, UUID id) {
+        return send(server, Request.get("/assets/" + id, "asset.read"), response -> json(server, response));
+    }
+
+    /** Only the bytes decide the type, so that nothing but a picture reaches the browser. */
+    Future<MediaApi.Thumbnail> image(Server server, UUID id, boolean preview) {
+        String path = "/assets/" + id + "/thumbnail?size=" + (preview ? "preview" : "thumbnail");
+        return send(server, Request.get(path, "asset.view"), response -> body(server, response))
+                .map(image -> {
+                    String start = image.getString(0, Math.min(12, image.length()), "ISO-8859-1");
+                    boolean isWebp = start.startsWith("RIFF") && start.endsWith("WEBP");
+                    if (!isWebp && !start.startsWith("\u00ff\u00d8\u00ff")) {
+                        throw failed(server.host() + " sent a preview that is neither a JPEG nor a WebP.");
+                    }
+                    return new MediaApi.Thumbnail(Body.wrap(image.getBytes()), isWebp ? "image/webp" : "image/jpeg");
+                });
+    }
+
+    Future<Void> original(Server server, UUID id, Path target) {
+        return send(server, Request.get("/assets/" + id + "/original", "asset.download"), response -> {
+            Pipe<Buffer> bytes = response.pipe();
+            return vertx.fileSystem()
+                    .open(target.toString(), new OpenOptions().setCreateNew(true))
+                    .compose(bytes::to);
+        });
+    }
+
+    private <T> Future<T> send(Server server, Request request, Function<HttpClientResponse, Future<T>> read) {
+        var options = new RequestOptions()
+                .setMethod(request.method())
+                .setAbsoluteURI(server.url() + "/api" + request.path())
+                .setFollowRedirects(false)
+                .putHeader("x-api-key", server.apiKey())
+                .putHeader(HttpHeaders.USER_AGENT, "Datapunk-Lake");
+        if (request.body().length() > 0) {
+            options.putHeader(HttpHeaders.CONTENT_TYPE, "application/json");
+        }
+        return client.request(options)
+                .compose(open -> (request.body().length() > 0 ? open.send(request.body()) : open.send())
+                        .compose(response -> response.statusCode() == 200
+                                ? read.apply(response)
+                                : Future.<T>failedFuture(refused(server, request, response.statusCode())))
+                        .onFailure(_ -> open.reset()))
+                .recover(error -> Future.failedFuture(explain(server, error)));
+    }
+
+    private static Throwable explain(Server server, Throwable error) {
+        if (error instanceof FaultException) {
+            return error;
+        }
+        return failed(
+                error instanceof SSLException
+                        ? "The certificate of " + server.host() + " is not trusted, or it does not use HTTPS."
+                        : "Cannot reach " + server.host() + ", or it has stopped answering. Check that Immich is running.");
+    }
+
+    private static FaultException refused(Server server, Request request, int status) {
+        if (request.path().startsWith("/assets/") && (status == 400 || status == 404)) {
+            return MISSING.exception();
+        }
+        return switch (status) {
+            case 301, 302, 303, 307, 308 -> failed(server.host() + " redirects to another URL. Enter that URL instead.");
+            case 401 -> failed("Immich does not accept the API key. Create a new one and connect again.");
+            case 403 -> failed("The API key needs the permission " + request.permission() + ". Add it in Immich.");
+            case 404 -> notImmich(server);
+            default -> failed(server.host() + " returned status " + status + ".");
+        };
+    }
+
+    private static Future<JsonObject> json(Server server, HttpClientResponse response) {
+        return body(server, response).map(body -> {
+            try {
+                return new JsonObject(body);
+            } catch (DecodeException _) {
+                throw notImmich(server);
+            }
+        });
+    }
+
+    private static Future<Buffer> body(Server server, HttpClientResponse response) {
+        Promise<Buffer> whole = Promise.promise();
+        Buffer body = Buffer.buffer();
+        response.handler(part -> {
+            if (body.appendBuffer(part).length() > MAX_BYTES) {
+                response.handler(null);
+                whole.tryFail(failed(server.host() + " sent more than 16 MB in one reply."));
+            }
+        });
+        response.end().onComplete(_ -> whole.tryComplete(body), whole::tryFail);
+        return whole.future().timeout(TOTAL_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private static FaultException notImmich(Server server) {
+        return failed(server.url() + " does not answer like Immich. Check the address.");
+    }
+
+    static FaultException failed(String detail) {
+        return Fault.outside("immich-failed", detail).exception();
+    }
+}

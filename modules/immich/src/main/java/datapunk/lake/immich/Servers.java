@@ -1,0 +1,129 @@
+package datapunk.lake.immich;
+
+import datapunk.lake.bus.Fault;
+import io.vertx.core.Future;
+import datapunk.lake.bus.immich.ImmichApi;
+import java.time.Instant;
+import java.util.List;
+import datapunk.lake.bus.media.MediaApi;
+import java.time.OffsetDateTime;
+import java.util.Optional;
+import datapunk.lake.model.Owner;
+import io.vertx.sqlclient.Pool;
+import datapunk.lake.pg.Queries;
+import io.vertx.sqlclient.Row;
+import java.util.stream.Stream;
+import java.util.UUID;
+import datapunk.lake.pg.Writes;
+
+/** The module's SQL: the connected servers, and the assets that the lake has. */
+final class Servers {
+    private static final Fault DISCONNECTED =
+            Fault.missing("immich-disconnected", "Immich is not connected. Connect it in Settings.");
+
+    /**
+     * A connected server whose sync is due.
+     *
+     * @param revision changes whenever the user changes the connection or requests a sync
+     * @param since where the sync starts; empty if it compares all assets
+     */
+    record Due(Owner owner, Server server, String user, long revision, boolean removing, Optional<Instant> since) {}
+
+    /** An asset that the lake has. */
+    record Stored(UUID item, UUID asset) {}
+
+    private final Queries reads;
+    private final Queries writes;
+
+    Servers(Pool pool, Writes writes) {
+        this.reads = new Queries(pool, Servers.class);
+        this.writes = new Queries(writes::run, Servers.class);
+    }
+
+    /** Runs a statement that changes an account's row, and fails if there is none. */
+    Future<?> change(String statement, Object... parameters) {
+        return writes.list(statement, _ -> true, parameters).map(Servers::required);
+    }
+
+    private static <T> T required(List<T> rows) {
+        return rows.stream().findFirst().orElseThrow(DISCONNECTED::exception);
+    }
+
+    Future<Server> of(Owner owner) {
+        return reads.list("server", row -> new Server(row.getString(0), row.getString(1)), owner.shard())
+                .map(Servers::required);
+    }
+
+    Future<ImmichApi.Status> status(Owner owner) {
+        return reads.list(
+                        "status",
+                        row -> new ImmichApi.Status(
+                                ImmichApi.State.valueOf(row.getString(0)),
+                                Optional.ofNullable(row.getString(1)),
+                                row.getLong(2),
+                                instant(row, 3),
+                                Optional.ofNullable(row.getString(4))),
+                        owner.shard())
+                .map(List::getFirst);
+    }
+
+    Future<List<Due>> due() {
+        return reads.list(
+                "due",
+                row -> new Due(
+                        new Owner(row.getInteger(0)),
+                        new Server(row.getString(1), row.getString(2)),
+                        row.getString(3),
+                        row.getLong(4),
+                        row.getBoolean(5),
+                        instant(row, 6)));
+    }
+
+    private static Optional<Instant> instant(Row row, int column) {
+        return Optional.ofNullable(row.getOffsetDateTime(column)).map(OffsetDateTime::toInstant);
+    }
+
+    /** Records the end of a sync or removal, unless the user has changed the connection since it began. */
+    Future<?> ended(String statement, Due due, Object... more) {
+        return writes.list(
+                statement,
+                _ -> true,
+                Stream.concat(Stream.of(due.owner().shard(), due.revision()), Stream.of(more))
+                        .toArray());
+    }
+
+    Future<Optional<ImmichApi.Asset>> find(MediaApi.Item item) {
+        if (!item.id().hasTime()) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        return reads.list(
+                        "asset",
+                        row -> new ImmichApi.Asset(
+                                item.owner(),
+                                row.getUUID(0),
+                                row.getString(1),
+                                row.getString(2),
+                                row.getLong(3),
+                                row.getBoolean(4)),
+                        item.owner().shard(),
+                        item.id().time(),
+                        item.id().item())
+                .map(found -> found.stream().findFirst());
+    }
+
+    /** The items of those assets that the lake has in the same version, or that the user has deleted. */
+    Future<List<UUID>> unchanged(Owner owner, List<AssetSummary> assets) {
+        return reads.list(
+                "unchanged",
+                row -> row.getUUID(0),
+                owner.shard(),
+                assets.stream().map(AssetSummary::item).toArray(UUID[]::new),
+                assets.stream().map(AssetSummary::time).toArray(Long[]::new),
+                assets.stream().map(AssetSummary::version).toArray(String[]::new));
+    }
+
+    /** The next stored assets, in the order of their items. */
+    Future<List<Stored>> stored(Owner owner, UUID after) {
+        return reads.list("stored", row -> new Stored(row.getUUID(0), row.getUUID(1)), owner.shard(), after);
+    }
+}

@@ -1,0 +1,67 @@
+package datapunk.lake.web.media;
+
+import datapunk.lake.bus.Bus;
+import java.time.temporal.ChronoUnit;
+import datapunk.lake.bus.Fault;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpHeaders;
+import datapunk.lake.bus.immich.ImmichApi;
+import datapunk.lake.web.problem.JsonBody;
+import io.vertx.core.json.JsonObject;
+import java.util.Locale;
+import datapunk.lake.model.Owner;
+import datapunk.lake.web.auth.OwnerOnly;
+import datapunk.lake.web.api.Params;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+
+/** The routes under {@code /api/immich}. Only the owner may use them, because they make the lake call any URL. */
+public record ImmichRoutes(Bus bus, Owner owner) {
+    private static final String PATH = "/api/immich";
+
+    /** Adds the routes. */
+    public void add(Router router) {
+        var ownerOnly = new OwnerOnly(owner);
+        router.get(PATH).handler(ownerOnly).handler(ctx -> sendStatus(ctx, Future.succeededFuture()));
+        router.put(PATH).handler(JsonBody.receiver()).handler(ownerOnly).handler(this::connect);
+        router.delete(PATH)
+                .handler(ownerOnly)
+                .handler(ctx -> sendStatus(
+                        ctx, bus.ask(ImmichApi.DISCONNECT, new ImmichApi.Disconnect(owner, flag(ctx, "remove")))));
+        router.post(PATH + "/sync")
+                .handler(ownerOnly)
+                .handler(ctx -> sendStatus(ctx, bus.ask(ImmichApi.SYNC, new ImmichApi.Sync(owner, flag(ctx, "full")))));
+    }
+
+    private void connect(RoutingContext ctx) {
+        JsonObject body = JsonBody.of(ctx);
+        if (!(body.getValue("url") instanceof String url && body.getValue("apiKey") instanceof String key)) {
+            throw Fault.user("body-malformed", "The body needs the texts url and apiKey.")
+                    .exception();
+        }
+        sendStatus(ctx, bus.ask(ImmichApi.CONNECT, new ImmichApi.Connect(owner, url, key)));
+    }
+
+    private static boolean flag(RoutingContext ctx, String name) {
+        return switch (new Params(ctx.queryParams()).text(name).orElse("false")) {
+            case "true" -> true;
+            case "false" -> false;
+            default -> throw Params.malformed(name, "must be true or false.");
+        };
+    }
+
+    private void sendStatus(RoutingContext ctx, Future<?> first) {
+        ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+        first.compose(_ -> bus.ask(ImmichApi.STATUS, new ImmichApi.ReadStatus(owner)))
+                .compose(status -> ctx.json(json(status)))
+                .onFailure(ctx::fail);
+    }
+
+    private static JsonObject json(ImmichApi.Status status) {
+        var json = JsonObject.of("state", status.state().name().toLowerCase(Locale.ROOT), "assets", status.assets());
+        status.url().ifPresent(url -> json.put("url", url));
+        status.synced().ifPresent(time -> json.put("synced", time.truncatedTo(ChronoUnit.SECONDS).toString()));
+        status.problem().ifPresent(problem -> json.put("problem", problem));
+        return json;
+    }
+}

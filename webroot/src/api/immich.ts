@@ -1,0 +1,16 @@
+import { getJson, send } from './http'
+
+export interface ImmichStatus {
+  state: 'disconnected' | 'syncing' | 'synced' | 'failed' | 'removing'
+  assets: number
+  url?: string
+  synced?: string
+  problem?: string
+}
+
+const PATH = '/api/immich'
+
+export const immichStatus = (): Promise<ImmichStatus> => getJson(PATH)
+export const connectImmich = (url: string, apiKey: string): Promise<Response> => send(PATH, { method: 'PUT', body: JSON.stringify({ url, apiKey }) })
+export const syncImmich = (): Promise<Response> => send(`${PATH}/sync?full=true`, { method: 'POST' })
+export const disconnectImmich = (remove: boolean): Promise<Response> => send(`${PATH}?remove=${remove}`, { method: 'DELETE' })

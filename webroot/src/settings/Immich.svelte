@@ -1,0 +1,119 @@
+<script lang="ts">
+  import { errorText } from '../api/http'
+  import { connectImmich, disconnectImmich, immichStatus, syncImmich } from '../api/immich'
+  import { dateTime } from '../logic/format'
+  import ConfirmDialog from '../parts/ConfirmDialog.svelte'
+  import { Polled } from '../state/polled.svelte'
+  import { w } from '../words'
+  import Section from './Section.svelte'
+
+  /** The connection to an Immich server. */
+  const s = w.immich
+  const polled = new Polled(immichStatus)
+  let isOpen = $state(false)
+  let url = $state('')
+  let apiKey = $state('')
+  let busy = $state(false)
+  let problem = $state('')
+  let confirming = $state(false)
+  let removes = $state(false)
+
+  const status = $derived(polled.latest)
+  const isConnected = $derived(!!status && status.state !== 'disconnected' && status.state !== 'removing')
+  const isWorking = $derived(status?.state === 'syncing' || status?.state === 'removing')
+
+  $effect(() => (isWorking ? polled.poll() : void polled.load()))
+
+  async function run(request: Promise<Response>) {
+    ;[busy, problem] = [true, '']
+    try {
+      await request
+      ;[isOpen, apiKey] = [false, '']
+      await polled.load()
+    } catch (e) {
+      problem = errorText(e)
+    }
+    busy = false
+  }
+
+  function onsubmit(e: SubmitEvent) {
+    e.preventDefault()
+    void run(connectImmich(url, apiKey))
+  }
+</script>
+
+<Section title="Immich">
+  <div data-testid="immich" data-state={status?.state}>
+    {#if status && (status.state !== 'disconnected' || status.assets)}
+      <div class="line">
+        <span role="status">{#if isConnected}{status.url}{/if} <span class="dim">{[s.states[status.state], status.state === 'synced' && status.synced && dateTime(status.synced), s.assets(status.assets)].filter(Boolean).join(' · ')}</span></span>
+        <span class="links">
+          {#if isConnected}
+            <button class="link" disabled={busy || isWorking} onclick={() => run(syncImmich())}>{s.sync}</button>
+            <button class="link" disabled={busy} onclick={() => (confirming = true)} data-testid="immich-disconnect">{s.disconnect}</button>
+          {:else if !isWorking}
+            <button class="link" disabled={busy} onclick={() => run(disconnectImmich(true))}>{s.removeNow}</button>
+          {/if}
+        </span>
+      </div>
+    {/if}
+    {#if status?.state === 'failed'}<p class="wrong" lang="en">{status.problem}</p>{/if}
+    <details bind:open={isOpen} ontoggle={() => (url ||= status?.url ?? '')}>
+      <summary class="link">{isConnected ? s.change : s.add}</summary>
+      {#if isOpen}
+        <form {onsubmit}>
+          <p class="dim">{s.about}</p>
+          <label>{s.url}<input class="input" type="url" bind:value={url} placeholder="http://192.168.1.20:2283" autocomplete="off" required /></label>
+          <label>{s.key}<input class="input" type="password" bind:value={apiKey} autocomplete="off" required /></label>
+          <p class="dim small">{s.keyHint}</p>
+          <p><button class="button" disabled={busy}>{s.connect}</button></p>
+        </form>
+      {/if}
+    </details>
+    {#if problem}<p class="wrong" role="alert" lang="en">{problem}</p>{/if}
+  </div>
+  {#if confirming}
+    <ConfirmDialog bind:open={confirming} title={s.disconnectTitle} confirm={s.disconnect} onconfirm={() => run(disconnectImmich(removes))}>
+      <p>{s.disconnectText}</p>
+      <label class="choice"><input type="checkbox" bind:checked={removes} />{s.remove}</label>
+    </ConfirmDialog>
+  {/if}
+</Section>
+
+<style>
+  div {
+    overflow-wrap: anywhere;
+  }
+
+  summary,
+  form,
+  .choice {
+    padding-block: var(--s8);
+  }
+
+  form,
+  form label {
+    display: grid;
+    gap: var(--s8);
+  }
+
+  .choice,
+  .links {
+    display: flex;
+    gap: var(--s4) var(--s12);
+    align-items: baseline;
+  }
+
+  .links {
+    flex-wrap: wrap;
+    justify-content: end;
+    overflow-wrap: normal;
+  }
+
+  @media (min-width: 701px) {
+    details,
+    .wrong {
+      padding-inline: var(--s12);
+    }
+  }
+</style>

@@ -1,0 +1,20 @@
+import { count } from '../logic/format'
+import type { immich as en } from './en-immich'
+
+export const immich: typeof en = {
+  add: 'Immich-Server verbinden',
+  change: 'Adresse oder Schlüssel ändern',
+  about: 'Zeigt deine eigenen Immich-Fotos in der Zeitleiste und auf der Karte. Die Dateien bleiben in Immich, und dort wird nichts verändert. Der Server wird stündlich und beim Ansehen eines Fotos kontaktiert.',
+  url: 'Serveradresse',
+  key: 'API-Schlüssel',
+  keyHint: 'Erstelle ihn in Immich unter Kontoeinstellungen, API-Schlüssel, mit den Berechtigungen asset.read, asset.view, asset.download und user.read.',
+  connect: 'Verbinden',
+  states: { disconnected: 'Nicht verbunden', syncing: 'Wird abgeglichen…', synced: 'Zuletzt abgeglichen', failed: 'Der letzte Abgleich ist fehlgeschlagen', removing: 'Wird entfernt…' },
+  assets: (n) => `${count(n)} ${n === 1 ? 'Foto oder Video' : 'Fotos und Videos'}`,
+  sync: 'Jetzt abgleichen',
+  disconnect: 'Trennen',
+  disconnectTitle: 'Verbindung zu Immich trennen?',
+  disconnectText: 'Der API-Schlüssel wird gelöscht. Zeiten und Orte der Fotos bleiben erhalten, die Bilder können aber nicht mehr angezeigt werden.',
+  remove: 'Diese Fotos auch hier entfernen',
+  removeNow: 'Hier entfernen',
+}

@@ -1,0 +1,20 @@
+import { count } from '../logic/format'
+
+/** The connection to Immich. */
+export const immich = {
+  add: 'Connect an Immich server',
+  change: 'Change the address or key',
+  about: 'Shows your own Immich photos on your timeline and map. The files stay in Immich, and nothing there is changed. The lake contacts the server every hour and whenever you view a photo.',
+  url: 'Server address',
+  key: 'API key',
+  keyHint: 'Create it in Immich under Account Settings, API Keys, with the permissions asset.read, asset.view, asset.download and user.read.',
+  connect: 'Connect',
+  states: { disconnected: 'Not connected', syncing: 'Syncing…', synced: 'Last synced', failed: 'The last sync failed', removing: 'Removing…' },
+  assets: (n: number) => `${count(n)} ${n === 1 ? 'photo or video' : 'photos and videos'}`,
+  sync: 'Sync now',
+  disconnect: 'Disconnect',
+  disconnectTitle: 'Disconnect Immich?',
+  disconnectText: 'The lake forgets the API key. The times and places of the photos stay, but their pictures can no longer be shown.',
+  remove: 'Also remove these photos from the lake',
+  removeNow: 'Remove from the lake',
+}
