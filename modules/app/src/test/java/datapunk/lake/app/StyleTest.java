@@ -1,5 +1,7 @@
 package datapunk.lake.app;
 
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,7 +13,18 @@ import org.junit.jupiter.api.Test;
 
 /** The style of all sources. Each rule is shown to fail on a planted source that breaks it. */
 class StyleTest {
-    private static final List<Source> LAKE = SourceFiles.ofTheLake();
+    private static List<Source> lake;
+
+    @BeforeAll
+    static void read() {
+        lake = SourceFiles.ofTheLake();
+    }
+
+    /** The syntax trees take much of the heap, which later tests in this JVM need. */
+    @AfterAll
+    static void release() {
+        lake = null;
+    }
 
     private static void holdsAndCanFail(Function<Source, List<String>> rule, String planted) {
         assertEquals(
@@ -19,13 +32,13 @@ class StyleTest {
                 rule.apply(SourceFiles.planted("planted/Planted.java", planted)).size(),
                 planted);
         assertEquals(
-                List.of(), LAKE.stream().flatMap(s -> rule.apply(s).stream()).toList());
+                List.of(), lake.stream().flatMap(s -> rule.apply(s).stream()).toList());
     }
 
     @Test
     void allSourcesWereRead() {
-        assertTrue(LAKE.size() > 300, () -> LAKE.size() + " sources under " + SourceFiles.MODULES);
-        LAKE.forEach(source -> assertFalse(source.unit().getPackage() == null, source::name));
+        assertTrue(lake.size() > 300, () -> lake.size() + " sources under " + SourceFiles.MODULES);
+        lake.forEach(source -> assertFalse(source.unit().getPackage() == null, source::name));
     }
 
     @Test
@@ -46,7 +59,7 @@ class StyleTest {
         assertEquals(1, StyleRules.unexplainedPackages(planted).size());
         assertEquals(
                 List.of(),
-                LAKE.stream()
+                lake.stream()
                         .flatMap(s -> StyleRules.unexplainedPackages(s).stream())
                         .toList());
     }
