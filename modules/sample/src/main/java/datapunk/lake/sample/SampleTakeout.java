@@ -1,5 +1,6 @@
 package datapunk.lake.sample;
 
+import java.util.Optional;
 import datapunk.lake.sample.everyday.Everyday;
 import datapunk.lake.sample.life.Episode;
 import datapunk.lake.sample.life.Episode.Stay;
@@ -52,19 +53,29 @@ public final class SampleTakeout {
 
     /** Writes the years from the first to the last into a zip; an existing file is overwritten. */
     public static void write(Path file, Year first, Year last) throws IOException {
+        write(file, first, last, false);
+    }
+
+    /** The same, perhaps with a picture for each photo. Without pictures, a photo is only its sidecar. */
+    public static void write(Path file, Year first, Year last, boolean withPictures) throws IOException {
         try (var out = new BufferedOutputStream(Files.newOutputStream(file), 1 << 16)) {
-            write(out, first, last);
+            write(out, first, last, withPictures);
         }
     }
 
-    static void write(OutputStream out, Year first, Year last) throws IOException {
+    /** Writes all eleven years with their pictures, for the demo. */
+    public static void writeWithPictures(Path file) throws IOException {
+        write(file, Year.of(LifeGenerator.FIRST_YEAR), Year.of(LifeGenerator.LAST_YEAR), true);
+    }
+
+    static void write(OutputStream out, Year first, Year last, boolean withPictures) throws IOException {
         ZipOutputStream zip = new ZipOutputStream(out, StandardCharsets.UTF_8);
         zip.setLevel(Deflater.BEST_SPEED);
-        new SampleTakeout(zip, first, last).write();
+        new SampleTakeout(zip, first, last).write(withPictures);
         zip.finish();
     }
 
-    private void write() throws IOException {
+    private void write(boolean withPictures) throws IOException {
         put("Takeout/archive_browser.html", OtherFiles.archiveBrowser(first, last));
         begin(HISTORY + "Records.json");
         RecordsJsonWriter records = new RecordsJsonWriter(zip);
@@ -88,7 +99,7 @@ public final class SampleTakeout {
         }
         put("Takeout/Google Account/SubscriberInfo.html", OtherFiles.subscriber());
         put("Takeout/Discover/Follows.txt", "Hiking\nRailways\nMaps\n");
-        everyday.write(this::put);
+        everyday.write(this::put, withPictures ? Optional.of(this::putBytes) : Optional.empty());
     }
 
     private void tell(SampleLife.Listener listener) throws IOException {
@@ -128,8 +139,12 @@ public final class SampleTakeout {
     }
 
     private void put(String name, String text) throws IOException {
+        putBytes(name, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void putBytes(String name, byte[] bytes) throws IOException {
         begin(name);
-        zip.write(text.getBytes(StandardCharsets.UTF_8));
+        zip.write(bytes);
         zip.closeEntry();
     }
 

@@ -1,5 +1,7 @@
 package datapunk.lake.sample;
 
+import java.nio.ByteBuffer;
+import javax.imageio.ImageIO;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -42,7 +44,7 @@ class SampleTakeoutTest {
     @BeforeAll
     void write() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        SampleTakeout.write(out, FIRST, LAST);
+        SampleTakeout.write(out, FIRST, LAST, true);
         zip = out.toByteArray();
         entries = entriesOf(zip);
         fixes = TakeoutParser.fixes(new ByteArrayInputStream(entries.get(HISTORY + "Records.json")));
@@ -51,8 +53,22 @@ class SampleTakeoutTest {
     @Test
     void anExistingFileIsOverwrittenWithTheSameBytes(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("takeout.zip"), "x".repeat(100));
-        SampleTakeout.write(file, FIRST, LAST);
+        SampleTakeout.write(file, FIRST, LAST, true);
         assertArrayEquals(zip, Files.readAllBytes(file));
+    }
+
+    @Test
+    void everyPhotoHasItsOwnPictureThatADecoderReads() throws IOException {
+        List<byte[]> pictures = entries.keySet().stream()
+                .filter(name -> name.endsWith(".supplemental-metadata.json"))
+                .map(name -> entries.get(name.replace(".supplemental-metadata.json", "")))
+                .toList();
+        assertTrue(pictures.size() > 100);
+        assertEquals(pictures.size(), pictures.stream().map(ByteBuffer::wrap).distinct().count());
+        for (byte[] picture : pictures.subList(0, 20)) {
+            var image = ImageIO.read(new ByteArrayInputStream(picture));
+            assertEquals(840, Math.max(image.getWidth(), image.getHeight()));
+        }
     }
 
     @Test

@@ -34,7 +34,7 @@ public final class SampleFile {
     private void write() throws IOException {
         Path partial = Files.createTempFile(Files.createDirectories(path.getParent()), "sample", ".new");
         try {
-            SampleTakeout.write(partial);
+            SampleTakeout.writeWithPictures(partial);
             Files.move(partial, path, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(partial);

@@ -1,5 +1,6 @@
 package datapunk.lake.sample.everyday;
 
+import java.util.Optional;
 import datapunk.lake.sample.everyday.files.Thing;
 import datapunk.lake.sample.everyday.files.ThingFiles;
 import datapunk.lake.sample.life.Episode;
@@ -94,8 +95,12 @@ public final class Everyday {
                 .toList();
     }
 
-    /** Ends the life and writes its files. */
-    public void write(ThingFiles.Files files) throws IOException {
-        ThingFiles.write(end(), files);
+    /** Ends the life and writes its files, and the pictures of its photos if they are wanted. */
+    public void write(ThingFiles.Files files, Optional<ThingFiles.Pictures> pictures) throws IOException {
+        List<Thing> all = end();
+        ThingFiles.write(all, files);
+        if (pictures.isPresent()) {
+            ThingFiles.writePictures(all, pictures.get());
+        }
     }
 }

@@ -49,14 +49,18 @@ final class JsonFiles {
     }
 
     private static String title(Photo photo) {
-        return "IMG_" + FILE_TIME.format(Instant.ofEpochSecond(photo.second())) + ".jpg";
+        return "IMG_" + FILE_TIME.format(Instant.ofEpochSecond(photo.second())) + ".png";
     }
 
     /** Where Google Photos keeps what it knows of a photo. */
     static String name(Photo photo) {
+        return pictureName(photo) + ".supplemental-metadata.json";
+    }
+
+    static String pictureName(Photo photo) {
         int year =
                 Instant.ofEpochSecond(photo.second()).atOffset(ZoneOffset.UTC).getYear();
-        return "Takeout/Google Photos/Photos from " + year + "/" + title(photo) + ".supplemental-metadata.json";
+        return "Takeout/Google Photos/Photos from " + year + "/" + title(photo);
     }
 
     /** What Google Photos knows of a photo. */

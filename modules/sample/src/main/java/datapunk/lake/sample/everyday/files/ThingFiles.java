@@ -1,5 +1,6 @@
 package datapunk.lake.sample.everyday.files;
 
+import datapunk.lake.sample.picture.Landscape;
 import datapunk.lake.sample.everyday.files.Thing.Appointment;
 import datapunk.lake.sample.everyday.files.Thing.Mail;
 import datapunk.lake.sample.everyday.files.Thing.Note;
@@ -22,6 +23,24 @@ public final class ThingFiles {
     public interface Files {
         /** Stores a file. @param name with its folders */
         void put(String name, String text) throws IOException;
+    }
+
+    /** Receives pictures. */
+    @FunctionalInterface
+    public interface Pictures {
+        /** Stores a file under a name with its folders. */
+        void put(String name, byte[] png) throws IOException;
+    }
+
+    /** Draws a picture for each photo. Like many in a real Takeout, it has its time and position only in its sidecar. */
+    public static void writePictures(List<Thing> things, Pictures pictures) throws IOException {
+        List<Photo> photos = only(Photo.class, things);
+        List<byte[]> drawn = photos.parallelStream()
+                .map(photo -> Landscape.png(photo.second(), photo.lat(), photo.lon(), photo.altitude()))
+                .toList();
+        for (int i = 0; i < photos.size(); i++) {
+            pictures.put(JsonFiles.pictureName(photos.get(i)), drawn.get(i));
+        }
     }
 
     /** Writes all things, which are in order of time. */

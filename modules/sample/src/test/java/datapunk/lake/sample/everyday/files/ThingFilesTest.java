@@ -40,7 +40,7 @@ class ThingFilesTest {
     void aPhotoHasAFileBesideItInTheFolderOfItsYear() throws IOException {
         Map<String, String> files = files(new Photo(NOON, 52.123456789, 5, 3.4, List.of("Mum"), "Soup"));
         String text =
-                files.get("Takeout/Google Photos/Photos from 2025/IMG_20250330_100000.jpg.supplemental-metadata.json");
+                files.get("Takeout/Google Photos/Photos from 2025/IMG_20250330_100000.png.supplemental-metadata.json");
         assertTrue(text.contains("\"photoTakenTime\":{\"timestamp\":\"1743328800\""), text);
         assertTrue(text.contains("\"latitude\":52.12346,\"longitude\":5.0,\"altitude\":3"), text);
         assertTrue(text.contains("\"people\":[{\"name\":\"Mum\"}]"), text);
