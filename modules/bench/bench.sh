@@ -2,7 +2,10 @@
 # ./lake bench; sourced by the launcher, whose functions and variables it uses.
 
 want_servers
-case ${1:-} in web | warming) want_browser ;; esac
+case ${1:-} in
+  web | warming) want_browser ;;
+  media) have vipsthumbnail || want libvips-tools ;;
+esac
 use_build_tools
 built || build
 package modules/bench

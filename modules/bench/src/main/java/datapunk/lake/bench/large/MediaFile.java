@@ -9,7 +9,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 
 /** A photo or a film of a phone: what it says of itself is true to the format, and noise stands for the pictures. */
-final class MediaFile {
+public final class MediaFile {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy:MM:dd HH:mm:ss").withZone(ZoneOffset.UTC);
     /** From 1904, where films begin to count, to 1970, in seconds. */
@@ -33,7 +33,7 @@ final class MediaFile {
     }
 
     /** A photo in JPEG. @param picture bytes of its picture */
-    static MediaFile photo(long second, int picture) {
+    public static MediaFile photo(long second, int picture) {
         String taken = TIME.format(Instant.ofEpochSecond(second)) + "\0";
         int place = (int) (second % 10_000);
         ByteBuffer out = ByteBuffer.allocate(400);
@@ -99,7 +99,7 @@ final class MediaFile {
     }
 
     /** Writes the file. */
-    void write(OutputStream out) throws IOException {
+    public void write(OutputStream out) throws IOException {
         out.write(begin);
         Noise.write(seed, noise, out);
         out.write(end);

@@ -1,0 +1,35 @@
+package datapunk.lake.bench.media;
+
+import java.io.BufferedOutputStream;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.nio.file.Path;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import datapunk.lake.bench.large.MediaFile;
+import java.util.zip.Deflater;
+
+/** A zip of very many photos, spread evenly over the years of the sample. Each has its metadata but no picture. */
+public final class PhotoLibrary {
+    /** The first day with photos. */
+    public static final LocalDate FIRST = LocalDate.of(2015, 1, 1);
+
+    /** The number of days with photos. */
+    public static final int DAYS = 4000;
+
+    private PhotoLibrary() {}
+
+    /** Writes this many photos. */
+    public static void write(Path zip, int photos) throws IOException {
+        long first = FIRST.toEpochDay() * 86_400;
+        try (var out = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(zip)))) {
+            out.setLevel(Deflater.NO_COMPRESSION);
+            for (int i = 0; i < photos; i++) {
+                long second = first + i * (DAYS * 86_400L) / photos;
+                out.putNextEntry(new ZipEntry("Photos/" + LocalDate.ofEpochDay(second / 86_400).getYear() + "/IMG_" + i + ".jpg"));
+                MediaFile.photo(second, 16).write(out);
+            }
+        }
+    }
+}
