@@ -109,7 +109,7 @@
   <div class="actions">
     {#if statements?.some((s) => s.source === 'mail')}<a class="button primary" href={href('mail', entry.id)}>{w.mail.read}</a>{/if}
     <button type="button" class="button" onclick={onclose}>{w.close}</button>
-    <ItemActions ids={[entry.id]} title={entry.title} ondone={onclose} />
+    <ItemActions ids={[entry.id]} title={entry.title ?? ''} ondone={onclose} />
   </div>
 </div>
 

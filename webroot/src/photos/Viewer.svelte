@@ -123,7 +123,7 @@
   <header class="controls">
     <button class="button plain icon tool" aria-label={w.photos.close} title={w.photos.close} onclick={() => viewer.close()}><X size={20} strokeWidth={1.75} /></button>
     <p class="num" data-testid="photo-number">{list ? w.photos.number(viewer.index + 1, list.total) : ''}</p>
-    {#if photo}<ItemActions ids={[photo.id]} title={photo.title} ondone={() => viewer.close()} iconsOnly />{/if}
+    {#if photo}<ItemActions ids={[photo.id]} title={photo.title ?? ''} ondone={() => viewer.close()} iconsOnly />{/if}
     {#if photo?.file}
       {@const { id, bytes: size } = photo.file}
       {@const label = w.photos.download(size ? bytes(size) : '')}

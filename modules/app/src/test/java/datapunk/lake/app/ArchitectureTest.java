@@ -1,7 +1,5 @@
 package datapunk.lake.app;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -27,6 +25,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The modules and what each may use. Each rule is shown to fail on a planted class that breaks it. */
@@ -118,7 +118,8 @@ class ArchitectureTest {
 
     /** The modules that answer calls, from the highest to the lowest layer. Calls only go down. */
     private static final List<String> LAYERS = List.of(
-            "web", "alerts", "cluster", "indexes", "mail", "media", "immich", "search", "ingest", "cache", "store", "monitor");
+            "web", "alerts", "cluster", "indexes", "mail", "media", "immich", "search", "ingest", "cache", "store",
+            "monitor");
 
     private static final Pattern ADDRESS = Pattern.compile("[a-z]+\\.[a-z]+\\.[a-z]+");
 

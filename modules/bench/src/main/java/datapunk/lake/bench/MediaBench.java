@@ -1,23 +1,23 @@
 package datapunk.lake.bench;
 
-import java.util.ArrayList;
 import datapunk.lake.bench.media.CameraRoll;
-import picocli.CommandLine.Command;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.vertx.core.json.JsonObject;
-import datapunk.lake.bench.process.LakeProcess;
-import java.util.List;
-import java.time.LocalDate;
-import java.util.Locale;
-import picocli.CommandLine.Option;
-import java.util.Optional;
-import java.nio.file.Path;
-import datapunk.lake.servers.PrivatePostgres;
-import datapunk.lake.sample.SampleTakeout;
-import datapunk.lake.bench.process.LakeProcess.StartedImport;
 import datapunk.lake.bench.media.PhotoLibrary;
+import datapunk.lake.bench.process.LakeProcess;
+import datapunk.lake.bench.process.LakeProcess.StartedImport;
 import datapunk.lake.bench.search.SearchClient;
+import datapunk.lake.sample.SampleTakeout;
+import datapunk.lake.servers.PrivatePostgres;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Measures how fast thumbnails are made, and the latency of a large gallery. */
 @Command(
@@ -75,7 +75,8 @@ final class MediaBench extends ServerBench {
             if (database.number("select count(image) from thumbnail") != files) {
                 throw new IOException("not every photo has got a thumbnail");
             }
-            say(String.format(Locale.ROOT, "per second: lake %.1f, vipsthumbnail %.1f", own.getLast(), baseline.getLast()));
+            say(String.format(
+                    Locale.ROOT, "per second: lake %.1f, vipsthumbnail %.1f", own.getLast(), baseline.getLast()));
             if (run < last) {
                 lake.undo(started.id());
                 while (database.number("select count(*) from thumbnail") > 0) {
@@ -139,7 +140,8 @@ final class MediaBench extends ServerBench {
         p95(lake, "day_ms", i -> "/api/entries?zone=Europe/Amsterdam" + period(i, 1));
         List<String> ids = new ArrayList<>();
         for (int i = 0; ids.size() < 2 * WARM_UP && i < PhotoLibrary.DAYS; i++) {
-            for (Object photo : lake.json("/api/photos?limit=2" + period(i, 1), lake.key()).getJsonArray("photos")) {
+            for (Object photo :
+                    lake.json("/api/photos?limit=2" + period(i, 1), lake.key()).getJsonArray("photos")) {
                 Optional.ofNullable(((JsonObject) photo).getJsonObject("file"))
                         .ifPresent(file -> ids.add(file.getString("id")));
             }

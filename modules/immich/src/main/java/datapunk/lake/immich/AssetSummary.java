@@ -1,15 +1,15 @@
 package datapunk.lake.immich;
 
-import java.util.Comparator;
 import datapunk.lake.formats.immich.ImmichReader;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import datapunk.lake.formats.json.ParsedTimestamp;
 import datapunk.lake.model.hash.Sha256;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the lake keeps of an asset.
@@ -22,9 +22,24 @@ record AssetSummary(String id, JsonObject json, boolean isShown) {
     static final List<String> VISIBLE = List.of("timeline", "archive");
 
     private static final List<String> FIELDS = List.of(
-            "id", "type", "originalFileName", "originalMimeType", "fileCreatedAt", "localDateTime", "duration", "isFavorite");
+            "id",
+            "type",
+            "originalFileName",
+            "originalMimeType",
+            "fileCreatedAt",
+            "localDateTime",
+            "duration",
+            "isFavorite");
     private static final List<String> EXIF = List.of(
-            "latitude", "longitude", "timeZone", "description", "fileSizeInByte", "exifImageWidth", "exifImageHeight", "make", "model");
+            "latitude",
+            "longitude",
+            "timeZone",
+            "description",
+            "fileSizeInByte",
+            "exifImageWidth",
+            "exifImageHeight",
+            "make",
+            "model");
     private static final int VERSION_LENGTH = 16;
 
     /** Summarises an {@code AssetResponseDto}. */
@@ -42,7 +57,8 @@ record AssetSummary(String id, JsonObject json, boolean isShown) {
                             .toList());
         }
         // updatedAt misses some changes. The checksum is not stored, so a deleted position cannot be guessed from this.
-        String version = new Sha256().add(json.encode() + asset.getValue("checksum")).hex();
+        String version =
+                new Sha256().add(json.encode() + asset.getValue("checksum")).hex();
         return new AssetSummary(
                 String.valueOf(asset.getValue("id")),
                 json.put("version", version.substring(0, VERSION_LENGTH)),

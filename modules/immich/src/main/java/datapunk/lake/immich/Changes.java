@@ -1,29 +1,29 @@
 package datapunk.lake.immich;
 
 import datapunk.lake.bus.Bus;
-import java.nio.file.Files;
-import java.io.IOException;
-import datapunk.lake.formats.immich.ImmichReader;
 import datapunk.lake.bus.ingest.IngestApi;
-import java.time.Instant;
-import java.io.InterruptedIOException;
 import datapunk.lake.bus.store.Ledger;
+import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.removal.RemovalApi;
+import datapunk.lake.formats.immich.ImmichReader;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.Owner;
+import datapunk.lake.objects.Scratch;
+import datapunk.lake.pg.job.Job;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import datapunk.lake.model.ObservationKind;
-import datapunk.lake.model.Owner;
-import java.nio.file.Path;
-import datapunk.lake.bus.store.removal.RemovalApi;
-import datapunk.lake.objects.Scratch;
-import java.util.concurrent.Semaphore;
 import java.util.Set;
-import datapunk.lake.bus.store.StoreApi;
-import java.util.concurrent.TimeUnit;
 import java.util.UUID;
-import java.io.Writer;
-import datapunk.lake.pg.job.Job;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Applies changed assets to the lake, in batches: their earlier versions are withdrawn, and the new ones imported from a
@@ -74,7 +74,8 @@ final class Changes {
         try (Scratch scratch = Scratch.create(lake.temporary(), 0, "immich")) {
             Path file = scratch.path().resolve("assets.json");
             write(file);
-            var items = new RemovalApi.Withdraw(owner, ImmichReader.FEED, ObservationKind.MEDIA, List.copyOf(withdrawn));
+            var items =
+                    new RemovalApi.Withdraw(owner, ImmichReader.FEED, ObservationKind.MEDIA, List.copyOf(withdrawn));
             Job.await(() -> lake.bus().ask(RemovalApi.WITHDRAW, items));
             if (!added.isEmpty()) {
                 load(file);
@@ -98,7 +99,8 @@ final class Changes {
     }
 
     private void load(Path file) throws IOException {
-        var start = new IngestApi.StartImport(owner, List.of(new IngestApi.InputPath(file, "Immich", false)), false, false);
+        var start =
+                new IngestApi.StartImport(owner, List.of(new IngestApi.InputPath(file, "Immich", false)), false, false);
         UUID id = Job.await(() -> lake.bus().ask(IngestApi.START, start)).id();
         while (true) {
             lake.finished().drainPermits();
@@ -107,7 +109,8 @@ final class Changes {
                 return;
             }
             if (!ledger.status().isUnfinished()) {
-                throw ImmichClient.failed("The import of the assets did not finish. " + ledger.message().orElse(""));
+                throw ImmichClient.failed("The import of the assets did not finish. "
+                        + ledger.message().orElse(""));
             }
             try {
                 var _ = lake.finished().tryAcquire(POLL_SECONDS, TimeUnit.SECONDS);

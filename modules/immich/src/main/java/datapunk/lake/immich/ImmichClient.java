@@ -1,37 +1,37 @@
 package datapunk.lake.immich;
 
 import datapunk.lake.bus.Body;
-import io.vertx.core.buffer.Buffer;
-import java.time.DateTimeException;
-import java.time.format.DateTimeFormatter;
-import io.vertx.core.json.DecodeException;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
-import java.util.function.Function;
+import datapunk.lake.bus.media.MediaApi;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.file.OpenOptions;
+import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
-import java.time.Instant;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.streams.Pipe;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
-import datapunk.lake.bus.media.MediaApi;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
-import java.nio.file.Path;
-import io.vertx.core.Promise;
-import io.vertx.core.http.RequestOptions;
-import java.util.concurrent.TimeUnit;
 import java.util.UUID;
-import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpClient;
-import io.vertx.core.streams.Pipe;
-import io.vertx.core.file.OpenOptions;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import javax.net.ssl.SSLException;
-import io.vertx.core.http.PoolOptions;
+import org.jspecify.annotations.Nullable;
 
 /** The requests to Immich's API. It follows no redirect, so that the key goes to no other server. */
 final class ImmichClient {
@@ -164,7 +164,8 @@ final class ImmichClient {
         return failed(
                 error instanceof SSLException
                         ? "The certificate of " + server.host() + " is not trusted, or it does not use HTTPS."
-                        : "Cannot reach " + server.host() + ", or it has stopped answering. Check that Immich is running.");
+                        : "Cannot reach " + server.host()
+                                + ", or it has stopped answering. Check that Immich is running.");
     }
 
     private static FaultException refused(Server server, Request request, int status) {
@@ -172,7 +173,8 @@ final class ImmichClient {
             return MISSING.exception();
         }
         return switch (status) {
-            case 301, 302, 303, 307, 308 -> failed(server.host() + " redirects to another URL. Enter that URL instead.");
+            case 301, 302, 303, 307, 308 ->
+                failed(server.host() + " redirects to another URL. Enter that URL instead.");
             case 401 -> failed("Immich does not accept the API key. Create a new one and connect again.");
             case 403 -> failed("The API key needs the permission " + request.permission() + ". Add it in Immich.");
             case 404 -> notImmich(server);

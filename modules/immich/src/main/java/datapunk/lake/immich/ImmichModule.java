@@ -1,10 +1,10 @@
 package datapunk.lake.immich;
 
 import datapunk.lake.bus.Bus;
-import datapunk.lake.pg.Database;
-import java.nio.file.Path;
 import datapunk.lake.bus.VerticleModule;
+import datapunk.lake.pg.Database;
 import io.vertx.core.Vertx;
+import java.nio.file.Path;
 
 /** Syncs the photos of an Immich server, and proxies their files. It sends no request until a server is connected. */
 public final class ImmichModule extends VerticleModule {

@@ -1,18 +1,18 @@
 package datapunk.lake.immich;
 
 import datapunk.lake.bus.Bus;
-import datapunk.lake.pg.Database;
 import datapunk.lake.bus.Done;
-import io.vertx.core.Future;
 import datapunk.lake.bus.immich.ImmichApi;
 import datapunk.lake.bus.ingest.IngestApi;
-import java.util.Optional;
-import java.nio.file.Path;
+import datapunk.lake.pg.Database;
 import datapunk.lake.pg.Purpose;
-import java.util.concurrent.Semaphore;
+import datapunk.lake.pg.job.Job;
+import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
-import datapunk.lake.pg.job.Job;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
 
 /** Answers the calls of {@link ImmichApi}, and runs the sync. */
 final class ImmichVerticle extends VerticleBase {
@@ -36,7 +36,9 @@ final class ImmichVerticle extends VerticleBase {
         bus.answer(ImmichApi.CONNECT, this::connect);
         bus.answer(
                 ImmichApi.DISCONNECT,
-                asked -> change(asked.removeAssets() ? "remove" : "disconnect", asked.owner().shard()));
+                asked -> change(
+                        asked.removeAssets() ? "remove" : "disconnect",
+                        asked.owner().shard()));
         bus.answer(ImmichApi.SYNC, asked -> change("request", asked.owner().shard(), asked.full()));
         bus.answer(ImmichApi.STATUS, asked -> servers.status(asked.owner()));
         bus.answer(ImmichApi.FIND, item -> servers.find(item).map(ImmichApi.Found::new));
@@ -58,11 +60,14 @@ final class ImmichVerticle extends VerticleBase {
         Server server = Server.of(asked.url(), asked.apiKey());
         return client.user(server)
                 .compose(user -> client.page(server, AssetSummary.VISIBLE.getFirst(), Optional.of(user.now()), 1)
-                        .compose(_ -> change("connect", asked.owner().shard(), server.url(), server.apiKey(), user.id())));
+                        .compose(_ ->
+                                change("connect", asked.owner().shard(), server.url(), server.apiKey(), user.id())));
     }
 
     private Future<Done> change(String statement, Object... parameters) {
-        return servers.change(statement, parameters).onSuccess(_ -> job.request()).map(Done.DONE);
+        return servers.change(statement, parameters)
+                .onSuccess(_ -> job.request())
+                .map(Done.DONE);
     }
 
     @Override

@@ -1,10 +1,10 @@
 package datapunk.lake.immich;
 
 import datapunk.lake.bus.Fault;
-import java.util.Objects;
-import java.util.stream.Stream;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** The address of an Immich server without {@code /api}, and the key for it. */
 record Server(String url, String apiKey) {

@@ -1,20 +1,20 @@
 package datapunk.lake.immich;
 
 import datapunk.lake.bus.Fault;
-import io.vertx.core.Future;
 import datapunk.lake.bus.immich.ImmichApi;
-import java.time.Instant;
-import java.util.List;
 import datapunk.lake.bus.media.MediaApi;
-import java.time.OffsetDateTime;
-import java.util.Optional;
 import datapunk.lake.model.Owner;
-import io.vertx.sqlclient.Pool;
 import datapunk.lake.pg.Queries;
-import io.vertx.sqlclient.Row;
-import java.util.stream.Stream;
-import java.util.UUID;
 import datapunk.lake.pg.Writes;
+import io.vertx.core.Future;
+import io.vertx.sqlclient.Pool;
+import io.vertx.sqlclient.Row;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
 
 /** The module's SQL: the connected servers, and the assets that the lake has. */
 final class Servers {

@@ -1,18 +1,18 @@
 package datapunk.lake.immich;
 
-import java.time.Duration;
 import datapunk.lake.bus.FaultException;
-import java.util.HashSet;
-import java.io.IOException;
-import java.time.Instant;
-import io.vertx.core.json.JsonObject;
-import java.util.List;
-import java.util.logging.Logger;
 import datapunk.lake.model.Owner;
+import datapunk.lake.pg.job.Job;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.time.ZoneOffset;
-import datapunk.lake.pg.job.Job;
+import java.util.logging.Logger;
 
 /** Makes the lake's copy of each server's asset list current. The watermark moves last, so a kill only repeats work. */
 record Sync(Servers servers, ImmichClient client, Changes.Lake lake) implements Job.Work {

@@ -1,13 +1,10 @@
 package datapunk.lake.media;
 
-import datapunk.lake.bus.immich.ImmichApi;
-import datapunk.lake.media.serve.ImmichFiles;
-import java.util.function.Supplier;
-import datapunk.lake.pg.job.Job;
 import datapunk.lake.bus.Body;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.immich.ImmichApi;
 import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.media.MediaStatus;
@@ -18,6 +15,7 @@ import datapunk.lake.media.catalogue.Catalogue;
 import datapunk.lake.media.catalogue.MediaFaults;
 import datapunk.lake.media.image.Renderer;
 import datapunk.lake.media.image.Tools;
+import datapunk.lake.media.serve.ImmichFiles;
 import datapunk.lake.media.serve.MediaFiles;
 import datapunk.lake.media.serve.ThumbnailBacklog;
 import datapunk.lake.media.serve.Thumbnails;
@@ -30,6 +28,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.Purpose;
+import datapunk.lake.pg.job.Job;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -44,6 +43,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Answers the calls of {@link MediaApi}, and starts the background work when imports end or items change. */
 final class MediaVerticle extends VerticleBase {

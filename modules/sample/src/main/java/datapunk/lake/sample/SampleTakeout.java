@@ -1,6 +1,5 @@
 package datapunk.lake.sample;
 
-import java.util.Optional;
 import datapunk.lake.sample.everyday.Everyday;
 import datapunk.lake.sample.life.Episode;
 import datapunk.lake.sample.life.Episode.Stay;
@@ -18,6 +17,7 @@ import java.time.Year;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;

@@ -1,7 +1,5 @@
 package datapunk.lake.sample;
 
-import java.nio.ByteBuffer;
-import javax.imageio.ImageIO;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import javax.imageio.ImageIO;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -64,7 +64,9 @@ class SampleTakeoutTest {
                 .map(name -> entries.get(name.replace(".supplemental-metadata.json", "")))
                 .toList();
         assertTrue(pictures.size() > 100);
-        assertEquals(pictures.size(), pictures.stream().map(ByteBuffer::wrap).distinct().count());
+        assertEquals(
+                pictures.size(),
+                pictures.stream().map(ByteBuffer::wrap).distinct().count());
         for (byte[] picture : pictures.subList(0, 20)) {
             var image = ImageIO.read(new ByteArrayInputStream(picture));
             assertEquals(840, Math.max(image.getWidth(), image.getHeight()));

@@ -1,11 +1,10 @@
 package datapunk.lake.store;
 
-import datapunk.lake.store.removal.RemovalVerticle;
-import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.LakeModule;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.Purpose;
+import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.pg.Writes;
 import datapunk.lake.store.change.ChangeLog;
 import datapunk.lake.store.change.ChangeLogVerticle;
@@ -21,6 +20,7 @@ import datapunk.lake.store.live.JournalWriter;
 import datapunk.lake.store.live.Tail;
 import datapunk.lake.store.live.TailVerticle;
 import datapunk.lake.store.originals.Places;
+import datapunk.lake.store.removal.RemovalVerticle;
 import datapunk.lake.store.schema.Schema;
 import datapunk.lake.store.throttle.BackgroundThrottle;
 import datapunk.lake.store.throttle.SqlThreads;
@@ -127,7 +127,9 @@ public final class StoreModule implements LakeModule {
                         vertx.deployVerticle(new StoreWriteVerticle(bus, writer, threads, throttle, changes::publish)))
                 .onSuccess(deployments::add)
                 .compose(id -> vertx.deployVerticle(new RemovalVerticle(
-                        bus, queryPool, new RemovalVerticle.Writing(connections, threads, config.hints(), changes::publish))))
+                        bus,
+                        queryPool,
+                        new RemovalVerticle.Writing(connections, threads, config.hints(), changes::publish))))
                 .onSuccess(deployments::add)
                 .compose(id -> vertx.deployVerticle(
                         new StoreIndexesVerticle(bus, database, config.hints(), throttle, changes::publish)))

@@ -1,7 +1,5 @@
 package datapunk.lake.web;
 
-import datapunk.lake.web.media.ImmichRoutes;
-import datapunk.lake.web.api.RemovalRoutes;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.mcp.McpEndpoint;
 import datapunk.lake.web.alerts.AlertRoutes;
@@ -12,6 +10,7 @@ import datapunk.lake.web.api.HealthRoutes;
 import datapunk.lake.web.api.ImportRoutes;
 import datapunk.lake.web.api.KindRoutes;
 import datapunk.lake.web.api.QuestionRoutes;
+import datapunk.lake.web.api.RemovalRoutes;
 import datapunk.lake.web.auth.Authenticator;
 import datapunk.lake.web.auth.Client;
 import datapunk.lake.web.auth.KeyRoutes;
@@ -31,6 +30,7 @@ import datapunk.lake.web.gallery.GalleryRoutes;
 import datapunk.lake.web.indexes.IndexRoutes;
 import datapunk.lake.web.live.LiveRoute;
 import datapunk.lake.web.mail.MailRoutes;
+import datapunk.lake.web.media.ImmichRoutes;
 import datapunk.lake.web.media.MediaRoutes;
 import datapunk.lake.web.page.PageRoutes;
 import datapunk.lake.web.page.SecurityHeaders;

@@ -1,7 +1,5 @@
 package datapunk.lake.app.cli;
 
-import datapunk.lake.app.cli.media.ImmichCommand;
-import datapunk.lake.app.cli.items.ItemsCommand;
 import datapunk.lake.app.cli.alerts.AlertsCommand;
 import datapunk.lake.app.cli.cluster.ClusterCommand;
 import datapunk.lake.app.cli.diagnostics.LogsCommand;
@@ -15,6 +13,8 @@ import datapunk.lake.app.cli.imports.RereadCommand;
 import datapunk.lake.app.cli.imports.UndoCommand;
 import datapunk.lake.app.cli.imports.WatchCommand;
 import datapunk.lake.app.cli.index.IndexCommand;
+import datapunk.lake.app.cli.items.ItemsCommand;
+import datapunk.lake.app.cli.media.ImmichCommand;
 import datapunk.lake.app.cli.media.MediaCommand;
 import datapunk.lake.app.cli.search.KeysCommand;
 import datapunk.lake.app.cli.search.SearchCommand;

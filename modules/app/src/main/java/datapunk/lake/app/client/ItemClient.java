@@ -13,7 +13,10 @@ public record ItemClient(LakeClient lake) {
 
     /** Deletes entries, or only says what that would do. */
     public JsonObject delete(List<String> ids, String originals, boolean dryRun) {
-        return lake.send("POST", "/api/items/delete", selection(ids).put("originals", originals).put("dryRun", dryRun));
+        return lake.send(
+                "POST",
+                "/api/items/delete",
+                selection(ids).put("originals", originals).put("dryRun", dryRun));
     }
 
     /** Takes back hiding or deleting. */

@@ -1,6 +1,5 @@
 package datapunk.lake.app.run;
 
-import datapunk.lake.immich.ImmichModule;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.config.MonitoringConfig;
 import datapunk.lake.app.config.ObjectsConfig;
@@ -19,6 +18,7 @@ import datapunk.lake.cache.CacheConfig;
 import datapunk.lake.cache.CacheModule;
 import datapunk.lake.edge.Certificate;
 import datapunk.lake.edge.EdgeModule;
+import datapunk.lake.immich.ImmichModule;
 import datapunk.lake.indexes.IndexesModule;
 import datapunk.lake.ingest.IngestModule;
 import datapunk.lake.mail.MailModule;

@@ -1,18 +1,19 @@
 package datapunk.lake.app.browser;
 
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.e2e.Await;
 import datapunk.lake.app.e2e.FakeImmich;
-import java.nio.file.Files;
 import java.io.IOException;
-import datapunk.lake.app.client.LakeClient;
-import java.util.List;
-import com.microsoft.playwright.Locator;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import com.microsoft.playwright.assertions.PlaywrightAssertions;
-import org.junit.jupiter.api.io.TempDir;
+import java.util.List;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Connecting Immich, and hiding, restoring and deleting items on the pages that show them. */
 class RemovalPageIT extends BrowserTestCase {
@@ -80,7 +81,9 @@ class RemovalPageIT extends BrowserTestCase {
         Files.writeString(folder.resolve("a.vcf"), "BEGIN:VCARD\nVERSION:3.0\nFN:Maren Holm\nEND:VCARD\n");
         try (LakeClient client = lake.client()) {
             String id = client.startImport(List.of(folder));
-            Await.until("the import has ended", () -> client.ledger(id).getString("status").equals("done"));
+            Await.until(
+                    "the import has ended",
+                    () -> client.ledger(id).getString("status").equals("done"));
         }
         try (BrowserSession session = open(Screen.PHONE, "#/day/2019-05-01")) {
             session.awaitText("Honey").click();

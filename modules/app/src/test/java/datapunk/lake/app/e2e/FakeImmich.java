@@ -1,28 +1,28 @@
 package datapunk.lake.app.e2e;
 
-import java.time.temporal.ChronoUnit;
-import java.util.Collections;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpServer;
+import datapunk.lake.testkit.TestPhoto;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import datapunk.lake.testkit.TestPhoto;
-import java.net.URI;
 import java.util.UUID;
-import com.sun.net.httpserver.HttpServer;
-import com.sun.net.httpserver.HttpHandler;
-import com.sun.net.httpserver.HttpExchange;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 /** A mock of the Immich routes that the lake uses. {@link ImmichSpecIT} checks it against Immich's OpenAPI document. */
 public final class FakeImmich implements AutoCloseable {
@@ -87,7 +87,8 @@ public final class FakeImmich implements AutoCloseable {
 
     /** Marks an asset as changed now. */
     static JsonObject touch(JsonObject asset) {
-        return asset.put("updatedAt", Instant.now().truncatedTo(ChronoUnit.MILLIS).toString());
+        return asset.put(
+                "updatedAt", Instant.now().truncatedTo(ChronoUnit.MILLIS).toString());
     }
 
     static byte[] file(JsonObject asset) throws IOException {
@@ -141,7 +142,8 @@ public final class FakeImmich implements AutoCloseable {
                 .filter(asset -> !Instant.parse(asset.getString("updatedAt")).isBefore(since))
                 .filter(asset -> !skipped.contains(asset.getString("id")))
                 .toList();
-        List<JsonObject> items = found.stream().skip((page - 1L) * size).limit(size).toList();
+        List<JsonObject> items =
+                found.stream().skip((page - 1L) * size).limit(size).toList();
         return JsonObject.of(
                 "albums",
                 results(List.of()),

@@ -1,35 +1,36 @@
 package datapunk.lake.app.e2e;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import java.util.Arrays;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.io.ByteArrayInputStream;
-import java.nio.file.Files;
-import com.drew.metadata.exif.GpsDirectory;
-import java.io.IOException;
-import datapunk.lake.app.client.ImmichRequests;
-import java.time.Instant;
-import datapunk.lake.app.client.ItemClient;
-import com.drew.imaging.jpeg.JpegMetadataReader;
-import io.vertx.core.json.JsonObject;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.util.Set;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.UUID;
+import static datapunk.lake.app.e2e.TwoAccounts.column;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.drew.imaging.jpeg.JpegMetadataReader;
+import com.drew.metadata.exif.GpsDirectory;
 import com.sun.net.httpserver.HttpHandler;
-import static datapunk.lake.app.e2e.TwoAccounts.column;
+import datapunk.lake.app.client.ImmichRequests;
+import datapunk.lake.app.client.ItemClient;
+import io.vertx.core.json.JsonObject;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A lake and a mock of Immich. */
 class ImmichIT {
@@ -71,7 +72,9 @@ class ImmichIT {
     }
 
     private long connect() {
-        assertFalse(requests.connect(immich.url() + "/api/", FakeImmich.KEY).encode().contains(FakeImmich.KEY));
+        assertFalse(requests.connect(immich.url() + "/api/", FakeImmich.KEY)
+                .encode()
+                .contains(FakeImmich.KEY));
         return assets();
     }
 
@@ -95,34 +98,46 @@ class ImmichIT {
     }
 
     private static String fileUrl(int year) {
-        return "/api/media/" + photos(year).getJsonArray("photos").getJsonObject(0).getJsonObject("file").getString("id");
+        return "/api/media/"
+                + photos(year)
+                        .getJsonArray("photos")
+                        .getJsonObject(0)
+                        .getJsonObject("file")
+                        .getString("id");
     }
 
     @Test
     void theOwnVisibleAssetsArriveInPagesAndChangesFollow() {
         for (int i = 0; i < 1100; i++) {
-            immich.add("IMG_0001.jpg", Instant.parse("2019-01-01T00:00:00Z").plusSeconds(i * 600L).toString());
+            immich.add(
+                    "IMG_0001.jpg",
+                    Instant.parse("2019-01-01T00:00:00Z").plusSeconds(i * 600L).toString());
         }
         JsonObject edited = immich.add("edited.jpg", "2020-01-01T12:00:00Z");
         JsonObject trashed = immich.add("trashed.jpg", "2020-01-02T12:00:00Z");
         JsonObject locked = immich.add("locked.jpg", "2020-01-03T12:00:00Z");
         JsonObject skipped = immich.add("archived.jpg", "2020-01-04T12:00:00Z").put("visibility", "archive");
-        immich.add("partner.jpg", "2020-01-05T12:00:00Z").put("ownerId", UUID.randomUUID().toString());
+        immich.add("partner.jpg", "2020-01-05T12:00:00Z")
+                .put("ownerId", UUID.randomUUID().toString());
         assertEquals(1104, connect());
         assertEquals(1104, media.http().json("/api/photos/days").getInteger("total"));
         assertEquals(List.of("edited.jpg", "trashed.jpg", "locked.jpg", "archived.jpg"), titles(2020));
-        assertTrue(immich.exchanges.stream().noneMatch(exchange -> exchange.uri().getPath().contains("/assets/")));
+        assertTrue(immich.exchanges.stream()
+                .noneMatch(exchange -> exchange.uri().getPath().contains("/assets/")));
 
         long imports = media.count("import");
         assertEquals(1104, sync(true));
         assertEquals(imports, media.count("import"), "nothing has changed");
 
-        FakeImmich.touch(edited).put("fileCreatedAt", "2021-01-01T12:00:00Z").put("localDateTime", "2021-01-01T13:00:00Z");
+        FakeImmich.touch(edited)
+                .put("fileCreatedAt", "2021-01-01T12:00:00Z")
+                .put("localDateTime", "2021-01-01T13:00:00Z");
         FakeImmich.touch(trashed).put("isTrashed", true);
         FakeImmich.touch(locked).put("visibility", "locked");
         immich.exchanges.clear();
         assertEquals(1103, sync(false));
-        assertTrue(immich.exchanges.stream().noneMatch(exchange -> exchange.reply().contains("IMG_0001")));
+        assertTrue(
+                immich.exchanges.stream().noneMatch(exchange -> exchange.reply().contains("IMG_0001")));
         assertEquals(List.of("edited.jpg"), titles(2021));
 
         immich.skipped.add(skipped.getString("id"));
@@ -138,7 +153,8 @@ class ImmichIT {
         String url = fileUrl(2018);
         assertArrayEquals(FakeImmich.file(asset), media.bytes(url + "/thumbnail"));
         assertEquals("size=thumbnail", immich.exchanges.getLast().uri().getQuery());
-        var range = media.send(media.anonymous(media.http().json(url).getString("url")).header("Range", "bytes=10-19"));
+        var range = media.send(
+                media.anonymous(media.http().json(url).getString("url")).header("Range", "bytes=10-19"));
         assertArrayEquals(Arrays.copyOfRange(FakeImmich.file(asset), 10, 20), range.body());
         assertEquals(0, media.count("thumbnail") + media.count("media_source"));
 
@@ -151,7 +167,8 @@ class ImmichIT {
                     .containsDirectoryOfType(GpsDirectory.class));
         }
 
-        immich.override = exchange -> FakeImmich.send(exchange, 200, "<svg onload=alert(1)>".getBytes(StandardCharsets.UTF_8));
+        immich.override =
+                exchange -> FakeImmich.send(exchange, 200, "<svg onload=alert(1)>".getBytes(StandardCharsets.UTF_8));
         assertEquals("502 immich-failed", media.refusal(url + "/thumbnail"));
         immich.override = null;
         immich.assets.clear();
@@ -163,8 +180,8 @@ class ImmichIT {
 
     @Test
     void hiddenAndDeletedAssetsStayAwayWhenImmichChangesThem() {
-        List<JsonObject> assets =
-                List.of(immich.add("hidden.jpg", "2017-01-01T12:00:00Z"), immich.add("deleted.jpg", "2017-01-02T12:00:00Z"));
+        List<JsonObject> assets = List.of(
+                immich.add("hidden.jpg", "2017-01-01T12:00:00Z"), immich.add("deleted.jpg", "2017-01-02T12:00:00Z"));
         connect();
         List<String> ids = column(photos(2017), "photos", "id");
         var items = new ItemClient(lake.client);
@@ -201,10 +218,11 @@ class ImmichIT {
         connect();
         try (var other = new FakeImmich()) {
             Map<String, HttpHandler> failures = Map.of(
-                    "redirects", exchange -> {
-                        exchange.getResponseHeaders().add("Location", other.url() + "/api/users/me");
-                        FakeImmich.send(exchange, 302, new byte[0]);
-                    },
+                    "redirects",
+                            exchange -> {
+                                exchange.getResponseHeaders().add("Location", other.url() + "/api/users/me");
+                                FakeImmich.send(exchange, 302, new byte[0]);
+                            },
                     "permission user.read", exchange -> FakeImmich.send(exchange, 403, new byte[0]),
                     "not answer like Immich", exchange -> FakeImmich.send(exchange, 200, new byte[] {'<'}),
                     "more than 16 MB", exchange -> FakeImmich.send(exchange, 200, new byte[17 << 20]),

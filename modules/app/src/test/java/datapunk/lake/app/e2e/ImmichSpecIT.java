@@ -1,26 +1,27 @@
 package datapunk.lake.app.e2e;
 
-import java.io.IOException;
-import datapunk.lake.app.client.ImmichRequests;
-import io.vertx.core.json.JsonObject;
-import java.util.List;
-import java.util.Locale;
-import java.nio.file.Path;
-import java.util.Set;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.TreeSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.dialect.Dialects;
+import datapunk.lake.app.client.ImmichRequests;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the lake's requests and the mock's replies against the OpenAPI document that Immich publishes. */
 @EnabledIfEnvironmentVariable(named = "LAKE_TEST_IMMICH_OPENAPI", matches = ".+")
@@ -31,19 +32,24 @@ class ImmichSpecIT {
 
     @Test
     void everyRequestAndReplyMatchesTheDocument(@TempDir Path data) throws Exception {
-        spec = mapper.readTree(Path.of(System.getenv("LAKE_TEST_IMMICH_OPENAPI")).toFile());
-        assertEquals("x-api-key", spec.at("/components/securitySchemes/api_key/name").asText());
+        spec = mapper.readTree(
+                Path.of(System.getenv("LAKE_TEST_IMMICH_OPENAPI")).toFile());
+        assertEquals(
+                "x-api-key", spec.at("/components/securitySchemes/api_key/name").asText());
         Set<String> permissions = new TreeSet<>();
         Set<String> paths = new TreeSet<>();
         for (FakeImmich.Exchange exchange : exchanges(data)) {
             String path = exchange.uri().getPath().replaceFirst("^/api", "").replaceFirst("[0-9a-f-]{36}", "{id}");
-            JsonNode operation = spec.path("paths").path(path).path(exchange.method().toLowerCase(Locale.ROOT));
+            JsonNode operation =
+                    spec.path("paths").path(path).path(exchange.method().toLowerCase(Locale.ROOT));
             assertTrue(operation.isObject() && !operation.path("deprecated").asBoolean(), path);
             paths.add(path);
             permissions.add(operation.path("x-immich-permission").asText());
             if (exchange.uri().getQuery() != null) {
                 String[] parameter = exchange.uri().getQuery().split("=", -1);
-                JsonNode declared = operation.path("parameters").valueStream()
+                JsonNode declared = operation
+                        .path("parameters")
+                        .valueStream()
                         .filter(one -> one.path("name").asText().equals(parameter[0]))
                         .findFirst()
                         .orElseThrow();
@@ -51,7 +57,9 @@ class ImmichSpecIT {
             }
             if (!exchange.request().isEmpty()) {
                 check(operation.at("/requestBody/content/application~1json/schema"), exchange.request());
-                new JsonObject(exchange.request()).fieldNames().forEach(name -> assertDeclared("MetadataSearchDto", name));
+                new JsonObject(exchange.request())
+                        .fieldNames()
+                        .forEach(name -> assertDeclared("MetadataSearchDto", name));
             }
             if (!exchange.reply().isEmpty()) {
                 check(operation.at("/responses/200/content/application~1json/schema"), exchange.reply());
@@ -59,7 +67,16 @@ class ImmichSpecIT {
         }
         assertEquals(5, paths.size(), paths::toString);
         assertEquals(Set.of("asset.download", "asset.read", "asset.view", "user.read"), permissions);
-        Stream.of("description", "exifImageHeight", "exifImageWidth", "fileSizeInByte", "latitude", "longitude", "make", "model", "timeZone")
+        Stream.of(
+                        "description",
+                        "exifImageHeight",
+                        "exifImageWidth",
+                        "fileSizeInByte",
+                        "latitude",
+                        "longitude",
+                        "make",
+                        "model",
+                        "timeZone")
                 .forEach(name -> assertDeclared("ExifResponseDto", name));
         assertThrows(AssertionError.class, () -> check(spec.at("/components/schemas/AssetResponseDto"), "{}"));
     }
@@ -68,7 +85,8 @@ class ImmichSpecIT {
         try (var immich = new FakeImmich();
                 var lake = LakeUnderTest.fresh(data)) {
             JsonObject asset = immich.add("a.jpg", "2020-01-01T12:00:00Z");
-            if (spec.at("/components/schemas/AssetResponseDto/properties/deviceId").isObject()) { // before Immich 3
+            if (spec.at("/components/schemas/AssetResponseDto/properties/deviceId")
+                    .isObject()) { // before Immich 3
                 asset.put("duration", "0:00:00.00000").put("deviceId", "phone").put("deviceAssetId", "1");
             }
             var requests = new ImmichRequests(lake.client);
@@ -96,7 +114,9 @@ class ImmichSpecIT {
         root.set("components", spec.get("components"));
         assertEquals(
                 List.of(),
-                SchemaRegistry.withDefaultDialect(Dialects.getOpenApi30()).getSchema(root).validate(mapper.readTree(json)),
+                SchemaRegistry.withDefaultDialect(Dialects.getOpenApi30())
+                        .getSchema(root)
+                        .validate(mapper.readTree(json)),
                 json);
     }
 }

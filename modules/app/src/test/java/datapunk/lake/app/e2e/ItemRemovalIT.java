@@ -1,35 +1,36 @@
 package datapunk.lake.app.e2e;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.net.http.HttpResponse;
-import java.io.IOException;
-import java.time.Instant;
-import datapunk.lake.bus.store.ItemId;
-import io.vertx.core.json.JsonObject;
-import java.util.List;
-import java.time.LocalDate;
-import java.util.Map;
-import java.nio.file.Path;
-import java.util.Set;
-import datapunk.lake.model.hash.Sha256;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import datapunk.lake.testkit.TestPhoto;
-import java.util.UUID;
-import java.util.zip.ZipEntry;
+import static datapunk.lake.app.e2e.MediaLake.mail;
+import static datapunk.lake.app.e2e.MediaLake.mailbox;
+import static datapunk.lake.app.e2e.TwoAccounts.column;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static datapunk.lake.app.e2e.MediaLake.mail;
-import static datapunk.lake.app.e2e.MediaLake.mailbox;
-import static datapunk.lake.app.e2e.TwoAccounts.column;
+
+import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.testkit.TestPhoto;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Hiding, deleting and restoring single items. Each test has its own files and words. */
 class ItemRemovalIT {
@@ -100,16 +101,25 @@ class ItemRemovalIT {
     }
 
     private static List<String> found(String word) {
-        Await.until("the index is current", () -> http.json("/api/search/status").getLong("pending") == 0);
+        Await.until(
+                "the index is current", () -> http.json("/api/search/status").getLong("pending") == 0);
         return column(http.json("/api/search?mode=words&q=" + word), "results", "id");
     }
 
     private static List<String> entries(String day, String field) {
-        return column(http.json("/api/entries?from=" + day + "&to=" + LocalDate.parse(day).plusDays(1)), "entries", field);
+        return column(
+                http.json("/api/entries?from=" + day + "&to="
+                        + LocalDate.parse(day).plusDays(1)),
+                "entries",
+                field);
     }
 
     private static List<String> gallery(String day, String field) {
-        return column(http.json("/api/photos?from=" + day + "&to=" + LocalDate.parse(day).plusDays(1)), "photos", field);
+        return column(
+                http.json("/api/photos?from=" + day + "&to="
+                        + LocalDate.parse(day).plusDays(1)),
+                "photos",
+                field);
     }
 
     private static void undo(JsonObject ledger) {
@@ -151,7 +161,11 @@ class ItemRemovalIT {
 
         JsonObject removed = http.json("/api/items/removed");
         assertTrue(column(removed, "items", "title").containsAll(List.of("quince", "quince.jpg", "Quince Holm")));
-        change("restore", column(removed, "items", "id").stream().filter(results::contains).toList());
+        change(
+                "restore",
+                column(removed, "items", "id").stream()
+                        .filter(results::contains)
+                        .toList());
         assertEquals(day, entries("2020-02-01", "id"));
         assertEquals(Set.copyOf(results), Set.copyOf(found("quince")));
         media.settle();
@@ -166,8 +180,13 @@ class ItemRemovalIT {
         List<String> ids = gallery("2018-01-01", "id");
         change("hide", ids);
         var period = JsonObject.of("kind", "delete", "start", "2018-01-01T11:00:00Z", "end", "2018-01-01T13:00:00Z");
-        assertEquals(201, http.post("/api/corrections", JsonObject.of("corrections", List.of(period))).statusCode());
-        assertEquals(List.of(1L, 0L), List.of(media.count("hidden_item"), media.count("hidden_item where geom is not null")));
+        assertEquals(
+                201,
+                http.post("/api/corrections", JsonObject.of("corrections", List.of(period)))
+                        .statusCode());
+        assertEquals(
+                List.of(1L, 0L),
+                List.of(media.count("hidden_item"), media.count("hidden_item where geom is not null")));
         assertEquals(List.of(), gallery("2018-01-01", "id"));
         Path copy = stored(photo("2018-01-01"));
         Await.until("the copy with the position is deleted", () -> !Files.exists(copy));
@@ -206,7 +225,11 @@ class ItemRemovalIT {
         assertTrue(second.encode().contains("deleted-by-you"), second::encode);
         assertEquals(List.of(), found("medlar"));
 
-        change("restore", column(http.json("/api/items/removed"), "items", "id").stream().filter(ids::contains).toList());
+        change(
+                "restore",
+                column(http.json("/api/items/removed"), "items", "id").stream()
+                        .filter(ids::contains)
+                        .toList());
         JsonObject third = load("b.zip", again);
         assertEquals(Set.copyOf(ids), Set.copyOf(found("medlar")));
         Stream.of(third, second, first).forEach(ItemRemovalIT::undo);
@@ -227,7 +250,8 @@ class ItemRemovalIT {
 
     @Test
     void anUploadGoesWithItsOnlyItemAndOtherwiseOnRequest() throws Exception {
-        byte[] archive = MediaLake.zip(ZipEntry.STORED, Map.of("3.jpg", photo("2016-01-03"), "4.jpg", photo("2016-01-04")));
+        byte[] archive =
+                MediaLake.zip(ZipEntry.STORED, Map.of("3.jpg", photo("2016-01-03"), "4.jpg", photo("2016-01-04")));
         JsonObject ledger = http.upload(
                 new LakeHttp.Upload("trip/1.jpg", Files.write(folder.resolve("1"), photo("2016-01-01"))),
                 new LakeHttp.Upload("trip/2.jpg", Files.write(folder.resolve("2"), photo("2016-01-02"))),

@@ -1,18 +1,18 @@
 package datapunk.lake.bench.media;
 
-import java.util.ArrayList;
 import java.awt.image.BufferedImage;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
-import java.io.IOException;
-import javax.imageio.ImageIO;
-import java.util.List;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import javax.imageio.ImageIO;
 
 /** JPEG files of 12 megapixels, in a folder and in a zip. Their grain gives them the size of a phone's photos. */
 public record CameraRoll(List<Path> files, Path zip) {
@@ -70,7 +70,9 @@ public record CameraRoll(List<Path> files, Path zip) {
 
     /** Seconds that {@code vipsthumbnail} takes for the loose files, with the lake's size and quality, on all cores. */
     public double baselineSeconds() throws IOException, InterruptedException {
-        Path list = Files.write(zip.resolveSibling("camera.txt"), files.stream().map(Path::toString).toList());
+        Path list = Files.write(
+                zip.resolveSibling("camera.txt"),
+                files.stream().map(Path::toString).toList());
         var command = new ProcessBuilder(
                         "xargs",
                         "-P" + Runtime.getRuntime().availableProcessors(),

@@ -1,14 +1,14 @@
 package datapunk.lake.bench.media;
 
+import datapunk.lake.bench.large.MediaFile;
 import java.io.BufferedOutputStream;
-import java.nio.file.Files;
 import java.io.IOException;
-import java.time.LocalDate;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import datapunk.lake.bench.large.MediaFile;
-import java.util.zip.Deflater;
 
 /** A zip of very many photos, spread evenly over the years of the sample. Each has its metadata but no picture. */
 public final class PhotoLibrary {
@@ -27,7 +27,8 @@ public final class PhotoLibrary {
             out.setLevel(Deflater.NO_COMPRESSION);
             for (int i = 0; i < photos; i++) {
                 long second = first + i * (DAYS * 86_400L) / photos;
-                out.putNextEntry(new ZipEntry("Photos/" + LocalDate.ofEpochDay(second / 86_400).getYear() + "/IMG_" + i + ".jpg"));
+                out.putNextEntry(new ZipEntry(
+                        "Photos/" + LocalDate.ofEpochDay(second / 86_400).getYear() + "/IMG_" + i + ".jpg"));
                 MediaFile.photo(second, 16).write(out);
             }
         }

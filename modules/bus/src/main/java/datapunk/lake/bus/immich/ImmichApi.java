@@ -3,12 +3,12 @@ package datapunk.lake.bus.immich;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
-import java.time.Duration;
-import java.time.Instant;
 import datapunk.lake.bus.media.MediaApi;
-import java.util.Optional;
 import datapunk.lake.model.Owner;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.UUID;
 
 /** Calls of {@code immich}. Faults: {@code immich-disconnected}, {@code immich-missing} and {@code immich-failed}. */

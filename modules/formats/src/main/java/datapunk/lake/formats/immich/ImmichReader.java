@@ -3,29 +3,29 @@ package datapunk.lake.formats.immich;
 import datapunk.lake.formats.AttributesBuilder;
 import datapunk.lake.formats.Content;
 import datapunk.lake.formats.ContentHead;
-import datapunk.lake.model.Feed;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
-import java.io.IOException;
-import datapunk.lake.model.ItemRecord;
+import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.json.JsonElement;
 import datapunk.lake.formats.json.JsonElementReader;
 import datapunk.lake.formats.json.JsonOutline;
 import datapunk.lake.formats.json.JsonTree;
+import datapunk.lake.formats.json.ParsedTimestamp;
+import datapunk.lake.model.Feed;
+import datapunk.lake.model.ItemRecord;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.Shape;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
-import datapunk.lake.model.ObservationKind;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
-import datapunk.lake.formats.json.ParsedTimestamp;
-import java.util.regex.Pattern;
 import java.util.Set;
-import datapunk.lake.formats.Sink;
 import java.util.UUID;
-import datapunk.lake.model.Shape;
-import datapunk.lake.formats.json.JsonElement;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the assets that a sync has retrieved from Immich: {@code {"immichAssets": […]}}, each an
@@ -45,7 +45,10 @@ public final class ImmichReader implements FormatReader {
 
     /** The ID of the item that an asset becomes. */
     public static UUID itemId(String assetId) {
-        return ItemRecord.of(FEED, ObservationKind.MEDIA, 0).key(assetId).build().id();
+        return ItemRecord.of(FEED, ObservationKind.MEDIA, 0)
+                .key(assetId)
+                .build()
+                .id();
     }
 
     @Override
@@ -111,7 +114,9 @@ public final class ImmichReader implements FormatReader {
     private static Optional<Shape> position(JsonTree exif) {
         OptionalDouble latitude = exif.get("latitude").number();
         OptionalDouble longitude = exif.get("longitude").number();
-        if (latitude.isEmpty() || longitude.isEmpty() || (latitude.getAsDouble() == 0 && longitude.getAsDouble() == 0)) {
+        if (latitude.isEmpty()
+                || longitude.isEmpty()
+                || (latitude.getAsDouble() == 0 && longitude.getAsDouble() == 0)) {
             return Optional.empty();
         }
         return Optional.of(Shape.point(longitude.getAsDouble(), latitude.getAsDouble()));
@@ -135,7 +140,8 @@ public final class ImmichReader implements FormatReader {
             attributes.putJson("seconds", Double.toString(seconds));
         }
         Optional<ParsedTimestamp> local = ParsedTimestamp.of(asset.get("localDateTime"));
-        long offset = local.map(clock -> Math.round((clock.millis() - millis) / 60_000.0)).orElse(Long.MAX_VALUE);
+        long offset = local.map(clock -> Math.round((clock.millis() - millis) / 60_000.0))
+                .orElse(Long.MAX_VALUE);
         if (exif.get("timeZone").nonBlankText().isPresent() && Math.abs(offset) <= MAX_OFFSET_MINUTES) {
             putNumber(attributes, "utcOffsetMinutes", OptionalLong.of(offset));
         } else if (offset == 0) { // Without a zone, Immich stores the camera's clock as UTC.

@@ -1,19 +1,21 @@
 package datapunk.lake.formats.immich;
 
-import java.time.Instant;
-import datapunk.lake.model.ItemRecord;
-import java.util.List;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import datapunk.lake.model.Span;
+
 import datapunk.lake.formats.CollectingSink;
 import datapunk.lake.formats.SampleFiles;
+import datapunk.lake.model.ItemRecord;
+import datapunk.lake.model.Span;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class ImmichReaderTest {
-    private static final List<ItemRecord> SAMPLE =
-            CollectingSink.of(new ImmichReader(), SampleFiles.of("immich-assets")).items();
+    private static final List<ItemRecord> SAMPLE = CollectingSink.of(
+                    new ImmichReader(), SampleFiles.of("immich-assets"))
+            .items();
 
     @Test
     void aPhotoHasItsInstantZoneAndNamedPeople() {
@@ -39,7 +41,9 @@ class ImmichReaderTest {
     void onlyATimeWithoutAZoneIsWallClockTime() {
         assertEquals(
                 List.of(false, true, false),
-                SAMPLE.stream().map(item -> item.attributes().contains("utcAssumed")).toList());
+                SAMPLE.stream()
+                        .map(item -> item.attributes().contains("utcAssumed"))
+                        .toList());
     }
 
     @Test

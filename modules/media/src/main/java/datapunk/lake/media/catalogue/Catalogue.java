@@ -1,9 +1,9 @@
 package datapunk.lake.media.catalogue;
 
-import datapunk.lake.pg.job.Job;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Queries;
 import datapunk.lake.pg.Writes;
+import datapunk.lake.pg.job.Job;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -13,10 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

@@ -1,19 +1,19 @@
 package datapunk.lake.media.serve;
 
 import datapunk.lake.bus.Body;
-import datapunk.lake.bus.media.MediaApi.Description;
-import datapunk.lake.media.source.FileCache;
-import java.nio.file.Files;
-import java.io.IOException;
 import datapunk.lake.bus.immich.ImmichApi;
+import datapunk.lake.bus.immich.ImmichApi.Asset;
 import datapunk.lake.bus.media.MediaApi;
+import datapunk.lake.bus.media.MediaApi.Description;
 import datapunk.lake.bus.media.MediaApi.MediaFile;
 import datapunk.lake.media.image.MetadataEraser;
-import java.util.Optional;
-import java.nio.file.Path;
-import datapunk.lake.objects.Scratch;
+import datapunk.lake.media.source.FileCache;
 import datapunk.lake.media.work.Workspace;
-import datapunk.lake.bus.immich.ImmichApi.Asset;
+import datapunk.lake.objects.Scratch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
 
 /** Serves the files of Immich assets. Only an original that is in use is on disk. All methods block. Thread-safe. */
 public record ImmichFiles(Workspace workspace) {
@@ -25,7 +25,8 @@ public record ImmichFiles(Workspace workspace) {
 
     /** See {@link MediaApi#OPEN}. */
     public MediaFile open(Asset asset) throws IOException {
-        var key = new FileCache.Key(asset.owner(), asset.id(), "immich " + asset.bytes() + " " + asset.positionDeleted());
+        var key =
+                new FileCache.Key(asset.owner(), asset.id(), "immich " + asset.bytes() + " " + asset.positionDeleted());
         Path file = workspace.cache().get(key, target -> {
             try (Scratch scratch = workspace.scratch()) {
                 Path original = scratch.path().resolve("file");
@@ -43,7 +44,8 @@ public record ImmichFiles(Workspace workspace) {
     /** Immich's preview without its metadata. */
     public MediaApi.Thumbnail erased(MediaApi.Thumbnail preview) throws IOException {
         try (Scratch scratch = workspace.scratch()) {
-            Path file = Files.write(scratch.path().resolve("file"), preview.image().copy());
+            Path file =
+                    Files.write(scratch.path().resolve("file"), preview.image().copy());
             new MetadataEraser(workspace.renderer()).erase(file, preview.type());
             return new MediaApi.Thumbnail(Body.wrap(Files.readAllBytes(file)), preview.type());
         }

@@ -1,8 +1,8 @@
 package datapunk.lake.media.serve;
 
-import datapunk.lake.pg.job.Job;
 import datapunk.lake.media.work.Workspace;
 import datapunk.lake.model.Owner;
+import datapunk.lake.pg.job.Job;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;

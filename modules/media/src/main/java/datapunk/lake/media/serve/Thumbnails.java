@@ -1,12 +1,10 @@
 package datapunk.lake.media.serve;
 
-import datapunk.lake.pg.job.Job;
 import datapunk.lake.bus.Body;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.media.MediaApi.Item;
-import datapunk.lake.media.catalogue.Catalogue;
 import datapunk.lake.media.catalogue.Location;
 import datapunk.lake.media.catalogue.MediaFaults;
 import datapunk.lake.media.image.Renderer;
@@ -14,6 +12,7 @@ import datapunk.lake.media.source.FileCache;
 import datapunk.lake.media.work.Workspace;
 import datapunk.lake.model.Owner;
 import datapunk.lake.objects.Scratch;
+import datapunk.lake.pg.job.Job;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package datapunk.lake.media.work;
 
-import datapunk.lake.pg.job.Job;
 import datapunk.lake.media.catalogue.Catalogue;
 import datapunk.lake.model.Owner;
+import datapunk.lake.pg.job.Job;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package datapunk.lake.media.work;
 
-import datapunk.lake.pg.job.Job;
 import datapunk.lake.model.Owner;
+import datapunk.lake.pg.job.Job;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;

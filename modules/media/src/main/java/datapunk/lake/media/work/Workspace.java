@@ -1,7 +1,5 @@
 package datapunk.lake.media.work;
 
-import datapunk.lake.pg.job.Job;
-import java.util.HashSet;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
@@ -12,7 +10,9 @@ import datapunk.lake.media.source.FileCache;
 import datapunk.lake.media.source.Sources;
 import datapunk.lake.model.Owner;
 import datapunk.lake.objects.Scratch;
+import datapunk.lake.pg.job.Job;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;

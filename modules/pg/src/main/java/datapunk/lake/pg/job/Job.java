@@ -1,21 +1,21 @@
 package datapunk.lake.pg.job;
 
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.ExecutionException;
-import io.vertx.core.Future;
-import java.util.function.Supplier;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.model.hash.Hash64;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.SqlFaults;
+import io.vertx.core.Future;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package datapunk.lake.sample.everyday;
 
-import java.util.Optional;
 import datapunk.lake.sample.everyday.files.Thing;
 import datapunk.lake.sample.everyday.files.ThingFiles;
 import datapunk.lake.sample.life.Episode;
@@ -13,6 +12,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The everyday life of the made-up person. It follows where they really are, episode by episode, and writes what comes of

@@ -1,10 +1,10 @@
 package datapunk.lake.sample.picture;
 
-import java.util.Arrays;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
-import java.util.zip.CRC32;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.zip.CRC32;
 import java.util.zip.Deflater;
 
 /**
@@ -65,7 +65,15 @@ final class Canvas {
     byte[] png() {
         var out = new ByteArrayOutputStream();
         out.writeBytes(SIGNATURE);
-        chunk(out, "IHDR", ByteBuffer.allocate(13).putInt(width).putInt(height).put((byte) 8).put(INDEXED).array());
+        chunk(
+                out,
+                "IHDR",
+                ByteBuffer.allocate(13)
+                        .putInt(width)
+                        .putInt(height)
+                        .put((byte) 8)
+                        .put(INDEXED)
+                        .array());
         chunk(out, "PLTE", Arrays.copyOf(palette.array(), palette.position()));
         var data = new ByteArrayOutputStream();
         try (var deflater = new Deflater(Deflater.BEST_SPEED)) {

@@ -1,7 +1,7 @@
 package datapunk.lake.sample.picture;
 
-import java.util.List;
 import datapunk.lake.sample.life.SeededRandom;
+import java.util.List;
 
 /** A picture whose scenery follows from a position, and whose light follows from the time. It is deterministic. */
 public final class Landscape {
@@ -24,8 +24,8 @@ public final class Landscape {
             new Light(0x4a4a8c, 0xffb878, 0xfff0c0, 0x2a1c3c),
             new Light(0x7a5a9c, 0xffc9b0, 0xfff5e0, 0x3c2238),
             new Light(0xc8553d, 0xffd98a, 0xfffbe0, 0x3a1f1a));
-    private static final List<Light> NIGHT =
-            List.of(new Light(0x0d1633, 0x44568c, 0xf0f0dc, 0x070b18), new Light(0x1a1238, 0x7a4a78, 0xfff0d8, 0x0e0818));
+    private static final List<Light> NIGHT = List.of(
+            new Light(0x0d1633, 0x44568c, 0xf0f0dc, 0x070b18), new Light(0x1a1238, 0x7a4a78, 0xfff0d8, 0x0e0818));
 
     private final SeededRandom random;
     private final Canvas canvas;

@@ -1,9 +1,9 @@
 package datapunk.lake.store.day;
 
-import java.util.Collection;
+import datapunk.lake.pg.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
-import datapunk.lake.pg.Sql;
+import java.util.Collection;
 
 /** Moves the items of one stream between {@code item} and {@code hidden_item}, as {@code removed_item} says. */
 public record HiddenItems(Connection connection, int shard, Stream stream) {

@@ -1,7 +1,5 @@
 package datapunk.lake.store.day;
 
-import datapunk.lake.store.day.StoredDays.Known;
-import datapunk.lake.store.day.StoredDays.Merged;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.Item;
 import datapunk.lake.model.Span;
@@ -13,6 +11,8 @@ import datapunk.lake.pg.CopyWriter;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.store.block.DaySlice;
 import datapunk.lake.store.block.SupportBitmap;
+import datapunk.lake.store.day.StoredDays.Known;
+import datapunk.lake.store.day.StoredDays.Merged;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.SQLException;

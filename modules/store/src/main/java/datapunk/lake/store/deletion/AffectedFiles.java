@@ -1,6 +1,5 @@
 package datapunk.lake.store.deletion;
 
-import java.util.function.Predicate;
 import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
 import datapunk.lake.bus.store.deletion.DeletionReport.Action;
 import datapunk.lake.bus.store.deletion.DeletionReport.AffectedFile;
@@ -21,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -53,7 +53,8 @@ public final class AffectedFiles {
     public List<AffectedFile> ofItems(Set<UUID> readings, RedactedMedia media, OriginalsPolicy policy)
             throws SQLException {
         expendable = Contents::isOneRecord;
-        return of(prepare("reading_imports", shard, connection.createArrayOf("uuid", readings.toArray())), media, policy);
+        return of(
+                prepare("reading_imports", shard, connection.createArrayOf("uuid", readings.toArray())), media, policy);
     }
 
     private List<AffectedFile> of(PreparedStatement query, RedactedMedia media, OriginalsPolicy policy)
@@ -136,7 +137,8 @@ public final class AffectedFiles {
     }
 
     private void add(Input input, Contents contents, OriginalsPolicy policy) {
-        boolean remove = policy == OriginalsPolicy.DROP || (policy == OriginalsPolicy.AUTO && expendable.test(contents));
+        boolean remove =
+                policy == OriginalsPolicy.DROP || (policy == OriginalsPolicy.AUTO && expendable.test(contents));
         Action action = !input.uploaded() ? Action.EXTERNAL : remove ? Action.REMOVE : Action.KEEP;
         long bytes = input.bytes() >= 0 ? input.bytes() : new File(input.path()).length();
         var file = new AffectedFile(input.name(), bytes, contents.groups(), contents.locationOnly(), action);

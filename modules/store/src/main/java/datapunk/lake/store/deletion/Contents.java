@@ -43,7 +43,8 @@ record Contents(Map<String, Long> groups, boolean locationOnly) {
 
     /** Whether the file has one record and nothing that was not read. */
     boolean isOneRecord() {
-        return !groups.containsKey(UNREAD) && groups.values().stream().mapToLong(n -> n).sum() == 1;
+        return !groups.containsKey(UNREAD)
+                && groups.values().stream().mapToLong(n -> n).sum() == 1;
     }
 
     private static boolean isLocationData(ObservationKind kind, String format) {

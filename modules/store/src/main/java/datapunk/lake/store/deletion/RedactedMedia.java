@@ -1,15 +1,15 @@
 package datapunk.lake.store.deletion;
 
-import java.sql.PreparedStatement;
-import java.util.UUID;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.store.day.DeletedTime;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.text.Normalizer;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**

@@ -1,6 +1,5 @@
 package datapunk.lake.store.live;
 
-import datapunk.lake.store.write.DeletedItems;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.Ledger.Counts;
 import datapunk.lake.bus.store.Observations;
@@ -13,6 +12,7 @@ import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.store.day.Contribution;
 import datapunk.lake.store.index.PendingFixes;
 import datapunk.lake.store.live.TailFormat.Packed;
+import datapunk.lake.store.write.DeletedItems;
 import datapunk.lake.store.write.DeletedTimes;
 import datapunk.lake.store.write.ObservationWriter;
 import datapunk.lake.store.write.Statements;

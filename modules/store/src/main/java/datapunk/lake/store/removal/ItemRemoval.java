@@ -1,45 +1,44 @@
 package datapunk.lake.store.removal;
 
-import datapunk.lake.store.deletion.AffectedFiles;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.sql.Connection;
-import datapunk.lake.store.day.DayRemoval;
-import datapunk.lake.store.block.DaySlice;
-import datapunk.lake.model.table.DayTable;
-import datapunk.lake.store.write.DeletedItems;
 import datapunk.lake.bus.Fault;
-import datapunk.lake.store.day.HiddenItems;
-import java.util.stream.IntStream;
-import datapunk.lake.store.day.ItemDays;
 import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
+import datapunk.lake.bus.store.removal.RemovalApi.Outcome;
+import datapunk.lake.bus.store.removal.RemovalApi.Removed;
+import datapunk.lake.model.Owner;
+import datapunk.lake.model.table.DayTable;
 import datapunk.lake.model.table.ItemTable;
+import datapunk.lake.store.block.DaySlice;
+import datapunk.lake.store.block.SupportBitmap;
+import datapunk.lake.store.day.DayRemoval;
+import datapunk.lake.store.day.HiddenItems;
+import datapunk.lake.store.day.ItemDays;
+import datapunk.lake.store.day.Locks;
+import datapunk.lake.store.day.Stream;
+import datapunk.lake.store.day.Supports;
+import datapunk.lake.store.deletion.AffectedFiles;
+import datapunk.lake.store.deletion.RedactedMedia;
+import datapunk.lake.store.write.DeletedItems;
+import datapunk.lake.store.write.Statements;
+import datapunk.lake.store.write.TransactionChange;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import datapunk.lake.store.day.Locks;
 import java.util.Map;
-import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
-import datapunk.lake.model.Owner;
-import java.sql.SQLException;
 import java.util.Set;
-import datapunk.lake.store.block.SupportBitmap;
-import datapunk.lake.store.day.Supports;
-import datapunk.lake.store.write.TransactionChange;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
-import datapunk.lake.bus.store.removal.RemovalApi.Removed;
-import datapunk.lake.bus.store.removal.RemovalApi.Outcome;
-import datapunk.lake.store.day.Stream;
-import datapunk.lake.store.deletion.RedactedMedia;
-import datapunk.lake.store.write.Statements;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Hides, deletes or restores entries within one transaction, which keeps all imports of the account waiting. */
 final class ItemRemoval {
     private static final Fault UNKNOWN = Fault.missing(
             "item-unknown", "Item not found. Use the ID of an entry, a photo, an email, a contact or a search result.");
-    private static final Fault NOT_REMOVED =
-            Fault.missing("item-unknown", "No hidden or deleted item has this ID.");
+    private static final Fault NOT_REMOVED = Fault.missing("item-unknown", "No hidden or deleted item has this ID.");
 
     private final Connection connection;
     private final Statements statements;
@@ -70,7 +69,8 @@ final class ItemRemoval {
     Outcome delete(Map<ItemId, List<ItemId>> entries, OriginalsPolicy originals) throws SQLException {
         List<Part> parts = new ArrayList<>();
         List<Removed> removed = mark(entries, true, parts);
-        var media = RedactedMedia.ofDeletedItems(connection, shard, parts.stream().map(Part::id).toList());
+        var media = RedactedMedia.ofDeletedItems(
+                connection, shard, parts.stream().map(Part::id).toList());
         Map<UUID, Long> readings = remove(parts);
         new DeletedItems(connection, shard).count(readings);
         return new Outcome(removed, new AffectedFiles(connection, shard).ofItems(readings.keySet(), media, originals));
@@ -110,7 +110,14 @@ final class ItemRemoval {
                 found.addAll(Part.read(statements, "parts", shard, item.item(), time));
             }
             for (Part part : found) {
-                statements.update("mark", part.id(), part.time(), id, deleted, shard, part.stream().id());
+                statements.update(
+                        "mark",
+                        part.id(),
+                        part.time(),
+                        id,
+                        deleted,
+                        shard,
+                        part.stream().id());
             }
             if (deleted) {
                 statements.update("mark_deleted", shard, id);
@@ -138,8 +145,9 @@ final class ItemRemoval {
         Map<UUID, Long> readings = new TreeMap<>();
         for (var changed : changedDays(parts).entrySet()) {
             Stream stream = changed.getKey();
-            Map<UUID, List<Part>> gone =
-                    parts.stream().filter(part -> part.stream().equals(stream)).collect(Collectors.groupingBy(Part::id));
+            Map<UUID, List<Part>> gone = parts.stream()
+                    .filter(part -> part.stream().equals(stream))
+                    .collect(Collectors.groupingBy(Part::id));
             var days = new ItemDays(connection, shard, stream, change.builder());
             Map<Integer, SupportBitmap> remaining = new TreeMap<>();
             days.contents(changed.getValue()).forEach((day, slice) -> remaining.put(day, staying(slice, gone)));
@@ -154,7 +162,9 @@ final class ItemRemoval {
         int[] staying = IntStream.range(0, day.size())
                 .filter(i -> {
                     int row = day.from() + i;
-                    long time = day.day() == DayTable.TIMELESS ? Long.MIN_VALUE : day.table().time(row);
+                    long time = day.day() == DayTable.TIMELESS
+                            ? Long.MIN_VALUE
+                            : day.table().time(row);
                     return gone.getOrDefault(day.table().id(row), List.of()).stream()
                             .noneMatch(part -> part.time() == time);
                 })

@@ -1,13 +1,13 @@
 package datapunk.lake.store.removal;
 
-import java.util.ArrayList;
-import datapunk.lake.store.day.ItemDays;
-import java.util.List;
-import java.sql.SQLException;
-import java.util.UUID;
-import datapunk.lake.store.day.Stream;
 import datapunk.lake.model.Span;
+import datapunk.lake.store.day.ItemDays;
+import datapunk.lake.store.day.Stream;
 import datapunk.lake.store.write.Statements;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
 
 /**
  * One stored item of an entry.
@@ -28,7 +28,9 @@ record Part(Stream stream, long time, UUID id, Span span) {
                         Stream.of(rows.getLong(1), rows.getString(2), rows.getString(3)),
                         rows.getLong(4),
                         rows.getObject(5, UUID.class),
-                        start == Long.MIN_VALUE ? Span.TIMELESS : end > start ? Span.between(start, end) : Span.at(start)));
+                        start == Long.MIN_VALUE
+                                ? Span.TIMELESS
+                                : end > start ? Span.between(start, end) : Span.at(start)));
             }
         }
         return parts;

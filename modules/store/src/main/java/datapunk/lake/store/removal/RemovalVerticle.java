@@ -1,31 +1,31 @@
 package datapunk.lake.store.removal;
 
 import datapunk.lake.bus.Bus;
-import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.Done;
-import datapunk.lake.store.query.entry.EntryParts;
-import java.util.function.Function;
-import io.vertx.core.Future;
+import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.bus.store.StoreWriteApi;
+import datapunk.lake.bus.store.StoreWriteApi.UpdateIndex;
+import datapunk.lake.bus.store.removal.RemovalApi;
+import datapunk.lake.bus.store.removal.RemovalApi.ListRemoved;
+import datapunk.lake.bus.store.removal.RemovalApi.RemovedPage;
+import datapunk.lake.bus.store.removal.RemovalApi.Selection;
+import datapunk.lake.model.Owner;
+import datapunk.lake.pg.WriteConnections;
+import datapunk.lake.store.day.Stream;
+import datapunk.lake.store.query.QuestionHandler;
+import datapunk.lake.store.query.entry.EntryParts;
+import datapunk.lake.store.throttle.SqlThreads;
+import datapunk.lake.store.write.TransactionChange;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.sqlclient.Pool;
+import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import datapunk.lake.model.Owner;
-import datapunk.lake.store.query.QuestionHandler;
-import datapunk.lake.bus.store.removal.RemovalApi;
-import java.sql.SQLException;
-import datapunk.lake.store.throttle.SqlThreads;
-import datapunk.lake.bus.store.StoreWriteApi;
-import datapunk.lake.bus.store.StoreWriteApi.UpdateIndex;
-import io.vertx.core.VerticleBase;
-import datapunk.lake.pg.WriteConnections;
-import datapunk.lake.bus.store.removal.RemovalApi.Selection;
-import datapunk.lake.bus.store.removal.RemovalApi.ListRemoved;
-import datapunk.lake.bus.store.removal.RemovalApi.RemovedPage;
-import datapunk.lake.store.day.Stream;
-import io.vertx.sqlclient.Pool;
-import datapunk.lake.store.write.TransactionChange;
+import java.util.function.Function;
 
 /** Answers the calls of {@link RemovalApi}. It replies when the gallery and the timeline have followed. */
 public final class RemovalVerticle extends VerticleBase {

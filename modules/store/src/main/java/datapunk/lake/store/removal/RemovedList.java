@@ -1,15 +1,15 @@
 package datapunk.lake.store.removal;
 
-import java.util.ArrayList;
-import java.sql.Connection;
 import datapunk.lake.bus.store.ItemId;
-import java.util.List;
-import java.time.OffsetDateTime;
-import java.util.Optional;
-import java.sql.SQLException;
 import datapunk.lake.bus.store.removal.RemovalApi.Removed;
 import datapunk.lake.bus.store.removal.RemovalApi.RemovedPage;
 import datapunk.lake.store.write.Statements;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** Reads the hidden and deleted entries of an account. */
 record RemovedList(Connection connection, int shard) {

@@ -1,6 +1,5 @@
 package datapunk.lake.store.write;
 
-import datapunk.lake.bus.store.group.FileGroupApi;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.Change;
@@ -13,6 +12,7 @@ import datapunk.lake.bus.store.StoreWriteApi.Appended;
 import datapunk.lake.bus.store.StoreWriteApi.FileEnd;
 import datapunk.lake.bus.store.StoreWriteApi.OpenFile;
 import datapunk.lake.bus.store.StoreWriteApi.RejectedRecord;
+import datapunk.lake.bus.store.group.FileGroupApi;
 import datapunk.lake.bus.store.group.FileGroupApi.FileGroup;
 import datapunk.lake.bus.store.group.FileGroupApi.WholeFile;
 import datapunk.lake.model.Locality;

@@ -1,17 +1,17 @@
 package datapunk.lake.store.write;
 
+import datapunk.lake.bus.store.Observations;
+import datapunk.lake.model.Item;
+import datapunk.lake.store.day.Stream;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.sql.Connection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import datapunk.lake.bus.store.Observations;
 import java.util.Optional;
-import java.sql.SQLException;
 import java.util.UUID;
-import datapunk.lake.store.day.Stream;
-import datapunk.lake.model.Item;
 
 /** Keeps the items that the user has deleted one by one out of later imports and live messages. */
 public record DeletedItems(Connection connection, int shard) {
@@ -39,8 +39,8 @@ public record DeletedItems(Connection connection, int shard) {
             }
         }
         List<Item> kept = observations.items().stream()
-                .filter(item -> deleted.getOrDefault(item.id(), List.of()).stream()
-                        .noneMatch(one -> one.matches(item)))
+                .filter(item ->
+                        deleted.getOrDefault(item.id(), List.of()).stream().noneMatch(one -> one.matches(item)))
                 .toList();
         return kept.size() == observations.items().size()
                 ? observations

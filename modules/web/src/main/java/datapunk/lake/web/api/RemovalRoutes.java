@@ -1,29 +1,29 @@
 package datapunk.lake.web.api;
 
 import datapunk.lake.bus.Bus;
-import datapunk.lake.web.auth.Caller;
-import java.time.temporal.ChronoUnit;
 import datapunk.lake.bus.Fault;
-import io.vertx.core.Future;
-import io.vertx.core.http.HttpHeaders;
-import java.time.Instant;
-import datapunk.lake.bus.store.ItemId;
-import io.vertx.core.json.JsonArray;
-import datapunk.lake.web.problem.JsonBody;
-import io.vertx.core.json.JsonObject;
-import java.util.List;
-import java.util.Locale;
 import datapunk.lake.bus.media.MediaApi;
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
 import datapunk.lake.bus.store.removal.RemovalApi;
+import datapunk.lake.bus.store.removal.RemovalApi.Outcome;
+import datapunk.lake.bus.store.removal.RemovalApi.Removed;
+import datapunk.lake.bus.store.removal.RemovalApi.Selection;
+import datapunk.lake.web.auth.Caller;
+import datapunk.lake.web.problem.JsonBody;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
-import java.time.ZoneId;
-import datapunk.lake.bus.store.removal.RemovalApi.Selection;
-import datapunk.lake.bus.store.removal.RemovalApi.Removed;
-import datapunk.lake.bus.store.removal.RemovalApi.Outcome;
 
 /** The routes that hide, delete and restore single items. */
 public record RemovalRoutes(Bus bus) {
@@ -57,7 +57,9 @@ public record RemovalRoutes(Bus bus) {
         send(
                 ctx,
                 bus.ask(RemovalApi.DELETE, new RemovalApi.Delete(selection, originals, dryRun))
-                        .compose(done -> dryRun ? Future.succeededFuture(done) : cleanUp(account).map(done)));
+                        .compose(done -> dryRun
+                                ? Future.succeededFuture(done)
+                                : cleanUp(account).map(done)));
     }
 
     /** The deletion is committed, and the background work would find it later anyway. */
@@ -72,7 +74,9 @@ public record RemovalRoutes(Bus bus) {
                 throw malformed("Unknown field \"" + Params.brief(name) + "\".");
             }
         }
-        if (!(body.getValue("ids") instanceof JsonArray texts) || texts.isEmpty() || texts.size() > RemovalApi.MAX_IDS) {
+        if (!(body.getValue("ids") instanceof JsonArray texts)
+                || texts.isEmpty()
+                || texts.size() > RemovalApi.MAX_IDS) {
             throw malformed("ids must be a list of 1 to " + RemovalApi.MAX_IDS + " IDs.");
         }
         List<ItemId> ids = texts.stream()
@@ -104,7 +108,8 @@ public record RemovalRoutes(Bus bus) {
     }
 
     private void send(RoutingContext ctx, Future<Outcome> outcome) {
-        outcome.compose(done -> GenerationHeader.writeLatest(ctx, bus, Caller.of(ctx).owner())
+        outcome.compose(done -> GenerationHeader.writeLatest(
+                                ctx, bus, Caller.of(ctx).owner())
                         .compose(_ -> ctx.json(JsonObject.of(
                                 "items", json(done.items()), "files", DeletionRoutes.json(done.files())))))
                 .onFailure(ctx::fail);
@@ -116,7 +121,11 @@ public record RemovalRoutes(Bus bus) {
                         .put("id", item.id().text())
                         .put("kind", item.kind())
                         .put("title", item.title())
-                        .put("time", item.id().hasTime() ? Instant.ofEpochMilli(item.id().time()).toString() : null)
+                        .put(
+                                "time",
+                                item.id().hasTime()
+                                        ? Instant.ofEpochMilli(item.id().time()).toString()
+                                        : null)
                         .put("deleted", item.deleted())
                         .put("removed", item.at().truncatedTo(ChronoUnit.MILLIS).toString()))
                 .toList());

@@ -1,19 +1,19 @@
 package datapunk.lake.web.media;
 
 import datapunk.lake.bus.Bus;
-import java.time.temporal.ChronoUnit;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.immich.ImmichApi;
+import datapunk.lake.model.Owner;
+import datapunk.lake.web.api.Params;
+import datapunk.lake.web.auth.OwnerOnly;
+import datapunk.lake.web.problem.JsonBody;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
-import datapunk.lake.bus.immich.ImmichApi;
-import datapunk.lake.web.problem.JsonBody;
 import io.vertx.core.json.JsonObject;
-import java.util.Locale;
-import datapunk.lake.model.Owner;
-import datapunk.lake.web.auth.OwnerOnly;
-import datapunk.lake.web.api.Params;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
 
 /** The routes under {@code /api/immich}. Only the owner may use them, because they make the lake call any URL. */
 public record ImmichRoutes(Bus bus, Owner owner) {
@@ -60,7 +60,9 @@ public record ImmichRoutes(Bus bus, Owner owner) {
     private static JsonObject json(ImmichApi.Status status) {
         var json = JsonObject.of("state", status.state().name().toLowerCase(Locale.ROOT), "assets", status.assets());
         status.url().ifPresent(url -> json.put("url", url));
-        status.synced().ifPresent(time -> json.put("synced", time.truncatedTo(ChronoUnit.SECONDS).toString()));
+        status.synced()
+                .ifPresent(time ->
+                        json.put("synced", time.truncatedTo(ChronoUnit.SECONDS).toString()));
         status.problem().ifPresent(problem -> json.put("problem", problem));
         return json;
     }

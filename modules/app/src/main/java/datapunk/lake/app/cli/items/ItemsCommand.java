@@ -1,16 +1,16 @@
 package datapunk.lake.app.cli.items;
 
-import picocli.CommandLine.ArgGroup;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
 import datapunk.lake.app.cli.options.CommandException;
-import java.util.function.Function;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.client.ItemClient;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
-import picocli.CommandLine.Mixin;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 

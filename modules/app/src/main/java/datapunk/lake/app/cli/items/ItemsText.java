@@ -1,12 +1,12 @@
 package datapunk.lake.app.cli.items;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
+import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import datapunk.lake.app.output.TextFormat;
 
 /** The replies about hidden and deleted items as lines of text. */
 final class ItemsText {
@@ -16,7 +16,8 @@ final class ItemsText {
 
     static List<String> list(JsonObject page, int offset) {
         List<String> lines = new ArrayList<>(objects(page, "items")
-                .map(item -> item.getString("id") + (item.getBoolean("deleted") ? "  deleted  " : "  hidden   ")
+                .map(item -> item.getString("id")
+                        + (item.getBoolean("deleted") ? "  deleted  " : "  hidden   ")
                         + describe(item))
                 .toList());
         long next = (long) offset + lines.size();

@@ -1,18 +1,18 @@
 package datapunk.lake.app.cli.media;
 
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import datapunk.lake.model.program.CommandName;
-import java.util.function.Function;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.client.ImmichRequests;
+import datapunk.lake.app.output.TextFormat;
+import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
-import picocli.CommandLine.Mixin;
+import java.io.Console;
 import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import datapunk.lake.app.output.TextFormat;
-import java.io.Console;
 
 /** Connects, syncs and disconnects an Immich server. */
 @Command(
@@ -90,7 +90,8 @@ public final class ImmichCommand implements Callable<Integer> {
             case "removing" -> "Disconnected. Its assets are being removed.";
             default ->
                 status.getLong("assets") > 0
-                        ? "Not connected. " + assets + " To remove them: " + CommandName.with("immich disconnect --remove")
+                        ? "Not connected. " + assets + " To remove them: "
+                                + CommandName.with("immich disconnect --remove")
                         : "Not connected. To connect: " + CommandName.with("immich connect URL");
         };
     }

@@ -3,18 +3,18 @@ package datapunk.lake.bus.store.removal;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
-import java.time.Duration;
-import datapunk.lake.model.Feed;
-import java.time.Instant;
 import datapunk.lake.bus.store.ItemId;
-import java.util.List;
+import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
+import datapunk.lake.bus.store.deletion.DeletionReport.AffectedFile;
+import datapunk.lake.model.Feed;
+import datapunk.lake.model.Item;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
-import java.util.UUID;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneId;
-import datapunk.lake.model.Item;
-import datapunk.lake.bus.store.deletion.DeletionReport.AffectedFile;
-import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
+import java.util.List;
+import java.util.UUID;
 
 /**
  * Calls of {@code store} that hide or delete single items. An ID stands for its whole entry, such as a photo with its

@@ -1,6 +1,5 @@
 package datapunk.lake.sample.everyday.files;
 
-import datapunk.lake.sample.picture.Landscape;
 import datapunk.lake.sample.everyday.files.Thing.Appointment;
 import datapunk.lake.sample.everyday.files.Thing.Mail;
 import datapunk.lake.sample.everyday.files.Thing.Note;
@@ -11,6 +10,7 @@ import datapunk.lake.sample.everyday.files.Thing.Search;
 import datapunk.lake.sample.everyday.files.Thing.Steps;
 import datapunk.lake.sample.everyday.files.Thing.WholeDays;
 import datapunk.lake.sample.everyday.files.Thing.Workout;
+import datapunk.lake.sample.picture.Landscape;
 import java.io.IOException;
 import java.util.List;
 

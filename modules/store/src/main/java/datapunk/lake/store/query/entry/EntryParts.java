@@ -1,13 +1,13 @@
 package datapunk.lake.store.query.entry;
 
+import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.bus.store.Period;
+import datapunk.lake.store.query.scan.LakeSnapshot;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
-import datapunk.lake.bus.store.ItemId;
-import datapunk.lake.store.query.scan.LakeSnapshot;
 import java.util.List;
 import java.util.stream.Stream;
-import java.time.ZoneId;
-import datapunk.lake.bus.store.Period;
 
 /** Finds the items that an entry or a photo consists of. */
 public final class EntryParts {
@@ -19,7 +19,8 @@ public final class EntryParts {
                 ? Photos.withUndated(RowSource.of(snapshot), List.of(id.item())).stream()
                         .map(Photo::parts)
                 : dated(snapshot, id, viewer);
-        return groups.filter(parts -> parts.stream().anyMatch(part -> part.item().equals(id.item())))
+        return groups.filter(
+                        parts -> parts.stream().anyMatch(part -> part.item().equals(id.item())))
                 .min(Comparator.comparing(parts -> !parts.contains(id)))
                 .orElse(List.of(id));
     }
@@ -27,7 +28,9 @@ public final class EntryParts {
     private static Stream<List<ItemId>> dated(LakeSnapshot snapshot, ItemId id, ZoneId viewer) {
         var period = new Period(id.time(), id.time() + 1);
         List<List<Told>> groups = new ArrayList<>(PhotoFiles.around(snapshot, period));
-        if (groups.stream().flatMap(List::stream).noneMatch(item -> item.entry().id().equals(id.item()))) {
+        if (groups.stream()
+                .flatMap(List::stream)
+                .noneMatch(item -> item.entry().id().equals(id.item()))) {
             try (var budget = new EntryBudget()) {
                 groups = Things.in(snapshot, period, new Whereabouts(snapshot, period, viewer), budget);
             }

@@ -191,7 +191,8 @@ public final class Photos {
         Map<List<?>, UUID> files = new HashMap<>();
         if (found.values().stream().anyMatch(item -> item.shown.entry().source().equals(IMMICH))) {
             found.forEach((key, item) -> {
-                if (!item.shown.entry().source().equals(IMMICH) && item.shown.details().file().isPresent()) {
+                if (!item.shown.entry().source().equals(IMMICH)
+                        && item.shown.details().file().isPresent()) {
                     files.merge(nameAndSize(item.shown), key.id(), (a, b) -> a.compareTo(b) <= 0 ? a : b);
                 }
             });
@@ -201,7 +202,8 @@ public final class Photos {
 
     private static List<?> nameAndSize(Told file) {
         return List.of(
-                file.entry().title(), file.details().file().map(MediaFile::bytes).orElse(0L));
+                file.entry().title(),
+                file.details().file().map(MediaFile::bytes).orElse(0L));
     }
 
     private List<List<Told>> groups() {
