@@ -93,7 +93,6 @@ final class MediaBench extends ServerBench {
     }
 
     private static JsonObject status(LakeProcess lake) throws IOException, InterruptedException {
-        lake.pause(POLL_MILLIS);
         JsonObject status = lake.json("/api/media/status", lake.key());
         if (status.containsKey("problem")) {
             throw new IOException(status.getString("problem"));
@@ -101,11 +100,13 @@ final class MediaBench extends ServerBench {
         return status;
     }
 
+    /** Each status costs the lake several queries, so it is requested often only near the end. */
     private static void awaitThumbnails(LakeProcess lake) throws IOException, InterruptedException {
-        JsonObject status;
-        do {
-            status = status(lake);
-        } while (status.getBoolean("locating") || status.getLong("thumbnailsPending") > 0);
+        for (JsonObject status = status(lake);
+                status.getBoolean("locating") || status.getLong("thumbnailsPending") > 0;
+                status = status(lake)) {
+            lake.pause(Math.clamp(10 * status.getLong("thumbnailsPending"), POLL_MILLIS, 1000));
+        }
     }
 
     private void load(LakeProcess lake, ReferenceTable database, Path folder) throws IOException, InterruptedException {

@@ -19,7 +19,7 @@ public record CameraRoll(List<Path> files, Path zip) {
     private static final int WIDTH = 4000;
     private static final int HEIGHT = 3000;
     private static final int PICTURES = 4;
-    private static final int FILES_PER_PROCESS = 8;
+    private static final int FILES_PER_PROCESS = 16;
 
     /** Writes this many files below a folder. */
     public static CameraRoll write(Path folder, int count) throws IOException {

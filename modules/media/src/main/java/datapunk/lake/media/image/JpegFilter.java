@@ -14,6 +14,7 @@ import java.util.Map;
 final class JpegFilter {
     private static final int MARKER = 0xff;
     private static final int END_OF_IMAGE = 0xd9;
+    private static final int START_OF_SCAN = 0xda;
     private static final int EXIF = 0xe1;
     private static final String EXIF_NAME = "Exif\0\0";
     private static final Map<Integer, String> KEPT = Map.of(0xe0, "JFIF", 0xe2, "ICC_PROFILE", 0xee, "Adobe");
@@ -33,14 +34,23 @@ final class JpegFilter {
     }
 
     static ImageFile filter(Path file, OutputStream out) throws IOException {
+        return read(file, out, END_OF_IMAGE);
+    }
+
+    /** Reads only as far as the compressed data, for a file that is known to end with its end marker. */
+    static ImageFile header(Path file) throws IOException {
+        return read(file, OutputStream.nullOutputStream(), START_OF_SCAN);
+    }
+
+    private static ImageFile read(Path file, OutputStream out, int lastMarker) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             var filter = new JpegFilter(in, out);
-            boolean complete = filter.copy();
+            boolean complete = filter.copy(lastMarker);
             return new ImageFile(filter.pixels, Math.max(1, filter.orientation), filter.hasProfile, complete);
         }
     }
 
-    private boolean copy() throws IOException {
+    private boolean copy(int lastMarker) throws IOException {
         try {
             while (true) {
                 copyUntilMarker();
@@ -55,7 +65,7 @@ final class JpegFilter {
                 } else {
                     segment(code);
                 }
-                if (code == END_OF_IMAGE) {
+                if (code == END_OF_IMAGE || code == lastMarker) {
                     return true;
                 }
             }

@@ -26,6 +26,7 @@ public final class Renderer {
     /** The largest phone cameras have 200 megapixels. */
     static final long MAX_PIXELS = 268_000_000;
 
+    private static final String JPEG_END = "\u00ff\u00d9";
     private static final int BACKGROUND_PATIENCE = 4;
     private static final Map<String, String> VIDEO_FORMATS = Map.of(
             "video/mp4", "mov",
@@ -143,7 +144,9 @@ public final class Renderer {
                     1,
                     input.type().startsWith("image/hei") || input.type().equals("image/avif"));
         }
-        ImageFile image = ImageFile.filter(input.file(), input.type(), OutputStream.nullOutputStream());
+        ImageFile image = input.type().equals("image/jpeg") && endsWith(input.file(), JPEG_END)
+                ? JpegFilter.header(input.file())
+                : ImageFile.filter(input.file(), input.type(), OutputStream.nullOutputStream());
         if (image.pixels() > MAX_PIXELS || image.pixels() < 0) {
             throw MediaFaults.TOO_LARGE.exception();
         }
@@ -167,7 +170,7 @@ public final class Renderer {
     }
 
     private static boolean isRendered(Input input) throws IOException {
-        return Files.exists(input.output()) && endsWith(input.output(), "\u00ff\u00d9");
+        return Files.exists(input.output()) && endsWith(input.output(), JPEG_END);
     }
 
     private static boolean endsWith(Path file, String end) throws IOException {

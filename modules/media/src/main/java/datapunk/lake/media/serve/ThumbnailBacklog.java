@@ -16,7 +16,7 @@ import java.util.stream.Gatherers;
 /** Makes the missing small thumbnails, newest first, while no user waits for one. */
 public final class ThumbnailBacklog implements Job.Work {
     /** Starting a decoder takes about as long as half a photo. */
-    private static final int BATCH = 8;
+    private static final int BATCH = 16;
 
     private static final int PAGE = 256;
 

@@ -1,5 +1,6 @@
 package datapunk.lake.media.serve;
 
+import java.util.stream.Collectors;
 import datapunk.lake.bus.Body;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
@@ -110,8 +111,11 @@ public final class Thumbnails {
                 }
             }
         }
-        if (!readable.isEmpty()) {
-            List<Outcome> outcomes = render(readable, true);
+        // Each video has a process of its own anyway, and several unpacked ones could fill the disk.
+        Map<Object, List<Location>> batches = readable.stream()
+                .collect(Collectors.groupingBy(one -> one.storedType().startsWith("image/") ? "photos" : one.item()));
+        for (List<Location> batch : batches.values()) {
+            List<Outcome> outcomes = render(batch, true);
             Job.await(() -> store(owner, outcomes));
         }
     }
