@@ -95,7 +95,12 @@ public final class Everyday {
                 .toList();
     }
 
-    /** Ends the life and writes its files, and the pictures of its photos if they are wanted. */
+    /** Ends the life and writes its files. */
+    public void write(ThingFiles.Files files) throws IOException {
+        write(files, Optional.empty());
+    }
+
+    /** The same, perhaps with the pictures of its photos. */
     public void write(ThingFiles.Files files, Optional<ThingFiles.Pictures> pictures) throws IOException {
         List<Thing> all = end();
         ThingFiles.write(all, files);

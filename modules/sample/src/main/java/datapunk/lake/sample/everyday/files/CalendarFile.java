@@ -24,7 +24,7 @@ final class CalendarFile {
     private CalendarFile() {}
 
     /** All appointments and whole days as one text. */
-    static String text(List<Appointment> appointments, List<WholeDays> days) {
+    static String text(List<Appointment> appointments, List<WholeDays> days, AddressBook contacts) {
         CalendarFile file = new CalendarFile();
         file.line("BEGIN:VCALENDAR");
         file.line("PRODID:-//Google Inc//Google Calendar 70.9054//EN");
@@ -34,7 +34,7 @@ final class CalendarFile {
         file.line("X-WR-CALNAME:Robin");
         file.line("X-WR-TIMEZONE:" + LifeGenerator.ZONE);
         days.forEach(file::add);
-        appointments.forEach(file::add);
+        appointments.forEach(appointment -> file.add(appointment, contacts.namedIn(appointment.title())));
         file.line("END:VCALENDAR");
         return file.text.toString();
     }
@@ -47,11 +47,14 @@ final class CalendarFile {
     }
 
     /** What is repeated has a time zone, so that it stays at the same hour in summer and winter. */
-    private void add(Appointment appointment) {
+    private void add(Appointment appointment, List<String> guests) {
         begin(appointment.second(), appointment.title());
         boolean repeated = !appointment.rule().isEmpty();
         time("DTSTART", appointment.second(), repeated);
         time("DTEND", appointment.end(), repeated);
+        for (String guest : guests) {
+            line("ATTENDEE;CN=" + AddressBook.name(guest) + ":mailto:" + AddressBook.address(guest));
+        }
         end(appointment.title(), appointment.text(), appointment.place(), appointment.rule());
     }
 

@@ -56,9 +56,13 @@ public final class ThingFiles {
         }
         StepFiles.write(only(Steps.class, things), files);
         files.put("Takeout/Mail/All mail Including Spam and Trash.mbox", Mailbox.text(only(Mail.class, things)));
+        var contacts = AddressBook.of(only(Mail.class, things));
+        if (!contacts.people().isEmpty()) {
+            files.put("Takeout/Contacts/My Contacts/My Contacts.vcf", contacts.vcards());
+        }
         files.put(
                 "Takeout/Calendar/Robin.ics",
-                CalendarFile.text(only(Appointment.class, things), only(WholeDays.class, things)));
+                CalendarFile.text(only(Appointment.class, things), only(WholeDays.class, things), contacts));
         files.put(
                 "Takeout/YouTube and YouTube Music/history/watch-history.json",
                 JsonFiles.played(only(Played.class, things)));
