@@ -1,5 +1,6 @@
 package datapunk.lake.store.gallery;
 
+import datapunk.lake.pg.Sql;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.ItemId;
@@ -26,7 +27,7 @@ public final class PhotoConsumer implements ChangeConsumer {
     /** Its name. */
     public static final String NAME = "photos";
 
-    private static final int VERSION = 1;
+    static final int VERSION = 1;
     /** A stay decides the zone of its local days, and a stored time can be wall-clock time. */
     private static final long REACH = 2 * Fix.DAY;
     /** After more changed rows the planner gets new statistics at once. */
@@ -128,5 +129,9 @@ public final class PhotoConsumer implements ChangeConsumer {
     @Override
     public void restart(Connection connection, int shard) throws SQLException {
         changedDays.restart(connection, shard);
+        try (var statement = connection.prepareStatement(Sql.of(PhotoConsumer.class, "undated_reset"))) {
+            statement.setInt(1, shard);
+            statement.executeUpdate();
+        }
     }
 }

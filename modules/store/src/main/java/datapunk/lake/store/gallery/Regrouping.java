@@ -1,5 +1,6 @@
 package datapunk.lake.store.gallery;
 
+import io.vertx.sqlclient.Row;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Period;
@@ -46,13 +47,11 @@ final class Regrouping {
 
     /** Regroups these days since 1970, among which may be {@link Change#TIMELESS}. */
     void run(SortedSet<Integer> days) throws SQLException {
-        round(
-                days.tailSet(Change.TIMELESS + 1),
-                days.contains(Change.TIMELESS)
-                        ? database.own("undated").stream()
-                                .map(row -> row.getUUID(0))
-                                .toList()
-                        : List.of());
+        // All undated items share one day, so only those that have changed are grouped again.
+        List<Row> changed =
+                days.contains(Change.TIMELESS) ? database.own("undated", PhotoConsumer.VERSION) : List.of();
+        List<UUID> ids = changed.stream().map(row -> row.getUUID(0)).toList();
+        round(days.tailSet(Change.TIMELESS + 1), ids);
         for (int round = 1; round < ROUNDS && !orphans.isEmpty(); round++) {
             SortedSet<Integer> dated = new TreeSet<>();
             List<UUID> undated = new ArrayList<>();
@@ -64,6 +63,12 @@ final class Regrouping {
                 }
             }
             round(dated, undated);
+        }
+        if (!changed.isEmpty()) {
+            database.own(
+                    "undated_grouped",
+                    ids.toArray(UUID[]::new),
+                    changed.stream().map(row -> row.getUUID(1)).toArray(UUID[]::new));
         }
         if (!orphans.isEmpty()) {
             LOG.warning("event=photos-ambiguous items=" + orphans.size());

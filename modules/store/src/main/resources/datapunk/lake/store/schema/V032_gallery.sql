@@ -35,13 +35,14 @@ create table photo (
 create index photo_position on photo (lat, lon) where lat is not null;
 create index photo_undated on photo (shard_key, title, id) where stored = 9223372036854775807;
 
--- The items that each photo consists of.
+-- The items that each photo consists of. versions: for an undated item, a hash of the payloads that were grouped.
 create table photo_part (
     shard_key    int    not null,
     stored       bigint not null,
     id           uuid   not null,
     photo_stored bigint not null,
     photo_id     uuid   not null,
+    versions     uuid,
     primary key (shard_key, stored, id)
 );
 create index photo_part_photo on photo_part (photo_id);

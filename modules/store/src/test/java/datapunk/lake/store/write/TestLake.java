@@ -132,7 +132,7 @@ final class TestLake implements AutoCloseable {
                 "pending")) {
             lines.add(table + " "
                     + text("select count(*) || ' ' || coalesce(md5(string_agg(h, '' order by h)), '') from ("
-                            + "select md5((to_jsonb(whole) - 'shard_key')::text) as h from " + table
+                            + "select md5((to_jsonb(whole) - 'shard_key' - 'versions')::text) as h from " + table
                             + " whole where shard_key = "
                             + owner.shard() + ") x"));
         }
