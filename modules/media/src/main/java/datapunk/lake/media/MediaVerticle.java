@@ -52,6 +52,7 @@ final class MediaVerticle extends VerticleBase {
     private static final int DOWNLOADS = 3;
     private static final int DECODERS = Math.clamp(Runtime.getRuntime().availableProcessors(), 1, 4);
     private static final long EVICT_MILLIS = 60_000;
+    private static final long SPACE_MILLIS = 20_000;
     private static final Duration AFTER_CHANGE = Duration.ofSeconds(1);
     private static final Fault ABANDONED = Fault.user("media-abandoned", "The request was abandoned.");
 
@@ -138,6 +139,11 @@ final class MediaVerticle extends VerticleBase {
         bus.subscribe(IngestApi.FINISHED, _ -> wake());
         bus.subscribe(StoreApi.CHANGED, this::changed);
         vertx.setPeriodic(EVICT_MILLIS, _ -> evict());
+        vertx.setPeriodic(SPACE_MILLIS, _ -> {
+            if (copies.hasLackedSpace()) {
+                wake();
+            }
+        });
         wake();
         return Future.succeededFuture();
     }

@@ -143,6 +143,18 @@ class MediaIT {
     }
 
     @Test
+    void aPhotoThatAnOlderReaderStoredAtItsWallClockTimeIsFound() throws Exception {
+        load(write("1.jpg", photo(1)));
+        sql("update item set t = t + interval '2 hours'");
+        for (String table : List.of("media_file", "media_source", "media_scan", "thumbnail")) {
+            sql("delete from " + table);
+        }
+        assertEquals(200, media.http().post("/api/media/scan", JsonObject.of()).statusCode());
+        media.settle();
+        assertArrayEquals(photo(1), media.bytes(media.url("media", "1.jpg") + "/original"));
+    }
+
+    @Test
     void emailsAreFoundInEveryKindOfContainer() throws Exception {
         String filler = ("x".repeat(70) + "\n").repeat(70_000);
         Path plain = write("plain.mbox", mailbox(mail("m1", "one"), mail("m2", "two")));

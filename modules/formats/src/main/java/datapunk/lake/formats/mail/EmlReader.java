@@ -23,7 +23,7 @@ public final class EmlReader implements FormatReader {
                 "Individual emails (eml, emlx)",
                 "saved from Thunderbird, Apple Mail, Outlook or Gmail",
                 "the email with sender, recipients, text and attachment names",
-                "attachment contents and transport headers");
+                "transport headers; attachments stay in their files");
     }
 
     @Override

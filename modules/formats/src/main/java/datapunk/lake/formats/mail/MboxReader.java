@@ -26,7 +26,7 @@ public final class MboxReader implements FormatReader {
                 "Google Takeout, “Mail”; Thunderbird, Apple Mail and most other mail programs",
                 "all emails with sender, recipients, labels, up to 100,000 characters of text, and"
                         + " attachment names",
-                "attachment contents and transport headers");
+                "transport headers; attachments stay in their files");
     }
 
     /** Version 3 reads charset labels as browsers do, file names in any encoding, and more time zones. */

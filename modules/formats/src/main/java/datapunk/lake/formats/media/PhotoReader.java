@@ -21,6 +21,6 @@ public final class PhotoReader extends MediaReader {
                 "cameras, phones, and any archive or folder with photos",
                 "time, location, camera and size of JPEG, HEIC, PNG, WebP, TIFF and raw files, from Exif,"
                         + " XMP and IPTC",
-                "the images themselves, exposure settings and maker notes");
+                "exposure settings and maker notes; the images stay in their files");
     }
 }

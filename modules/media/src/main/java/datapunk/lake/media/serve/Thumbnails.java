@@ -1,6 +1,5 @@
 package datapunk.lake.media.serve;
 
-import java.util.stream.Collectors;
 import datapunk.lake.bus.Body;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Makes thumbnails. Small ones are stored in PostgreSQL, large ones are cached briefly. Thread-safe. */

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
 
@@ -30,6 +31,7 @@ public final class Copies {
     private final Catalogue catalogue;
     private final Cleanup cleanup;
     private final long confirmAbove;
+    private final AtomicBoolean lackedSpace = new AtomicBoolean();
 
     /** Copies up to {@code confirmAbove} bytes at a time without confirmation. */
     public Copies(Workspace workspace, long confirmAbove) {
@@ -39,9 +41,9 @@ public final class Copies {
         this.confirmAbove = confirmAbove;
     }
 
-    /** What remains to be copied. Blocks. */
+    /** What remains to be copied out of the archives that are still there. Blocks. */
     public MediaStatus.Copy status(Owner owner) throws IOException {
-        List<Packed> packed = packed(owner);
+        List<Packed> packed = available(owner);
         long bytes = packed.stream().mapToLong(Packed::bytes).sum();
         long free = freeBytes();
         CopyState state = packed.isEmpty()
@@ -64,6 +66,15 @@ public final class Copies {
     /** How many uploads wait for their media to be saved. Blocks. */
     public int unsavedUploads(Owner owner) {
         return unsaved(owner).size();
+    }
+
+    /** Whether a copy has been put off for lack of space since the last call. */
+    public boolean hasLackedSpace() {
+        return lackedSpace.getAndSet(false);
+    }
+
+    private List<Packed> available(Owner owner) {
+        return packed(owner).stream().filter(one -> isAvailable(one.source())).toList();
     }
 
     private List<Packed> packed(Owner owner) {
@@ -102,11 +113,13 @@ public final class Copies {
 
     /** Copies the packed files that may be copied. Returns whether there were any. */
     boolean copyPacked(Owner owner) throws IOException {
-        List<Packed> packed = packed(owner);
+        List<Packed> packed = available(owner);
         boolean waiting = needsConfirmation(packed);
         boolean any = false;
         for (Packed one : packed) {
-            if ((one.confirmed() || !waiting) && fits(one.bytes(), freeBytes()) && isAvailable(one.source())) {
+            if (!fits(one.bytes(), freeBytes())) {
+                lackedSpace.set(true);
+            } else if (one.confirmed() || !waiting) {
                 LOG.info(() -> "event=media-copy-started files=" + one.files() + " bytes=" + one.bytes());
                 report(new SourceCopy(workspace, owner, one.source(), Mode.PACKED).run());
                 any = true;

@@ -1,6 +1,5 @@
 package datapunk.lake.store.gallery;
 
-import datapunk.lake.pg.Sql;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.ItemId;
@@ -10,6 +9,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.Correction.Delete;
+import datapunk.lake.pg.Sql;
 import datapunk.lake.store.consumer.ChangeConsumer;
 import datapunk.lake.store.consumer.ChangedDays;
 import datapunk.lake.store.day.ChangeBuilder;

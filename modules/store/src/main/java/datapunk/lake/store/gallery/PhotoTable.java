@@ -60,7 +60,9 @@ final class PhotoTable {
             write(rows, placements.get(i));
         }
         rows.end();
-        var parts = new CopyWriter(database.connection(), "copy photo_part (shard_key, stored, id, photo_stored, photo_id) from stdin (format binary)");
+        var parts = new CopyWriter(
+                database.connection(),
+                "copy photo_part (shard_key, stored, id, photo_stored, photo_id) from stdin (format binary)");
         for (Photo photo : photos) {
             for (ItemId part : photo.parts()) {
                 write(parts.row(5).int4(database.shard()), part);

@@ -1,6 +1,5 @@
 package datapunk.lake.store.gallery;
 
-import io.vertx.sqlclient.Row;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Period;
@@ -9,6 +8,7 @@ import datapunk.lake.model.work.BackgroundWork;
 import datapunk.lake.store.query.entry.Photo;
 import datapunk.lake.store.query.entry.Photos;
 import datapunk.lake.store.query.scan.ItemScan;
+import io.vertx.sqlclient.Row;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -48,8 +48,7 @@ final class Regrouping {
     /** Regroups these days since 1970, among which may be {@link Change#TIMELESS}. */
     void run(SortedSet<Integer> days) throws SQLException {
         // All undated items share one day, so only those that have changed are grouped again.
-        List<Row> changed =
-                days.contains(Change.TIMELESS) ? database.own("undated", PhotoConsumer.VERSION) : List.of();
+        List<Row> changed = days.contains(Change.TIMELESS) ? database.own("undated", PhotoConsumer.VERSION) : List.of();
         List<UUID> ids = changed.stream().map(row -> row.getUUID(0)).toList();
         round(days.tailSet(Change.TIMELESS + 1), ids);
         for (int round = 1; round < ROUNDS && !orphans.isEmpty(); round++) {

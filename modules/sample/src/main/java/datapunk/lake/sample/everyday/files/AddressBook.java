@@ -1,7 +1,7 @@
 package datapunk.lake.sample.everyday.files;
 
-import java.util.stream.Collectors;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** The people to whom the person has written, each as {@code Name <address>}. */
 record AddressBook(List<String> people) {
