@@ -19,7 +19,11 @@ import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.core.streams.Pipe;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -30,6 +34,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -148,13 +153,24 @@ final class ImmichClient {
         if (request.body().length() > 0) {
             options.putHeader(HttpHeaders.CONTENT_TYPE, "application/json");
         }
-        return client.request(options)
+        return vertx.executeBlocking(() -> address(server.host()), false)
+                .map(address -> SocketAddress.inetSocketAddress(new InetSocketAddress(address, options.getPort())))
+                .compose(address -> client.request(options.setServer(address)))
                 .compose(open -> (request.body().length() > 0 ? open.send(request.body()) : open.send())
                         .compose(response -> response.statusCode() == 200
                                 ? read.apply(response)
                                 : Future.<T>failedFuture(refused(server, request, response.statusCode())))
                         .onFailure(_ -> open.reset()))
                 .recover(error -> Future.failedFuture(explain(server, error)));
+    }
+
+    /** Unlike Vert.x, the system also resolves {@code .local} names. Link-local addresses are refused, as for webhooks. */
+    private static InetAddress address(String host) throws UnknownHostException {
+        return Stream.of(InetAddress.getAllByName(host))
+                .filter(address -> !address.isLinkLocalAddress())
+                .findFirst()
+                .orElseThrow(
+                        () -> failed(host + " is a link-local address. Use the server's address in your network."));
     }
 
     private static Throwable explain(Server server, Throwable error) {
