@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The cache page of a lake with the sample life, used by its owner. */
@@ -95,6 +96,7 @@ class CachePageIT extends BrowserTestCase {
     }
 
     @Test
+    @Tag("slow")
     void anAnswerShowsItsHistoryAndTheAddressKeepsTheQuestion() {
         openMap();
         try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP).expecting("status of 4")) {

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -182,6 +183,7 @@ class CliIT {
     }
 
     @Test
+    @Tag("slow")
     void theCacheIsShownChangedAndExplained() {
         Path data = folder.resolve("data");
         TestDatabase database = TestServers.database();

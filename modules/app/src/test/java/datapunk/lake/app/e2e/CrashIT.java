@@ -132,6 +132,7 @@ class CrashIT {
     }
 
     @Test
+    @Tag("slow")
     void aFileThatWasReplacedWhileItsImportWasInterruptedIsSaidToBeAnotherOne() throws IOException {
         TestDatabase database = TestServers.database();
         try (var program = new LakeProgram(folder.resolve("replaced"), database.url())) {
@@ -156,6 +157,7 @@ class CrashIT {
     }
 
     @Test
+    @Tag("slow")
     void aFileThatIsMissingWhenItsImportIsResumedIsNamedAndItsRecordsAreKept() throws IOException {
         TestDatabase database = TestServers.database();
         try (var program = new LakeProgram(folder.resolve("gone"), database.url())) {

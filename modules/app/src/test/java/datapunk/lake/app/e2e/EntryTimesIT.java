@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -204,6 +205,7 @@ final class EntryTimesIT {
     }
 
     @Test
+    @Tag("slow")
     void nothingIsCutOff() throws Exception {
         var mailbox = new StringBuilder();
         for (int i = 0; i < 50_001; i++) {
