@@ -1,5 +1,6 @@
 package datapunk.lake.bench;
 
+import datapunk.lake.bench.process.Cpu;
 import datapunk.lake.bench.process.LakeProcess;
 import datapunk.lake.bench.process.LakeProcess.StartedImport;
 import datapunk.lake.bench.search.SearchClient;

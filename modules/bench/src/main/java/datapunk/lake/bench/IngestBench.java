@@ -1,6 +1,9 @@
 package datapunk.lake.bench;
 
+import datapunk.lake.bench.process.Cpu;
 import datapunk.lake.bench.process.LakeProcess;
+import datapunk.lake.bus.cache.RegionStatus.Comparison;
+import datapunk.lake.formats.Content;
 import datapunk.lake.sample.RecordsFile;
 import datapunk.lake.sample.ReferenceRows;
 import datapunk.lake.servers.PrivatePostgres;

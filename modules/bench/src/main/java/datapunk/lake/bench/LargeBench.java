@@ -1,6 +1,7 @@
 package datapunk.lake.bench;
 
 import datapunk.lake.bench.large.LargeContent;
+import datapunk.lake.bench.process.Cpu;
 import datapunk.lake.bench.process.LakeProcess;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.testkit.FileTree;

@@ -6,6 +6,7 @@ import datapunk.lake.bench.live.FoldTimes;
 import datapunk.lake.bench.live.Load;
 import datapunk.lake.bench.live.Phone;
 import datapunk.lake.bench.live.Wire;
+import datapunk.lake.bench.process.Cpu;
 import datapunk.lake.bench.process.LakeProcess;
 import datapunk.lake.sample.RecordsFile;
 import datapunk.lake.servers.PrivatePostgres;

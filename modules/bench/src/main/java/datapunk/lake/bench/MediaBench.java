@@ -2,6 +2,7 @@ package datapunk.lake.bench;
 
 import datapunk.lake.bench.media.CameraRoll;
 import datapunk.lake.bench.media.PhotoLibrary;
+import datapunk.lake.bench.process.Cpu;
 import datapunk.lake.bench.process.LakeProcess;
 import datapunk.lake.bench.process.LakeProcess.StartedImport;
 import datapunk.lake.bench.search.SearchClient;

@@ -3,6 +3,7 @@ package datapunk.lake.bench;
 import datapunk.lake.bench.live.Load;
 import datapunk.lake.bench.live.Phone;
 import datapunk.lake.bench.live.Wire;
+import datapunk.lake.bench.process.Cpu;
 import datapunk.lake.bench.process.LakeProcess;
 import datapunk.lake.sample.SampleTakeout;
 import datapunk.lake.sample.life.LifeGenerator;

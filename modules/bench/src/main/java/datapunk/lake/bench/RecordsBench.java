@@ -1,8 +1,10 @@
 package datapunk.lake.bench;
 
+import datapunk.lake.bench.process.Cpu;
 import datapunk.lake.bench.process.LakeProcess;
 import datapunk.lake.bench.process.LakeProcess.StartedImport;
 import datapunk.lake.bench.search.SearchClient;
+import datapunk.lake.bus.cache.RegionStatus.Comparison;
 import datapunk.lake.sample.TextTakeout;
 import datapunk.lake.servers.PrivatePostgres;
 import io.vertx.core.json.JsonObject;

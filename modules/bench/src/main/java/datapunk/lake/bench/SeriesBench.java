@@ -1,5 +1,6 @@
 package datapunk.lake.bench;
 
+import datapunk.lake.bench.process.Cpu;
 import datapunk.lake.sample.HeartRates;
 import datapunk.lake.servers.PrivatePostgres;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import datapunk.lake.bench.live.Books;
 import datapunk.lake.bench.live.Load;
 import datapunk.lake.bench.live.Phone;
 import datapunk.lake.bench.live.Wire;
+import datapunk.lake.bench.process.Cpu;
 import datapunk.lake.bench.process.LakeProcess;
 import datapunk.lake.servers.PrivatePostgres;
 import java.io.IOException;

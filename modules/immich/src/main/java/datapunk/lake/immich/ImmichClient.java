@@ -3,7 +3,7 @@ package datapunk.lake.immich;
 import datapunk.lake.bus.Body;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
-import datapunk.lake.bus.media.MediaApi;
+import datapunk.lake.bus.immich.ImmichApi;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -121,7 +121,7 @@ final class ImmichClient {
     }
 
     /** Only the bytes decide the type, so that nothing but a picture reaches the browser. */
-    Future<MediaApi.Thumbnail> image(Server server, UUID id, boolean preview) {
+    Future<ImmichApi.Image> image(Server server, UUID id, boolean preview) {
         String path = "/assets/" + id + "/thumbnail?size=" + (preview ? "preview" : "thumbnail");
         return send(server, Request.get(path, "asset.view"), response -> body(server, response))
                 .map(image -> {
@@ -130,7 +130,7 @@ final class ImmichClient {
                     if (!isWebp && !start.startsWith("\u00ff\u00d8\u00ff")) {
                         throw failed(server.host() + " sent a preview that is neither a JPEG nor a WebP.");
                     }
-                    return new MediaApi.Thumbnail(Body.wrap(image.getBytes()), isWebp ? "image/webp" : "image/jpeg");
+                    return new ImmichApi.Image(Body.wrap(image.getBytes()), isWebp ? "image/webp" : "image/jpeg");
                 });
     }
 

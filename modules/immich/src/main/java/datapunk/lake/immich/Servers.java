@@ -2,7 +2,6 @@ package datapunk.lake.immich;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.immich.ImmichApi;
-import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Queries;
 import datapunk.lake.pg.Writes;
@@ -92,7 +91,7 @@ final class Servers {
                         .toArray());
     }
 
-    Future<Optional<ImmichApi.Asset>> find(MediaApi.Item item) {
+    Future<Optional<ImmichApi.Asset>> find(ImmichApi.FindAsset item) {
         if (!item.id().hasTime()) {
             return Future.succeededFuture(Optional.empty());
         }

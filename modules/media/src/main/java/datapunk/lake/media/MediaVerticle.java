@@ -164,7 +164,7 @@ final class MediaVerticle extends VerticleBase {
     /** Serves an item from Immich if it is an asset, and otherwise from an imported file. */
     private <T> Future<T> either(
             MediaApi.Item item, Function<ImmichApi.Asset, Future<T>> remote, Supplier<Future<T>> local) {
-        return bus.ask(ImmichApi.FIND, item)
+        return bus.ask(ImmichApi.FIND, new ImmichApi.FindAsset(item.owner(), item.id()))
                 .compose(found -> found.asset().map(remote).orElseGet(local));
     }
 
@@ -179,6 +179,7 @@ final class MediaVerticle extends VerticleBase {
 
     private Future<MediaApi.Thumbnail> proxy(ImmichApi.Asset asset, boolean preview) {
         return bus.ask(ImmichApi.IMAGE, new ImmichApi.ReadImage(asset, preview))
+                .map(image -> new MediaApi.Thumbnail(image.bytes(), image.type()))
                 .compose(image -> asset.positionDeleted()
                         ? run(readers, () -> immich.erased(image))
                         : Future.succeededFuture(image));

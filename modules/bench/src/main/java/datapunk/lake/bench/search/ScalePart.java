@@ -1,6 +1,7 @@
 package datapunk.lake.bench.search;
 
 import datapunk.lake.bench.Cpu;
+import datapunk.lake.bench.process.Cpu;
 import datapunk.lake.testkit.FileTree;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -1,6 +1,7 @@
 package datapunk.lake.bench.web;
 
 import datapunk.lake.bench.Cpu;
+import datapunk.lake.bench.process.Cpu;
 import datapunk.lake.bench.process.LakeProcess;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -1,9 +1,10 @@
 package datapunk.lake.bus.immich;
 
+import datapunk.lake.bus.Body;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
-import datapunk.lake.bus.media.MediaApi;
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.Owner;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,10 +29,10 @@ public final class ImmichApi {
     public static final Call<Sync, Done> SYNC = new Call<>("immich.sync.start", SHORT);
 
     /** Returns the asset that an item stands for, if it is from Immich. Makes no request to the server. */
-    public static final Call<MediaApi.Item, Found> FIND = new Call<>("immich.asset.find", SHORT);
+    public static final Call<FindAsset, Found> FIND = new Call<>("immich.asset.find", SHORT);
 
     /** Returns Immich's thumbnail or preview of an asset, which is a JPEG or a WebP. */
-    public static final Call<ReadImage, MediaApi.Thumbnail> IMAGE = new Call<>("immich.image.read", SHORT);
+    public static final Call<ReadImage, Image> IMAGE = new Call<>("immich.image.read", SHORT);
 
     /** Writes the original of an asset to a new file. */
     public static final Call<Download, Done> DOWNLOAD = new Call<>("immich.original.download", Duration.ofMinutes(10));
@@ -76,6 +77,12 @@ public final class ImmichApi {
 
     /** A photo or video in Immich. Its size is 0 if it is unknown. */
     public record Asset(Owner owner, UUID id, String name, String type, long bytes, boolean positionDeleted) {}
+
+    /** Requests the asset of an item. */
+    public record FindAsset(Owner owner, ItemId id) implements BusMessage {}
+
+    /** A picture and its media type. */
+    public record Image(Body bytes, String type) implements BusMessage {}
 
     /** The result of a search. */
     public record Found(Optional<Asset> asset) implements BusMessage {}

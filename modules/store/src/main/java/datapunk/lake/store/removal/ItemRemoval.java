@@ -17,8 +17,8 @@ import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.day.Stream;
 import datapunk.lake.store.day.Supports;
 import datapunk.lake.store.deletion.AffectedFiles;
+import datapunk.lake.store.deletion.DeletedItems;
 import datapunk.lake.store.deletion.RedactedMedia;
-import datapunk.lake.store.write.DeletedItems;
 import datapunk.lake.store.write.Statements;
 import datapunk.lake.store.write.TransactionChange;
 import java.sql.Connection;
@@ -72,7 +72,7 @@ final class ItemRemoval {
         var media = RedactedMedia.ofDeletedItems(
                 connection, shard, parts.stream().map(Part::id).toList());
         Map<UUID, Long> readings = remove(parts);
-        new DeletedItems(connection, shard).count(readings);
+        new DeletedItems(connection, shard).note(readings);
         return new Outcome(removed, new AffectedFiles(connection, shard).ofItems(readings.keySet(), media, originals));
     }
 
@@ -88,7 +88,7 @@ final class ItemRemoval {
             new HiddenItems(connection, shard, days.getKey()).show(days.getValue());
         }
         if (restored.stream().anyMatch(Removed::deleted)) {
-            new DeletedItems(connection, shard).allowAgain();
+            new Statements(connection, Statements.class).update("deletion_taken_back", shard);
         }
         return new Outcome(restored, List.of());
     }

@@ -20,6 +20,7 @@ import datapunk.lake.model.Owner;
 import datapunk.lake.pg.CopyWriter;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.store.day.Contribution;
+import datapunk.lake.store.deletion.DeletedItems;
 import datapunk.lake.store.index.PendingFixes;
 import datapunk.lake.store.write.LedgerWriter.Running;
 import java.sql.Connection;
@@ -146,7 +147,7 @@ final class ChunkCommit {
             append.devices().forEach(devices::putIfAbsent);
             Observations wanted = deletedItems.without(append.observations());
             if (wanted.size() < append.observations().size()) {
-                deletedItems.note(List.of(part.reading()));
+                deletedItems.note(Map.of(part.reading(), 0L)); // counted with the import
             }
             kept.add(new Contribution<>(deletedTimes.without(wanted), part.reading(), part.earlier()));
             deletedTimes.note(statements, shard, part.reading(), append.observations());

@@ -1,9 +1,11 @@
-package datapunk.lake.store.write;
+package datapunk.lake.store.deletion;
 
 import datapunk.lake.bus.store.Observations;
 import datapunk.lake.model.Item;
+import datapunk.lake.pg.Sql;
 import datapunk.lake.store.day.Stream;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,13 +27,13 @@ public record DeletedItems(Connection connection, int shard) {
 
     /** The observations without the deleted items; the same object if there are none. */
     public Observations without(Observations observations) throws SQLException {
-        var statements = new Statements(connection);
-        if (observations.items().isEmpty() || !statements.returnsRow("deleted_items_any", shard)) {
+        if (observations.items().isEmpty() || !exist()) {
             return observations;
         }
         Map<UUID, List<Deleted>> deleted = new HashMap<>();
-        var ids = statements.uuids(observations.items().stream().map(Item::id).toList());
-        try (var statement = statements.prepare("deleted_items", shard, ids);
+        try (var statement = prepare(
+                        "deleted_items",
+                        observations.items().stream().map(Item::id).toList());
                 var rows = statement.executeQuery()) {
             while (rows.next()) {
                 deleted.computeIfAbsent(rows.getObject(1, UUID.class), _ -> new ArrayList<>())
@@ -47,22 +49,27 @@ public record DeletedItems(Connection connection, int shard) {
                 : new Observations(observations.fixes(), observations.measurements(), kept);
     }
 
-    /** Records that these readings contain deleted items, as an empty deleted period. */
-    public void note(Collection<UUID> readings) throws SQLException {
-        var statements = new Statements(connection);
-        statements.update("reading_deleted_period", 0L, 0L, shard, statements.uuids(readings));
-    }
-
-    /** Records how many items each reading has lost. */
-    public void count(Map<UUID, Long> readings) throws SQLException {
-        for (var reading : readings.entrySet()) {
-            new Statements(connection).update("reading_deleted", reading.getValue(), shard, reading.getKey());
+    private boolean exist() throws SQLException {
+        try (var statement = connection.prepareStatement(Sql.of(DeletedItems.class, "deleted_items_any"))) {
+            statement.setInt(1, shard);
+            try (var rows = statement.executeQuery()) {
+                return rows.next();
+            }
         }
-        note(readings.keySet());
     }
 
-    /** Makes the next import read the files with deleted records again. */
-    public void allowAgain() throws SQLException {
-        new Statements(connection).update("deletion_taken_back", shard);
+    /** Records that these readings contain deleted items, and adds to the number that each has lost. */
+    public void note(Map<UUID, Long> lost) throws SQLException {
+        try (var statement = prepare("reading_items_deleted", lost.keySet())) {
+            statement.setObject(3, lost.values().stream().mapToLong(n -> n).toArray());
+            statement.executeUpdate();
+        }
+    }
+
+    private PreparedStatement prepare(String name, Collection<UUID> ids) throws SQLException {
+        var statement = connection.prepareStatement(Sql.of(DeletedItems.class, name));
+        statement.setInt(1, shard);
+        statement.setObject(2, connection.createArrayOf("uuid", ids.toArray()));
+        return statement;
     }
 }

@@ -1,4 +1,4 @@
-package datapunk.lake.bench;
+package datapunk.lake.bench.process;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,7 +58,7 @@ public final class Cpu {
     private static String[] stat(Path process) {
         try {
             String text = Files.readString(process.resolve("stat"));
-            return text.substring(text.lastIndexOf(')') + 2).split(" ");
+            return text.substring(text.lastIndexOf(')') + 2).split(" ", -1);
         } catch (IOException e) {
             return new String[0];
         }
@@ -78,9 +78,10 @@ public final class Cpu {
         }
     }
 
-    /** Wall and CPU seconds of some work. @param database CPU of PostgreSQL @param java CPU of the lake */
-    record Cost(double wall, double database, double java) {
-        double cpu() {
+    /** Wall seconds of some work, and the CPU seconds of PostgreSQL and of the lake. */
+    public record Cost(double wall, double database, double java) {
+        /** CPU seconds of both together. */
+        public double cpu() {
             return database + java;
         }
 
@@ -92,12 +93,13 @@ public final class Cpu {
     }
 
     /** Work that is measured. */
-    interface Work {
+    public interface Work {
+        /** Does it. */
         void run() throws IOException, InterruptedException;
     }
 
-    /** Runs some work and measures it. @param java process id of the lake, 0 for none */
-    static Cost of(long postgres, long java, Work work) throws IOException, InterruptedException {
+    /** Runs some work and measures it. {@code java} is the process ID of the lake, or 0 for none. */
+    public static Cost of(long postgres, long java, Work work) throws IOException, InterruptedException {
         double database = ofServer(postgres);
         double jvm = java == 0 ? 0 : ofProcess(java);
         long startNanos = System.nanoTime();
@@ -108,25 +110,25 @@ public final class Cpu {
     }
 
     /** Measures again and again, so that it is known later what some part of the work had cost. */
-    static final class Samples {
+    public static final class Samples {
         private final long postgres;
         private final long java;
         private final TreeMap<Long, Cost> taken = new TreeMap<>();
 
         /** Begins now. */
-        Samples(long postgres, long java) {
+        public Samples(long postgres, long java) {
             this.postgres = postgres;
             this.java = java;
             take();
         }
 
         /** Measures now. */
-        void take() {
+        public void take() {
             taken.put(System.nanoTime(), new Cost(0, ofServer(postgres), ofProcess(java)));
         }
 
         /** The cost up to a moment, with the CPU time interpolated between two measurements. */
-        Cost until(Instant moment) {
+        public Cost until(Instant moment) {
             long end =
                     System.nanoTime() - Duration.between(moment, Instant.now()).toNanos();
             long within = Math.clamp(end, taken.firstKey(), taken.lastKey());
