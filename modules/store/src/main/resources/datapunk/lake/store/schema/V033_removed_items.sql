@@ -14,7 +14,7 @@ create table removed_item (
 );
 
 -- Hidden items are moved here, so that no query of item has to leave them out. They keep their place in their day:
--- item_day.n, item_day.hash and support include them, and item_day.keys does not.
+-- item_day.n, item_day.hash and support include them, and item_day.keys does not. Both tables need the same columns.
 create table hidden_item (like item);
 create index hidden_item_time on hidden_item (shard_key, stream, t);
 

@@ -61,8 +61,8 @@ public final class ImmichCommand implements Callable<Integer> {
     }
 
     private static String readKey(GlobalOptions options) {
-        Console console = System.console();
-        if (console != null && options.canAsk()) {
+        if (options.canAsk()) {
+            Console console = Objects.requireNonNull(System.console());
             return new String(Objects.requireNonNullElse(console.readPassword("API key: "), new char[0]));
         }
         return Objects.requireNonNullElse(IO.readln(), "");
