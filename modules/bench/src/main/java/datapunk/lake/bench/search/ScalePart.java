@@ -1,6 +1,5 @@
 package datapunk.lake.bench.search;
 
-import datapunk.lake.bench.Cpu;
 import datapunk.lake.bench.process.Cpu;
 import datapunk.lake.testkit.FileTree;
 import io.vertx.core.json.JsonObject;

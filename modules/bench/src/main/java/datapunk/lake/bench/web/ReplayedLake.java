@@ -1,6 +1,5 @@
 package datapunk.lake.bench.web;
 
-import datapunk.lake.bench.Cpu;
 import datapunk.lake.bench.process.Cpu;
 import datapunk.lake.bench.process.LakeProcess;
 import io.vertx.core.json.JsonObject;
