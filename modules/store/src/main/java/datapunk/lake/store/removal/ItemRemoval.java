@@ -73,7 +73,24 @@ final class ItemRemoval {
                 connection, shard, parts.stream().map(Part::id).toList());
         Map<UUID, Long> readings = remove(parts);
         new DeletedItems(connection, shard).note(readings);
-        return new Outcome(removed, new AffectedFiles(connection, shard).ofItems(readings.keySet(), media, originals));
+        Set<UUID> all = remember(entries.keySet(), readings.keySet());
+        return new Outcome(removed, new AffectedFiles(connection, shard).ofItems(all, media, originals));
+    }
+
+    /** Returns these readings and those of earlier deletions of the entries, so that a repeat finds their uploads. */
+    private Set<UUID> remember(Set<ItemId> entries, Set<UUID> readings) throws SQLException {
+        Set<UUID> all = new TreeSet<>();
+        try (var statement = statements.prepare(
+                        "readings",
+                        connection.createArrayOf("uuid", readings.toArray()),
+                        shard,
+                        entries.stream().map(ItemId::text).toArray(String[]::new));
+                var rows = statement.executeQuery()) {
+            while (rows.next()) {
+                all.add(rows.getObject(1, UUID.class));
+            }
+        }
+        return all;
     }
 
     Outcome restore(List<ItemId> entries) throws SQLException {

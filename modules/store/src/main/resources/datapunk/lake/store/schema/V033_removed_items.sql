@@ -1,5 +1,6 @@
 -- An item that the user has hidden or deleted, which later imports must not show again. It holds no text.
 -- any_time: the ID alone identifies it. entry: the ID that the user chose; an entry can have several items.
+-- readings: those that had a deleted item, so that its uploads can be dropped later.
 create table removed_item (
     shard_key int         not null,
     id        uuid        not null,
@@ -9,6 +10,7 @@ create table removed_item (
     entry     text        not null,
     kind      text        not null,
     deleted   boolean     not null,
+    readings  uuid[]      not null default '{}',
     removed   timestamptz not null default now(),
     primary key (shard_key, id, stream, t)
 );
