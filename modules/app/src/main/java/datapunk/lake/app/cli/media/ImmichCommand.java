@@ -5,8 +5,6 @@ import datapunk.lake.app.client.ImmichRequests;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
-import java.io.Console;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
@@ -42,7 +40,7 @@ public final class ImmichCommand implements Callable<Integer> {
     int connect(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "URL", description = "The address at which you open Immich.") String url) {
-        return run(options, lake -> lake.connect(url, readKey(options)));
+        return run(options, lake -> lake.connect(url, options.readSecret("API key: ")));
     }
 
     @Command(name = "sync", description = "Retrieve the changes now, instead of within the hour.")
@@ -58,14 +56,6 @@ public final class ImmichCommand implements Callable<Integer> {
             @Mixin GlobalOptions options,
             @Option(names = "--remove", description = "Also remove its photos from the lake.") boolean remove) {
         return run(options, lake -> lake.disconnect(remove));
-    }
-
-    private static String readKey(GlobalOptions options) {
-        if (options.canAsk()) {
-            Console console = Objects.requireNonNull(System.console());
-            return new String(Objects.requireNonNullElse(console.readPassword("API key: "), new char[0]));
-        }
-        return Objects.requireNonNullElse(IO.readln(), "");
     }
 
     private int run(GlobalOptions options, Function<ImmichRequests, JsonObject> request) {

@@ -42,6 +42,14 @@ public final class GlobalOptions {
         return !json && System.console() != null && System.console().isTerminal();
     }
 
+    /** Reads a secret from the terminal without showing it, or else a line from standard input. */
+    public String readSecret(String prompt) {
+        if (System.console() == null || !System.console().isTerminal()) {
+            return Objects.requireNonNullElse(IO.readln(), "");
+        }
+        return new String(Objects.requireNonNullElse(System.console().readPassword("%s", prompt), new char[0]));
+    }
+
     /** Asks a yes-or-no question at the terminal; anything but yes is no. */
     public boolean confirms(String question) {
         String answer = Objects.requireNonNull(System.console()).readLine("%s [y/N] ", TextFormat.printable(question));
