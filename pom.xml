@@ -99,6 +99,7 @@
     <lake.test.excluded>slow</lake.test.excluded>
     <!-- -Dweb.skip leaves the page out: for work on Java only. -->
     <web.skip>false</web.skip>
+    <licences.skip>${web.skip}</licences.skip>
     <skipTests>false</skipTests>
     <maven.test.failure.ignore>false</maven.test.failure.ignore>
   </properties>

@@ -199,7 +199,7 @@
               <goal>unpack-dependencies</goal>
             </goals>
             <configuration>
-              <skip>${web.skip}</skip>
+              <skip>${licences.skip}</skip>
               <includeScope>runtime</includeScope>
               <excludeGroupIds>datapunk.lake</excludeGroupIds>
               <includes>**/*LICENSE*,**/*LICENCE*,**/*NOTICE*,**/*license.txt,ThirdPartyNotices.txt</includes>
@@ -222,7 +222,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>${web.skip}</skip>
+              <skip>${licences.skip}</skip>
               <executable>node</executable>
               <arguments>
                 <argument>${project.basedir}/../../webroot/licences/java.js</argument>

@@ -10,8 +10,11 @@ Run the tests of all modules and of the web interface, the documentation check, 
   --changed       Only test modules that differ from upstream, and the modules that depend on them.
   --lint          Only run the linters.
   --coverage      Write a JaCoCo report to target/coverage/index.html. Can be combined with the options above.
-  -Dtest=ArcTest  Run one test class. Other arguments are passed to Maven too.
+  -Dtest=A,B      Only run these classes, even if they are slow. Also takes Class#method and patterns such as '*PageIT'.
+                  Compiles only changed files and their direct users, and skips the static checks.
+  --rebuild       Compile everything again first.
 
+Other arguments are passed to Maven.
 Test classes that need a server, a browser or the network end in IT. --fast runs those that end in Test or Properties.
 The full Maven output is in target/test.log.
 EOF
@@ -116,6 +119,11 @@ patterns() { # of the test classes in some folders: patterns "FOLDER…" "ENDING
   done
 }
 
+share_postgres() { # among all test classes. If this run is killed, the next one finds by the name that nobody needs it.
+  LAKE_TEST_HOME=$(mktemp -d "/tmp/lake-test-$$-XXXXXX")
+  export LAKE_TEST_HOME
+}
+
 run_maven() { # shows a line for each test class; the rest is in the log
   say "building and testing; the full output is in target/test.log"
   maven -T 2 --fail-at-end -Dmaven.test.failure.ignore=true -Dsurefire.failIfNoSpecifiedTests=false "$@" 2>&1 \
@@ -132,6 +140,8 @@ all=
 lint_only=
 coverage=
 changed=
+selection=
+rebuild=
 for word in "$@"; do
   shift
   case "$word" in
@@ -141,11 +151,18 @@ for word in "$@"; do
     --all) all=yes && set -- "$@" -Dlake.test.excluded=none ;;
     --changed) changed=yes ;;
     --coverage) coverage=yes ;;
+    --rebuild) rebuild=yes ;;
+    -Dtest | -Dtest=) die "-Dtest needs the name of a test class, as in -Dtest=ArcTest" ;;
+    -Dtest=*) selection=${selection:+$selection,}${word#*=} ;;
     *) set -- "$@" "$word" ;;
   esac
 done
 cd "$home"
-if [ -n "$changed" ]; then
+if [ -n "$selection" ]; then
+  # shellcheck source=/dev/null
+  . modules/testkit/selection.sh
+  selected=$(find_selected)
+elif [ -n "$changed" ]; then
   # shellcheck disable=SC2046
   changed=$(with_users $(changed_modules))
   [ -n "$changed" ] || { say "nothing has changed" && exit; }
@@ -169,6 +186,7 @@ if [ -z "$fast$lint_only" ]; then
   fi
 fi
 use_build_tools
+[ -z "$rebuild" ] || rm -rf modules/*/target/*classes
 if [ -n "$lint_only" ]; then
   sh webroot/build.sh packages
   # shellcheck disable=SC2086
@@ -176,29 +194,37 @@ if [ -n "$lint_only" ]; then
   exec sh tools/lint/lint.sh
 fi
 rm -rf modules/*/target/surefire-reports
-[ -z "$all" ] || { use_newer_postgres; use_seaweedfs; use_ntfy; use_prometheus; use_release; }
+[ -z "$all" ] || { use_newer_postgres; use_seaweedfs; use_ntfy; use_prometheus; }
+if [ -n "$all" ] && { [ -z "$selection" ] || selected_uses LAKE_TEST_RELEASE; }; then use_release; fi
 [ -z "$coverage" ] || { use_jacoco; set -- "$@" "-Dlake.test.args=-javaagent:$jacoco/agent.jar=destfile=$jacoco/all.exec,includes=datapunk.*"; }
 
 folders=datapunk/lake
 # shellcheck disable=SC2086
 [ -z "$changed" ] || folders=$(printf 'datapunk/lake/%s ' $changed)
-if [ -n "$fast" ]; then
+if [ -n "$selection" ]; then
+  [ -z "$fast" ] || export LAKE_TEST_DATABASE=none LAKE_TEST_REDIS=none
+elif [ -n "$fast" ]; then
   set -- "-Dtest=$(patterns "$folders" 'Test Properties')" "$@"
 elif [ -n "$changed" ]; then
   set -- "-Dtest=$(patterns "$folders" 'Test Properties IT Golden')" "$@"
 fi
 unformatted=
 unlinted=
+unmatched=
 MAVEN_OPTS="$MAVEN_OPTS -XX:TieredStopAtLevel=1" # most of it is over before a better compiler would pay
-if [ -n "$fast" ]; then
+if [ -n "$selection" ]; then
+  share_postgres
+  run_selected "$@"
+  rm -rf "$LAKE_TEST_HOME"
+  unmatched=$(unmatched_selectors)
+elif [ -n "$fast" ]; then
   LAKE_TEST_DATABASE=none LAKE_TEST_REDIS=none run_maven -Dfast -Dweb.skip=true "$@" test
 else
   say "checking the formatting"
   maven -T 2 -Pformat spotless:check -q || unformatted="formatting: fix it with: mvn -Pformat spotless:apply"
   forget_unchecked
-  # One PostgreSQL for all test classes. If this run is killed, the next one finds by the name that nobody needs it.
-  LAKE_TEST_HOME=$(mktemp -d "/tmp/lake-test-$$-XXXXXX")
-  export LAKE_TEST_HOME
+  touch target/test-started # for selection.sh
+  share_postgres
   # shellcheck disable=SC2086
   run_maven -Ptogether "$@" verify $classpaths
   touch target/checked
@@ -209,6 +235,6 @@ fi
 [ -z "$coverage" ] || report_coverage
 result=0
 "$JAVA_HOME/bin/java" modules/testkit/src/main/java/datapunk/lake/testkit/report/TestSummary.java . ${unformatted:+"$unformatted"} \
-  ${unlinted:+"$unlinted"} || result=$?
+  ${unlinted:+"$unlinted"} ${unmatched:+"no test matches:$unmatched"} || result=$?
 cat target/test-summary.txt
 exit "$result"
