@@ -41,7 +41,12 @@ run_selected() { # run_selected [MAVEN_ARGUMENT…]
   touch target/test-started
   if selected_uses '^package datapunk\.lake\.app\.browser;'; then sh webroot/build.sh build; fi
   if selected_uses 'app/target/lake\.jar'; then built || build; fi
-  if selected_uses '[/"]licences[/"]'; then set -- -Dlicences.skip=false "$@"; else set -- -Dlicense.skipAddThirdParty "$@"; fi
+  if selected_uses '[/"]licences[/"]'; then
+    sh webroot/build.sh packages
+    set -- -Dlicences.skip=false "$@"
+  else
+    set -- -Dlicense.skipAddThirdParty "$@"
+  fi
   MAVEN_OPTS="$MAVEN_OPTS -XX:+UseSerialGC"
   run_maven -Dfast -Dweb.skip=true -Dmaven.compiler.useIncrementalCompilation=false -Dlake.test.excluded=none \
     -pl "$(echo "$selected" | cut -d/ -f1,2 | sort -u | paste -sd, -)" -am "-Dtest=$selection" "$@" test
