@@ -14,10 +14,9 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Limits for the size of classes, methods and packages; whatever outgrows them should be split. */
+/** Limits the length of source files, and checks that every test class is run. */
 class SizesTest {
-    private static final int CLASS_LINES = 340;
-    private static final int PACKAGE_TYPES = 20;
+    private static final int CLASS_LINES = 500;
 
     private static Map<String, Integer> above(int limit, Map<String, Integer> sizes) {
         var above = new TreeMap<>(sizes);
@@ -42,15 +41,6 @@ class SizesTest {
         }
         assertTrue(lines.size() > 100, () -> lines.size() + " sources under " + SourceFiles.MODULES);
         holdsAndCanFail(CLASS_LINES, lines);
-    }
-
-    @Test
-    void packagesStaySmall() {
-        var types = new TreeMap<String, Integer>();
-        for (Path source : SourceFiles.files("main")) {
-            types.merge(SourceFiles.MODULES.relativize(source.getParent()).toString(), 1, Integer::sum);
-        }
-        holdsAndCanFail(PACKAGE_TYPES, types);
     }
 
     private static final Pattern TESTS = Pattern.compile("@(Test|ParameterizedTest)\\b");

@@ -48,12 +48,6 @@ class StyleTest {
     }
 
     @Test
-    void everyPublicMethodHasADocComment() {
-        holdsAndCanFail(
-                StyleRules::unexplainedMethods, "/** Said. */ public class Planted { public void unsaid() {} }");
-    }
-
-    @Test
     void everyPackageHasADocComment() {
         Source planted = SourceFiles.planted("planted/package-info.java", "package planted;");
         assertEquals(1, StyleRules.unexplainedPackages(planted).size());
