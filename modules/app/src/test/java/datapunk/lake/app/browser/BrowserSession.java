@@ -9,6 +9,7 @@ import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.BoundingBox;
 import com.microsoft.playwright.options.ReducedMotion;
@@ -50,7 +51,8 @@ final class BrowserSession implements AutoCloseable {
                 .setTimezoneId("Europe/Zurich")
                 .setReducedMotion(ReducedMotion.REDUCE));
         this.page = context.newPage();
-        page.setDefaultTimeout(Await.GUARD.toMillis());
+        page.setDefaultTimeout(Await.BROWSER_GUARD.toMillis());
+        PlaywrightAssertions.setDefaultAssertionTimeout((double) Await.BROWSER_GUARD.toMillis());
         page.onPageError(error -> problems.add("error " + error));
         page.onConsoleMessage(message -> {
             if (message.type().equals("error")) {
@@ -89,6 +91,11 @@ final class BrowserSession implements AutoCloseable {
     /** Waits until a script returns true. */
     void awaitTrue(String script) {
         page.waitForFunction(script);
+    }
+
+    /** Waits for the story that the page tells once it has imported the sample, which takes longer than other steps. */
+    void awaitSample() {
+        byTestId("told").waitFor(new Locator.WaitForOptions().setTimeout(Await.LONG_GUARD.toMillis()));
     }
 
     /** Waits until this text is visible. */

@@ -71,7 +71,7 @@ final class Chromium implements AutoCloseable {
         var options = new BrowserType.LaunchOptions()
                 .setExecutablePath(program)
                 .setArgs(arguments)
-                .setTimeout(Await.GUARD.toMillis());
+                .setTimeout(Await.BROWSER_GUARD.toMillis());
         return new Chromium(playwright, playwright.chromium().launch(options));
     }
 

@@ -3,6 +3,7 @@ package datapunk.lake.app.browser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Locator;
+import datapunk.lake.app.e2e.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -39,7 +40,7 @@ class DroppedFileIT extends BrowserTestCase {
             Locator ledger = session.page
                     .locator("[data-testid=ledger][data-status=done]")
                     .first();
-            ledger.waitFor();
+            ledger.waitFor(new Locator.WaitForOptions().setTimeout(Await.LONG_GUARD.toMillis()));
             ledger.getByText("Details").click();
             assertEquals(
                     "%d = %d + 0 + %d".formatted(POINTS + WRONG, POINTS, WRONG),
@@ -87,7 +88,7 @@ class DroppedFileIT extends BrowserTestCase {
             Locator ledger = session.page
                     .locator("[data-testid=ledger][data-status=failed]")
                     .filter(new Locator.FilterOptions().setHasText("letter.pdf"));
-            ledger.waitFor();
+            ledger.waitFor(new Locator.WaitForOptions().setTimeout(Await.LONG_GUARD.toMillis()));
             ledger.getByText("Details").click();
             ledger.getByText("This is a PDF document").first().waitFor();
             ledger.getByText("Expected a Google Takeout").first().waitFor();

@@ -25,7 +25,7 @@ class LakeAwayIT extends BrowserTestCase {
             lake.start();
             banner.waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
             session.button("Try sample data").click();
-            session.byTestId("told").waitFor();
+            session.awaitSample();
         }
     }
 }

@@ -8,7 +8,6 @@ import com.microsoft.playwright.FrameLocator;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.sun.net.httpserver.HttpServer;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.e2e.Await;
@@ -118,7 +117,6 @@ class MailPageIT extends BrowserTestCase {
 
     @BeforeAll
     void fill(@TempDir Path folder) throws IOException {
-        PlaywrightAssertions.setDefaultAssertionTimeout((double) Await.GUARD.toMillis());
         sender = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         sender.createContext("/", exchange -> {
             requests.add(exchange.getRequestURI().getPath() + " "

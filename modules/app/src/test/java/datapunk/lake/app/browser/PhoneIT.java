@@ -18,7 +18,7 @@ class PhoneIT extends BrowserTestCase {
         try (BrowserSession session = chromium.open(lake.url(), Screen.PHONE)) {
             session.go("").byTestId("empty").waitFor();
             session.button("Try sample data").click();
-            session.byTestId("told").waitFor();
+            session.awaitSample();
             findsADay(session);
             renamesAPlace(session);
             savesAYear(session);

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Route;
-import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.e2e.Await;
 import java.io.IOException;
@@ -30,7 +29,6 @@ class PhotosPageIT extends BrowserTestCase {
 
     @BeforeAll
     void fill(@TempDir Path folder) throws IOException {
-        PlaywrightAssertions.setDefaultAssertionTimeout((double) Await.GUARD.toMillis());
         library = PhotoLibrary.write(folder);
         try (LakeClient client = lake.client()) {
             String id = client.startImport(List.of(library));

@@ -4,7 +4,6 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Locator;
-import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.e2e.Await;
 import datapunk.lake.app.e2e.FakeImmich;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 class RemovalPageIT extends BrowserTestCase {
     RemovalPageIT() {
         super(data -> RestartableLake.withToken(data, 8));
-        PlaywrightAssertions.setDefaultAssertionTimeout((double) Await.GUARD.toMillis());
     }
 
     /** A page may still request an item that has just gone, which the browser logs. */

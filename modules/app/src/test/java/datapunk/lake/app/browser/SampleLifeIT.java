@@ -24,7 +24,7 @@ class SampleLifeIT extends BrowserTestCase {
             session.awaitText("Preparing sample data…");
             session.page.waitForCondition(() -> !held.isEmpty());
             held.getFirst().resume();
-            session.byTestId("told").waitFor();
+            session.awaitSample();
             session.go("#/add").byTestId("sample").getByRole(AriaRole.BUTTON).click();
             session.awaitTrue("() => !document.querySelector('[data-testid=sample]')");
             session.go("#/life").byTestId("empty").waitFor();

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Route;
-import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.RequestOptions;
 import datapunk.lake.app.client.LakeClient;
@@ -62,7 +61,6 @@ class SearchPageIT extends BrowserTestCase {
 
     @BeforeAll
     void fill(@TempDir Path folder) throws IOException {
-        PlaywrightAssertions.setDefaultAssertionTimeout((double) Await.GUARD.toMillis());
         String emails = IntStream.range(0, NEWSLETTERS)
                         .mapToObj(i -> email("Club", "14 Jan 2019 08:%02d:00".formatted(i), "Newsletter " + i, "News"))
                         .collect(Collectors.joining())

@@ -114,7 +114,10 @@ class AlertsIT {
                         "up", first.client().health().getString("status"), "a dead receiver does not affect health");
 
                 first.client().undo(failed);
-                Await.until("it resolves", () -> states("import-failed").contains("resolved"));
+                Await.until(
+                        "it resolves",
+                        Await.LONG_GUARD,
+                        () -> states("import-failed").contains("resolved"));
                 assertTrue(output(program, 0, "alerts", "list", "--all").startsWith("No active alerts. "));
             }
         }
@@ -140,7 +143,10 @@ class AlertsIT {
                 DatabaseContent.text(lake.database(), "select pg_switch_wal()");
                 Await.until("it fires", () -> !states("archive-failing").isEmpty());
                 Files.move(unplugged, lake.archive);
-                Await.until("it resolves", () -> states("archive-failing").size() > 1);
+                Await.until(
+                        "it resolves",
+                        Await.LONG_GUARD,
+                        () -> states("archive-failing").size() > 1);
                 assertEquals(List.of("firing", "resolved"), states("archive-failing"));
             }
             lake.stop();

@@ -9,21 +9,42 @@ import java.util.function.Supplier;
 /** Waits for something that happens without the test. */
 public final class Await {
     /** Longest wait of a test; reaching it means that something hangs. */
-    public static final Duration GUARD = Duration.ofMinutes(5);
+    public static final Duration GUARD = seconds(90);
+
+    /** Longest wait for a step in a browser. */
+    public static final Duration BROWSER_GUARD = seconds(45);
+
+    /** Longest wait for work that takes long by design, such as a failover or a large import. */
+    public static final Duration LONG_GUARD = seconds(300);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(15);
 
     private Await() {}
 
+    /** A timeout, multiplied by {@code LAKE_TEST_TIMEOUT_FACTOR} on a slow machine. */
+    private static Duration seconds(int seconds) {
+        String factor = System.getenv().getOrDefault("LAKE_TEST_TIMEOUT_FACTOR", "1");
+        if (!factor.matches("[1-9][0-9]{0,2}")) {
+            throw new AssertionError("LAKE_TEST_TIMEOUT_FACTOR must be a whole number from 1 to 999, not " + factor);
+        }
+        return Duration.ofSeconds(seconds).multipliedBy(Integer.parseInt(factor));
+    }
+
     /** Waits until there is a value. @param what for the message, such as "the import has ended" */
     public static <T> T value(String what, Supplier<Optional<T>> look) {
+        return value(what, GUARD, look);
+    }
+
+    /** The same with another limit. */
+    public static <T> T value(String what, Duration limit, Supplier<Optional<T>> look) {
         long begun = System.nanoTime();
         for (Optional<T> seen = look.get(); ; seen = look.get()) {
             if (seen.isPresent()) {
                 return seen.get();
             }
-            if (System.nanoTime() - begun > GUARD.toNanos()) {
-                throw new AssertionError("Waited " + GUARD.toMinutes() + " minutes in vain until " + what);
+            if (System.nanoTime() - begun > limit.toNanos()) {
+                throw new AssertionError("Waited " + limit.toSeconds() + " s in vain until " + what
+                        + ". On a slow machine, set LAKE_TEST_TIMEOUT_FACTOR.");
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
@@ -31,6 +52,11 @@ public final class Await {
 
     /** Waits until a condition is true. */
     public static void until(String what, BooleanSupplier so) {
-        value(what, () -> so.getAsBoolean() ? Optional.of(true) : Optional.empty());
+        until(what, GUARD, so);
+    }
+
+    /** The same with another limit. */
+    public static void until(String what, Duration limit, BooleanSupplier so) {
+        value(what, limit, () -> so.getAsBoolean() ? Optional.of(true) : Optional.empty());
     }
 }

@@ -92,7 +92,7 @@ class ClusterDemoIT {
     }
 
     private static RunningProcess awaitLake(Process demo, Path folder, String host) {
-        return Await.value(host + " listens", () -> {
+        return Await.value(host + " listens", Await.LONG_GUARD, () -> {
             assertTrue(demo.isAlive(), "the demo has ended");
             return RunningProcess.of(folder.resolve("state").resolve(host).resolve("lake"));
         });
@@ -100,7 +100,7 @@ class ClusterDemoIT {
 
     /** Sends each point until it is acknowledged. Returns the first status that meets the condition. */
     private JsonObject sendUntil(Predicate<JsonObject> condition) {
-        return Await.value("the cluster is as expected", () -> {
+        return Await.value("the cluster is as expected", Await.LONG_GUARD, () -> {
             LockSupport.parkNanos(PAUSE_NANOS);
             RunningProcess lake = lakes.get((acknowledged + refused) % 2);
             String point = JsonObject.of("time", DAY.plusSeconds(acknowledged).toString(), "lat", 50, "lon", 8)

@@ -104,7 +104,8 @@ class RecoveryClusterIT {
         killWhileLoading(first, second, time);
         LocalHost absent = standbyOtherThan(first, second);
         absent.kill();
-        Waiting.until(client, "a quorum", Await.GUARD, status -> status.quorum().copies() == 2 && canCommit(second));
+        Waiting.until(
+                client, "a quorum", Await.LONG_GUARD, status -> status.quorum().copies() == 2 && canCommit(second));
         String aside = succeeded(restore(first, "--to", time.toString())).json().getString("aside");
 
         second.kill();
@@ -216,7 +217,7 @@ class RecoveryClusterIT {
         return cluster.host(Waiting.until(
                         client,
                         "a primary",
-                        Await.GUARD,
+                        Await.LONG_GUARD,
                         status -> status.primary().isPresent())
                 .primary()
                 .orElseThrow()
@@ -227,7 +228,7 @@ class RecoveryClusterIT {
         Waiting.until(
                 client,
                 "a failover",
-                Await.GUARD,
+                Await.LONG_GUARD,
                 status -> status.primary()
                         .filter(node -> !node.name().equals(old.name()))
                         .isPresent());
@@ -242,7 +243,7 @@ class RecoveryClusterIT {
     }
 
     private static RecoveryProbe up(LocalHost host) {
-        return new RecoveryProbe(Await.value("the lake answers", () -> {
+        return new RecoveryProbe(Await.value("the lake answers", Await.LONG_GUARD, () -> {
             host.start(Service.LAKE); // again if HAProxy had not found the primary yet
             return RunningProcess.of(host.layout().lakeData());
         }));
