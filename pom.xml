@@ -95,7 +95,7 @@
     <mcp.version>2.2.0</mcp.version>
     <caffeine-simulator.version>3.2.4</caffeine-simulator.version>
     <lake.test.args/>
-    <!-- ./lake test with the option "all" also runs the tests with this tag. -->
+    <!-- ./lake test with the option "all" or with -Dtest also runs the tests with this tag. -->
     <lake.test.excluded>slow</lake.test.excluded>
     <!-- -Dweb.skip leaves the page out: for work on Java only. -->
     <web.skip>false</web.skip>
@@ -563,7 +563,7 @@
 
   <profiles>
     <profile>
-      <!-- Error Prone and NullAway; switched off by -Dfast for a quicker inner loop, always on in ./lake test. -->
+      <!-- Error Prone and NullAway; switched off by -Dfast for a quicker inner loop, on in a full ./lake test. -->
       <id>checked</id>
       <activation>
         <property>
