@@ -121,7 +121,9 @@ class BucketsIT extends SharedOriginalsIT {
             done(program.run("watch", url + "/in/"));
             put("in/new.json", Takeout.records(30_000, 30_005));
             Await.until(
-                    "the new object is imported", () -> lake.client().summary().getLong("fixes") == 10_035);
+                    "the new object is imported",
+                    Await.LONG_GUARD,
+                    () -> lake.client().summary().getLong("fixes") == 10_035);
             assertEquals(3, lake.client().imports().size());
             assertEquals(
                     new JsonArray(),

@@ -110,11 +110,13 @@ class ExternalServersIT {
                                     + " from pg_stat_ssl join pg_stat_activity using (pid)"
                                     + " where application_name like 'lake%'"));
 
-            http.send(
-                    HttpRequest.newBuilder(lake.runningProcess().url().resolve("/in/wrong?lat=1&lon=2"))
-                            .build(),
-                    BodyHandlers.discarding());
-            Await.until("the rate limits are in Redis", () -> redisCli("--scan").contains(":limit:"));
+            var wrongKey = HttpRequest.newBuilder(lake.runningProcess().url().resolve("/in/wrong?lat=1&lon=2"))
+                    .build();
+            Await.until("the rate limits are in Redis", () -> {
+                // Redis keeps the count of one request for only two seconds.
+                http.sendAsync(wrongKey, BodyHandlers.discarding()).join();
+                return redisCli("--scan").contains(":limit:");
+            });
             Await.until("the lake subscribes", () -> redisCli("pubsub channels").contains(":hints"));
             Await.until("the cache uses Redis", () -> redisCli("--scan").contains("lake:3:"));
             assertDone(program.run("backup"));
