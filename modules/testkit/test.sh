@@ -161,6 +161,7 @@ cd "$home"
 if [ -n "$selection" ]; then
   # shellcheck source=/dev/null
   . modules/testkit/selection.sh
+  # shellcheck disable=SC2034 # selection.sh reads it.
   selected=$(find_selected)
 elif [ -n "$changed" ]; then
   # shellcheck disable=SC2046
