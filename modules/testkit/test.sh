@@ -99,7 +99,9 @@ use_jacoco() {
 report_coverage() {
   mkdir -p target/coverage
   set --
-  for module in modules/*; do set -- "$@" --classfiles "$module/target/classes/datapunk" --sourcefiles "$module/src/main/java"; done
+  for classes in modules/*/target/classes/datapunk; do # -Dtest does not build every module
+    set -- "$@" --classfiles "$classes" --sourcefiles "${classes%%/target/*}/src/main/java"
+  done
   "$JAVA_HOME/bin/java" -jar "$jacoco/cli.jar" report "$jacoco/all.exec" "$@" --quiet --name "Datapunk Lake" \
     --html target/coverage --csv target/coverage/jacoco.csv
   say "coverage report: $home/target/coverage/index.html"
