@@ -20,7 +20,7 @@ selected_uses() { # whether a selected class contains a pattern
 
 # Maven compiles only stale files here, so the classes that refer to a changed or deleted class are made stale too.
 # A source that is newer than the last test run counts as changed, because ./lake build does not compile its tests.
-forget_changed_classes() {
+delete_outdated_classes() {
   find modules/*/target/classes modules/*/target/test-classes -name '*.class' ! -name '*$*' 2>/dev/null | while read -r class; do
     case "$class" in */target/classes/*) tree=main ;; *) tree='test' ;; esac
     name=${class#*/target/*classes/}
@@ -37,7 +37,7 @@ forget_changed_classes() {
 }
 
 run_selected() { # run_selected [MAVEN_ARGUMENT…]
-  forget_changed_classes
+  delete_outdated_classes
   touch target/test-started
   if selected_uses '^package datapunk\.lake\.app\.browser;'; then sh webroot/build.sh build; fi
   if selected_uses 'app/target/lake\.jar'; then built || build; fi

@@ -51,7 +51,7 @@ class SelectionScriptTest {
     }
 
     @Test
-    void forgetsTheUsersOfAChangedConstantAndOfADeletedClass() throws Exception {
+    void deletesTheUsersOfAChangedConstantAndOfADeletedClass() throws Exception {
         Path limit = compile("a", "Limit", "static final int MOST = 1;");
         Path gone = compile("a", "Gone", "");
         compile("b", "User", "class Inner { int most = Limit.MOST; }");
@@ -60,7 +60,7 @@ class SelectionScriptTest {
         Files.delete(gone);
         write("target/test-started", "");
 
-        run("ArcTest", "forget_changed_classes");
+        run("ArcTest", "delete_outdated_classes");
 
         assertFalse(Files.exists(project.resolve("modules/a/target/classes/lake/Gone.class")));
         assertFalse(Files.exists(project.resolve("modules/b/target/classes/lake/User.class")));

@@ -93,7 +93,7 @@ final class BrowserSession implements AutoCloseable {
         page.waitForFunction(script);
     }
 
-    /** Waits for the story that the page tells once it has imported the sample, which takes longer than other steps. */
+    /** Waits until the page shows the imported sample, which takes longer than other steps. */
     void awaitSample() {
         byTestId("told").waitFor(new Locator.WaitForOptions().setTimeout(Await.LONG_GUARD.toMillis()));
     }
