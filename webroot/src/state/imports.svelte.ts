@@ -10,7 +10,12 @@ interface ImportEntry {
   progress?: Progress
   /** The files, if they were handed in on this page. */
   handed: HandedFile[]
+  /** The last request for the list that was sent before this entry changed. Its response may be older than the entry. */
+  afterRequest?: number
 }
+
+/** An import that has ended never runs again, so a message that says otherwise was overtaken on its way. */
+const isOver = (entry: ImportEntry | undefined): boolean => !!entry?.ledger && hasEnded(entry.ledger.status)
 
 /** All imports, newest first. */
 class Imports {
@@ -24,7 +29,7 @@ class Imports {
   running = $derived(this.list.filter((entry) => !hasEnded(entry.progress?.status ?? entry.ledger?.status ?? 'queued')))
   /** Those of them that are not paused. */
   active = $derived(this.running.filter((entry) => (entry.progress?.status ?? entry.ledger?.status) !== 'paused'))
-  finished = $derived(this.list.filter((entry) => entry.ledger && hasEnded(entry.ledger.status) && !this.running.includes(entry)))
+  finished = $derived(this.list.filter((entry) => isOver(entry) && !this.running.includes(entry)))
   /** Imports of the sample life that can still be undone. */
   samples = $derived(this.list.filter((entry) => entry.ledger?.sample && canUndo(entry.ledger)))
   /** The imports that run or ran together since this page was opened. */
@@ -32,9 +37,14 @@ class Imports {
   /** The days on which they have changed something: `from` ≤ day < `to`. */
   changed = $state.raw<{ from: string; to: string } | undefined>()
   #recent = $state.raw<ImportId[]>([])
+  #sentRequest = 0
+  #shownRequest = 0
 
   async load(): Promise<void> {
+    const request = ++this.#sentRequest
     const { imports: ledgers, archives, originals } = await api.imports()
+    if (request < this.#shownRequest) return
+    this.#shownRequest = request
     this.originals = originals
     this.archives = archives
     const known = new Map(this.list.map((entry) => [entry.id, entry]))
@@ -42,9 +52,9 @@ class Imports {
       const entry = known.get(ledger.id)
       known.delete(ledger.id)
       if (!entry || hasEnded(ledger.status)) return { id: ledger.id, ledger, handed: entry?.handed ?? [] }
-      return { ...entry, ledger }
+      return isOver(entry) ? entry : { ...entry, ledger }
     })
-    const unlisted = [...known.values()].filter((entry) => entry.progress && !hasEnded(entry.progress.status))
+    const unlisted = [...known.values()].filter(({ progress, afterRequest = 0 }) => afterRequest >= request || (progress && !hasEnded(progress.status)))
     this.list = [...unlisted, ...listed]
     this.loaded = true
   }
@@ -96,6 +106,7 @@ class Imports {
   }
 
   #progress(p: Progress): void {
+    if (isOver(this.#find(p.id))) return
     // Somebody else has started it, so its ledger is not here yet.
     if (!this.#find(p.id)) void this.load().catch(() => {})
     this.follow(p.id)
@@ -106,7 +117,8 @@ class Imports {
     return this.list.find((entry) => entry.id === id)
   }
 
-  #put(entry: ImportEntry): void {
+  #put(changed: ImportEntry): void {
+    const entry = { ...changed, afterRequest: this.#sentRequest }
     this.list = this.#find(entry.id) ? this.list.map((o) => (o.id === entry.id ? entry : o)) : [entry, ...this.list]
   }
 }

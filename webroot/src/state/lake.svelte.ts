@@ -82,7 +82,7 @@ class Lake {
     this.online = true
     this.status = 'ready'
     this.#closeSocket?.()
-    this.#closeSocket = connectLive(() => secret.protocols, (f) => this.#receive(f), (up) => this.#setOnline(up))
+    this.#closeSocket = connectLive(() => secret.protocols, (f) => this.#receive(f), (up) => this.#setOnline(up, refreshed))
     await refreshed
   }
 
@@ -140,12 +140,18 @@ class Lake {
     this.status = 'signed-out'
   }
 
-  #setOnline(connected: boolean): void {
+  #setOnline(connected: boolean, firstRefresh: Promise<void>): void {
     const reconnected = connected && !this.online
     this.online = connected
     if (reconnected) void this.refresh()
+    else if (connected) void firstRefresh.then(() => this.#recheckImports())
     // The lake also closes the connection when the session has ended elsewhere.
     if (!connected) void api.session().catch((e: unknown) => this.report(e))
+  }
+
+  /** No message announces the end of an import that finished before the WebSocket opened. */
+  #recheckImports(): void {
+    if (imports.running.length || imports.recent.length) void this.refresh()
   }
 
   #receive(f: Frame | PositionFrame): void {

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Request;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.WaitForSelectorState;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +52,46 @@ class ManyFilesIT extends BrowserTestCase {
         }
         found.getByText(text).first().waitFor();
         return found;
+    }
+
+    /** Waits until the server has finished all imports, whatever the page shows. */
+    private static void awaitImports(BrowserSession session) {
+        // waitForFunction would take the promise itself for true.
+        session.page.waitForCondition(() -> (Boolean) session.page.evaluate("""
+                async () => (await (await fetch('/api/imports')).json()).imports
+                  .every((one) => !['queued', 'running', 'waiting'].includes(one.status))"""));
+    }
+
+    @Test
+    void anImportThatEndsBeforeTheWebSocketOpensIsShownAsDone(@TempDir Path folder) throws IOException {
+        Path file = track(folder.resolve("quick.gpx"), Instant.parse("2024-05-06T07:00:00Z"));
+        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+            // The page opens its WebSocket when it has the session.
+            List<Route> held = new CopyOnWriteArrayList<>();
+            session.page.route("**/api/session", held::add);
+            session.go("#/add").page.route("**/api/imports", ManyFilesIT::reportAsRunning);
+            session.page.waitForResponse(
+                    response -> response.url().endsWith("/api/imports")
+                            && response.request().method().equals("GET"),
+                    () -> session.drop(file));
+            session.page.unroute("**/api/imports");
+            awaitImports(session);
+            session.byTestId("progress").waitFor();
+
+            held.forEach(Route::resume);
+            ledger(session, "done", "quick.gpx");
+        }
+    }
+
+    /** Reports the newest import as running, however fast the server was. */
+    private static void reportAsRunning(Route route) {
+        if (!route.request().method().equals("GET")) {
+            route.resume();
+            return;
+        }
+        var list = new JsonObject(route.fetch().text());
+        list.getJsonArray("imports").getJsonObject(0).put("status", "running");
+        route.fulfill(new Route.FulfillOptions().setBody(list.encode()));
     }
 
     @Test
@@ -146,10 +188,7 @@ class ManyFilesIT extends BrowserTestCase {
             better.getByText("Re-read", new Locator.GetByTextOptions().setExact(true))
                     .click();
             better.waitFor(GONE);
-            // waitForFunction would take the promise itself for true.
-            session.page.waitForCondition(() -> (Boolean) session.page.evaluate("""
-                    async () => (await (await fetch('/api/imports')).json()).imports
-                      .every((one) => !['queued', 'running', 'waiting'].includes(one.status))"""));
+            awaitImports(session);
             session.page.reload();
             Locator account = session.page
                     .locator("li[data-testid=ledger]")
