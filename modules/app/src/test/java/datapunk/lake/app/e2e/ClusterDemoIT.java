@@ -43,11 +43,12 @@ class ClusterDemoIT {
         assumeTrue(Programs.missing().isEmpty(), () -> "not installed: " + Programs.missing());
         Path data = home.resolve("data");
         try (var program = LakeProgram.withOwnServers(data)) {
-            Process demo = program.begin("cluster", "demo");
+            Path output = home.resolve("demo.txt");
+            Process demo = program.begin(output, "cluster", "demo");
             Path folder;
             try {
                 Path link = data.resolve("cluster-demo/folder");
-                lakes = List.of(awaitLake(demo, link, "lake1"), awaitLake(demo, link, "lake2"));
+                lakes = List.of(awaitLake(demo, output, link, "lake1"), awaitLake(demo, output, link, "lake2"));
                 folder = Files.readSymbolicLink(link);
                 failOver(program);
             } finally {
@@ -91,9 +92,9 @@ class ClusterDemoIT {
                 () -> get(lakes.getFirst(), "/metrics").contains("lake_cluster_copies 3"));
     }
 
-    private static RunningProcess awaitLake(Process demo, Path folder, String host) {
+    private static RunningProcess awaitLake(Process demo, Path output, Path folder, String host) {
         return Await.value(host + " listens", Await.LONG_GUARD, () -> {
-            assertTrue(demo.isAlive(), "the demo has ended");
+            assertTrue(demo.isAlive(), () -> "the demo has ended: " + LakeProgram.text(output));
             return RunningProcess.of(folder.resolve("state").resolve(host).resolve("lake"));
         });
     }

@@ -89,12 +89,12 @@ final class LakeProgram implements AutoCloseable {
         return begin(ProcessBuilder.Redirect.DISCARD.file().toPath(), words);
     }
 
-    /** The same, with its standard output in a file. */
+    /** The same, with its output and errors in a file. */
     Process begin(Path out, String... words) {
         try {
             Process process = builder(words)
                     .redirectOutput(out.toFile())
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .redirectErrorStream(true)
                     .start();
             started.add(process);
             return process;

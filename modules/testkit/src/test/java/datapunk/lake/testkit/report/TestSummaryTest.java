@@ -61,6 +61,23 @@ class TestSummaryTest {
     }
 
     @Test
+    void aLongFailureKeepsBothEndsAndNamesItsSourceLines() throws IOException {
+        List<TestClass> classes = report("""
+                <testsuite name="datapunk.lake.app.PageIT" time="45">
+                  <testcase name="opens"><error message="Timeout %s waiting for Tides"><![CDATA[TimeoutError
+                    at com.microsoft.playwright.Locator.waitFor(Locator.java:5)
+                    at datapunk.lake.app.BrowserSession.awaitText(BrowserSession.java:103)
+                    at datapunk.lake.app.PageIT.lambda$opens$0(PageIT.java:92)
+                  ]]></error></testcase>
+                </testsuite>
+                """.formatted("x".repeat(2_000)));
+        assertEquals(
+                List.of("app.PageIT: opens: Timeout " + "x".repeat(492) + " … " + "x".repeat(482)
+                        + " waiting for Tides (at BrowserSession.java:103, PageIT.java:92)"),
+                classes.getFirst().failures());
+    }
+
+    @Test
     void testsThatEndTheirJvmAreNamed() {
         BuildLog log = BuildLog.read(List.of(
                 "[ERROR] Failed to execute goal org:maven-surefire-plugin:3:test (default-test) on project lake-geo: ",
