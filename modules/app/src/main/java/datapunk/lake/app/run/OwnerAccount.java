@@ -5,11 +5,16 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.SessionApi;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.model.Owner;
+import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /** Creates the owner's account at the first start, and replaces a lost access token. */
 final class OwnerAccount {
+    private static final Set<String> TEMPORARY_FAULTS = Set.of("database-away", "database-busy", "timeout");
+
     private OwnerAccount() {}
 
     /**
@@ -18,18 +23,31 @@ final class OwnerAccount {
      * @return its access token, if this call created it
      */
     static Optional<String> createIfAbsent(Bus bus) {
-        var accounts = Futures.await(bus.ask(StoreApi.LIST_ACCOUNTS, new StoreApi.ListAccounts()));
+        var accounts = retry(() -> bus.ask(StoreApi.LIST_ACCOUNTS, new StoreApi.ListAccounts()));
         if (!accounts.accounts().isEmpty()) {
             return Optional.empty();
         }
         String token = AccessTokens.create();
         try {
-            Futures.await(
+            retry(() ->
                     bus.ask(StoreApi.CREATE_ACCOUNT, new StoreApi.CreateAccount("owner", AccessTokens.hash(token))));
             return Optional.of(token);
         } catch (FaultException e) {
             if (e.fault().code().equals("name-taken")) {
-                return Optional.empty();
+                // An attempt that timed out may have created the account with this token.
+                return isValid(bus, token) ? Optional.of(token) : Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    private static boolean isValid(Bus bus, String token) {
+        try {
+            retry(() -> bus.ask(StoreApi.FIND_ACCOUNT, new StoreApi.FindAccount(AccessTokens.hash(token))));
+            return true;
+        } catch (FaultException e) {
+            if (e.fault().code().equals("token-unknown")) {
+                return false;
             }
             throw e;
         }
@@ -38,22 +56,32 @@ final class OwnerAccount {
     /** Replaces the owner's access token. @return the new one */
     static String renewToken(Bus bus) {
         String token = AccessTokens.create();
-        Futures.await(bus.ask(StoreApi.RENEW_TOKEN, new StoreApi.RenewToken(owner(bus), AccessTokens.hash(token))));
+        var renewal = new StoreApi.RenewToken(owner(bus), AccessTokens.hash(token));
+        retry(() -> bus.ask(StoreApi.RENEW_TOKEN, renewal));
         return token;
     }
 
     /** Makes a code that signs one browser in. */
     static String createCode(Bus bus, Duration validity) {
-        String code = AccessTokens.createCode();
-        Futures.await(bus.ask(
-                SessionApi.CREATE_CODE, new SessionApi.CreateCode(owner(bus), AccessTokens.hash(code), validity)));
-        return code;
+        Owner owner = owner(bus);
+        return retry(() -> {
+            String code = AccessTokens.createCode();
+            return bus.ask(SessionApi.CREATE_CODE, new SessionApi.CreateCode(owner, AccessTokens.hash(code), validity))
+                    .map(code);
+        });
     }
 
     private static Owner owner(Bus bus) {
-        return Futures.await(bus.ask(StoreApi.LIST_ACCOUNTS, new StoreApi.ListAccounts()))
+        return retry(() -> bus.ask(StoreApi.LIST_ACCOUNTS, new StoreApi.ListAccounts()))
                 .accounts()
                 .getFirst()
                 .owner();
+    }
+
+    private static <T> T retry(Supplier<Future<T>> request) {
+        return StartupRetry.run(
+                () -> Futures.await(request.get()),
+                error -> error instanceof FaultException e
+                        && TEMPORARY_FAULTS.contains(e.fault().code()));
     }
 }

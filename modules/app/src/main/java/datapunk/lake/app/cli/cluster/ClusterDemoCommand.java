@@ -3,9 +3,11 @@ package datapunk.lake.app.cli.cluster;
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.client.LakeClient;
+import datapunk.lake.app.client.LakeClientException;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.app.run.ShutdownHook;
+import datapunk.lake.app.run.StartupRetry;
 import datapunk.lake.bus.cluster.ClusterStatus;
 import datapunk.lake.cluster.client.ClusterClient;
 import datapunk.lake.cluster.local.LocalCluster;
@@ -108,7 +110,9 @@ final class ClusterDemoCommand implements Callable<Integer> {
 
     private static String deviceKey(RunningProcess lake) {
         try (var client = new LakeClient(lake.url(), lake.key())) {
-            return client.devices("POST", "", JsonObject.of("name", "Demo phone"))
+            return StartupRetry.run(
+                            () -> client.devices("POST", "", JsonObject.of("name", "Demo phone")),
+                            error -> error instanceof LakeClientException e && e.retryable())
                     .getString("key");
         }
     }
