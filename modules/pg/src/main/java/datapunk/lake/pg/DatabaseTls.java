@@ -1,6 +1,7 @@
 package datapunk.lake.pg;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.tls.CachedClientCertificate;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.ClientSSLOptions;
 import io.vertx.core.net.PemKeyCertOptions;
@@ -63,7 +64,7 @@ public record DatabaseTls(SslMode mode, Optional<Path> authorities, Optional<Pat
         if (verifies()) {
             options.setTrustOptions(TrustOptions.wrap(trustFactory()));
         }
-        identity().ifPresent(options::setKeyCertOptions);
+        identity().map(CachedClientCertificate::new).ifPresent(options::setKeyCertOptions);
         return options;
     }
 
@@ -74,7 +75,10 @@ public record DatabaseTls(SslMode mode, Optional<Path> authorities, Optional<Pat
         context.init(
                 identity.isEmpty()
                         ? null
-                        : identity.get().getKeyManagerFactory(null).getKeyManagers(),
+                        : CachedClientCertificate.load(
+                                        identity.get().getCertValue(),
+                                        identity.get().getKeyValue())
+                                .getKeyManagers(),
                 verifies()
                         ? trustFactory().getTrustManagers()
                         : new TrustManager[] {new NonValidatingFactory.NonValidatingTM()},

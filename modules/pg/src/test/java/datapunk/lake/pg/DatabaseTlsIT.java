@@ -2,10 +2,13 @@ package datapunk.lake.pg;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.tls.CachedClientCertificate;
 import datapunk.lake.servers.Shell;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestHome;
@@ -17,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -116,6 +120,34 @@ class DatabaseTlsIT {
         assertTrue(said.contains(advice), said);
         assertFalse(said.contains(postgres.database("lake").password()), said);
         assertFalse(reactive(database).otherwise(false).await());
+    }
+
+    @Test
+    void aClientKeyIsLoadedOnceUntilItsFilesAreRenewed() throws Exception {
+        Database database = database("CERTIFIED?sslmode=require&sslcert=DIR/renewed.crt&sslkey=DIR/renewed.key");
+        var files = CachedClientCertificate.fromFiles(folder + "/renewed.crt", folder + "/renewed.key");
+        renewFrom("localhost");
+        var first = files.getKeyManagerFactory(vertx);
+        assertSame(
+                first,
+                database.address()
+                        .options()
+                        .tls()
+                        .reactive()
+                        .getKeyCertOptions()
+                        .getKeyManagerFactory(vertx));
+        assertThrows(FaultException.class, database::openChecked);
+
+        renewFrom("certified");
+        assertNotSame(first, files.getKeyManagerFactory(vertx));
+        database.openChecked().close();
+        assertTrue(reactive(database).await());
+    }
+
+    private static void renewFrom(String name) throws IOException {
+        for (String suffix : List.of(".crt", ".key")) {
+            Files.write(folder.resolve("renewed" + suffix), Files.readAllBytes(folder.resolve(name + suffix)));
+        }
     }
 
     @Test

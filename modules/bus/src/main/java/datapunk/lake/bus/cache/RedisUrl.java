@@ -1,7 +1,7 @@
 package datapunk.lake.bus.cache;
 
+import datapunk.lake.bus.tls.CachedClientCertificate;
 import io.vertx.core.net.NetClientOptions;
-import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.redis.client.ProtocolVersion;
 import io.vertx.redis.client.RedisClientType;
@@ -153,9 +153,8 @@ public final class RedisUrl {
         if (files.containsKey(CA)) {
             options.setTrustOptions(new PemTrustOptions().addCertPath(files.get(CA)));
         }
-        if (files.containsKey(KEY)) {
-            options.setKeyCertOptions(
-                    new PemKeyCertOptions().setCertPath(files.get(CERTIFICATE)).setKeyPath(files.get(KEY)));
+        if (files.containsKey(CERTIFICATE) && files.containsKey(KEY)) {
+            options.setKeyCertOptions(CachedClientCertificate.fromFiles(files.get(CERTIFICATE), files.get(KEY)));
         }
         return options;
     }

@@ -1,5 +1,6 @@
 package datapunk.lake.cluster.client;
 
+import datapunk.lake.bus.tls.CachedClientCertificate;
 import datapunk.lake.cluster.setup.HostFiles;
 import datapunk.lake.cluster.setup.PatroniConfig;
 import datapunk.lake.cluster.setup.Secrets;
@@ -20,7 +21,6 @@ import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.NetClientOptions;
-import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Redis;
@@ -184,9 +184,9 @@ public final class ClusterClient implements AutoCloseable {
         return new PemTrustOptions().addCertPath(secrets.authority().toString());
     }
 
-    private PemKeyCertOptions identity() {
+    private CachedClientCertificate identity() {
         String file = secrets.identity().toString();
-        return new PemKeyCertOptions().setCertPath(file).setKeyPath(file);
+        return CachedClientCertificate.fromFiles(file, file);
     }
 
     @Override
