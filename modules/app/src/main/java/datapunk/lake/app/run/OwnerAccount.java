@@ -10,9 +10,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.logging.Logger;
 
 /** Creates the owner's account at the first start, and replaces a lost access token. */
 final class OwnerAccount {
+    private static final Logger LOG = Logger.getLogger(OwnerAccount.class.getName());
+    private static final int ATTEMPTS = 6;
     private static final Set<String> TEMPORARY_FAULTS = Set.of("database-away", "database-busy", "timeout");
 
     private OwnerAccount() {}
@@ -78,10 +81,21 @@ final class OwnerAccount {
                 .owner();
     }
 
+    /**
+     * All modules open their first connections at once, so on a busy machine a request can time out although the
+     * database is healthy. Such a request may still take effect.
+     */
     private static <T> T retry(Supplier<Future<T>> request) {
-        return StartupRetry.run(
-                () -> Futures.await(request.get()),
-                error -> error instanceof FaultException e
-                        && TEMPORARY_FAULTS.contains(e.fault().code()));
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return Futures.await(request.get());
+            } catch (FaultException e) {
+                String code = e.fault().code();
+                if (attempt == ATTEMPTS || !TEMPORARY_FAULTS.contains(code)) {
+                    throw e;
+                }
+                LOG.info(() -> "event=startup-request-retried code=" + code);
+            }
+        }
     }
 }

@@ -7,7 +7,6 @@ import datapunk.lake.app.client.LakeClientException;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.app.run.ShutdownHook;
-import datapunk.lake.app.run.StartupRetry;
 import datapunk.lake.bus.cluster.ClusterStatus;
 import datapunk.lake.cluster.client.ClusterClient;
 import datapunk.lake.cluster.local.LocalCluster;
@@ -41,6 +40,9 @@ import picocli.CommandLine.Parameters;
         footer = "The demo does not touch your lake. Its data is deleted when you stop it with Ctrl-C.")
 final class ClusterDemoCommand implements Callable<Integer> {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
+
+    /** The first write of a lake can time out while five hosts share this machine. */
+    private static final int DEVICE_ATTEMPTS = 6;
 
     @Mixin
     private GlobalOptions options = new GlobalOptions();
@@ -110,10 +112,16 @@ final class ClusterDemoCommand implements Callable<Integer> {
 
     private static String deviceKey(RunningProcess lake) {
         try (var client = new LakeClient(lake.url(), lake.key())) {
-            return StartupRetry.run(
-                            () -> client.devices("POST", "", JsonObject.of("name", "Demo phone")),
-                            error -> error instanceof LakeClientException e && e.retryable())
-                    .getString("key");
+            for (int attempt = 1; ; attempt++) {
+                try {
+                    return client.devices("POST", "", JsonObject.of("name", "Demo phone"))
+                            .getString("key");
+                } catch (LakeClientException e) {
+                    if (attempt == DEVICE_ATTEMPTS || !e.retryable()) {
+                        throw e;
+                    }
+                }
+            }
         }
     }
 
