@@ -61,9 +61,15 @@ record AssetSummary(String id, JsonObject json, boolean isShown) {
                 new Sha256().add(json.encode() + asset.getValue("checksum")).hex();
         return new AssetSummary(
                 String.valueOf(asset.getValue("id")),
-                json.put("version", version.substring(0, VERSION_LENGTH)),
+                json.put("version", shorten(version)),
                 VISIBLE.contains(String.valueOf(asset.getValue("visibility")))
                         && !Objects.equals(asset.getValue("isTrashed"), true));
+    }
+
+    /** A version always has a letter, because the import could mask sixteen digits as a card number. */
+    private static String shorten(String hash) {
+        String version = hash.substring(0, VERSION_LENGTH);
+        return version.chars().allMatch(Character::isDigit) ? "f" + version.substring(1) : version;
     }
 
     private static JsonObject only(@Nullable Object source, List<String> fields) {

@@ -147,6 +147,17 @@ class ImmichIT {
     }
 
     @Test
+    void anAssetWhoseHashLooksLikeACardNumberIsImportedOnce() {
+        // With this ID, the hash begins with 4847637867271478, which has a valid check digit.
+        immich.add("a.jpg", "2012-03-01T12:00:00Z").put("id", "00000000-0000-4000-8000-000000023f33");
+        assertEquals(1, connect());
+        long imports = media.count("import");
+        assertEquals(1, sync(true));
+        assertEquals(imports, media.count("import"));
+        assertEquals(1, media.count("item where attributes ->> 'version' = 'f847637867271478'"));
+    }
+
+    @Test
     void filesAreProxiedAndLoseADeletedPosition() throws Exception {
         JsonObject asset = immich.add("a.jpg", "2018-03-01T12:00:00Z");
         connect();
