@@ -1650,7 +1650,7 @@ paths:
       tags: [lake]
       operationId: mediaThumbnail
       summary: Get an upright JPEG of a photo or video, without metadata.
-      description: The `code` of a problem says why there is none; see docs/media.md.
+      description: The `code` of a problem says why there is none; see docs/photos.md.
       parameters:
         - {name: id, in: path, required: true, description: 'The ID of a photo, entry or search result.', schema: {type: string}}
         - {name: size, in: query, description: 'The longest side. 256 is for grids, and has 316 pixels.', schema: {type: integer, enum: [256, 1024, 2048], default: 256}}
