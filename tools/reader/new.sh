@@ -31,4 +31,4 @@ fill sample.txt "$formats/test/resources/samples/$name.json"
 echo "datapunk.lake.formats.$package.$class" >>"$formats/main/resources/META-INF/services/datapunk.lake.formats.FormatReader"
 echo
 echo "Next: replace the sample with a small real file, and implement the reader."
-echo "See docs/adding-a-format.md. ./lake test --fast reports what is still missing."
+echo "See docs/development/extending.md. ./lake test --fast reports what is still missing."

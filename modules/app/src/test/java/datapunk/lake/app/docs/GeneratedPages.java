@@ -34,10 +34,10 @@ final class GeneratedPages {
                 "docs/configuration.md", ReferencePages.settings(),
                 "docs/formats.md", FormatsPage.draw(FormatReaders.standard().all(), readerSpeeds()),
                 "docs/metrics.md", MetricsPage.page(),
-                "docs/modules.md", StructurePages.modules(),
-                "docs/bus.md", StructurePages.bus(classes),
-                "docs/pipeline.md", StructurePages.pipeline(classes),
-                "docs/schema.md", SchemaPage.fromNewDatabase(),
+                "docs/development/modules.md", StructurePages.modules(),
+                "docs/development/bus.md", StructurePages.bus(classes),
+                "docs/development/pipeline.md", StructurePages.pipeline(classes),
+                "docs/development/schema.md", SchemaPage.fromNewDatabase(),
                 "docs/development/roadmap.md", Roadmap.update(roadmap, Roadmap.evidence()));
     }
 

@@ -21,28 +21,6 @@ import java.util.stream.Collectors;
 
 /** The pages about modules, bus and pipeline, generated from the POMs and the compiled classes. */
 final class StructurePages {
-    private static final String PIPELINE_PAGE = """
-
-            ## The Pipeline page
-
-            The page `#/pipeline` and `GET /api/pipeline?period=hour|day|month` show each stage's rate, queue,
-            latency and rejects to the owner. After `enrich`, live data has its own stages: `persist` commits to
-            the staging log, `compact` empties it, and `index` updates derived data outside of imports.
-
-            | Figures | Step | Covers |
-            |---|---|---|
-            | Last minute | | This process |
-            | Last hour or day | One minute | All processes of the data folder |
-            | Last 30 days | One hour | All processes of the data folder |
-
-            - Latency is the mean time per batch or message, including its wait. Queues are sampled every few
-              seconds, so a short peak may be missed.
-            - The history is in `monitor/` in the data folder. It takes at most 1.4 MB, is written only while
-              something happens, and is not backed up. Delete the folder to clear it.
-            - A crash loses the last few seconds, and a damaged file loses only the damaged steps. While the
-              disk is full, the history stays in memory and the page says so.
-            """;
-
     private StructurePages() {}
 
     static String modules() {
@@ -68,7 +46,7 @@ final class StructurePages {
         }
         page.append("```\n\n");
         modules.forEach(module -> page.append(MarkdownText.item(
-                "[%s](../modules/%s/README.md): %s".formatted(module.name(), module.name(), module.description()))));
+                "[%s](../../modules/%s/README.md): %s".formatted(module.name(), module.name(), module.description()))));
         return page.toString();
     }
 
@@ -167,6 +145,6 @@ final class StructurePages {
                     .formatted(previous, stage.getValue().types().getFirst(), code, code, handler));
             previous = code;
         }
-        return page + "```\n" + PIPELINE_PAGE;
+        return page + "```\n";
     }
 }
