@@ -52,7 +52,7 @@ class NewReaderTest {
 
         assertTrue(run(folder, "Made Up").contains("lower-case"));
         String said = run(folder, "made-up");
-        assertTrue(said.contains("docs/adding-a-format.md"), said);
+        assertTrue(said.contains("docs/development/extending.md"), said);
         assertTrue(run(folder, "made-up").contains("already"));
         assertEquals(
                 List.of("datapunk.lake.formats.madeup.MadeUpReader"),
