@@ -7,6 +7,8 @@ import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.ingest.IngestApi.InputPath;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.pg.Database;
+import datapunk.lake.store.schema.Schema;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
 import java.io.IOException;
@@ -27,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A new database, a webhook and a clock for each test. */
 abstract class AlertTestCase {
     final VirtualClock clock = new VirtualClock();
-    final TestDatabase database = TestServers.database();
+    final TestDatabase database = TestServers.copyLake("migrated", empty -> Schema.prepare(Database.at(empty.url())));
 
     @AutoClose
     final Inbox inbox = new Inbox();

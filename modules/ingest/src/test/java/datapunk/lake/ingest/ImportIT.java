@@ -13,7 +13,6 @@ import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.testkit.TestDatabase;
-import datapunk.lake.testkit.TestServers;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +41,7 @@ class ImportIT {
     @TempDir
     private Path folder;
 
-    private final TestDatabase database = TestServers.database();
+    private final TestDatabase database = RealLake.newDatabase();
 
     /** The Records.json of a made-up person. In every thousand records one has no time and another the time 0. */
     private static String records(long seed, int locations) {
@@ -147,7 +146,7 @@ class ImportIT {
     @ValueSource(longs = {1, 2, 3})
     void anImportThatIsKilledAndResumedEqualsAnUndisturbedOne(long seed) throws Exception {
         Path file = takeout("one.zip", 4, LOCATIONS);
-        TestDatabase undisturbed = TestServers.database();
+        TestDatabase undisturbed = RealLake.newDatabase();
         Ledger expected;
         try (var lake = new RealLake(undisturbed)) {
             expected = lake.load(file);
@@ -164,7 +163,7 @@ class ImportIT {
     @Test
     void anImportEndsAndLosesNothingWhileSomebodyAsksAllTheTime() throws Exception {
         Path file = takeout("one.zip", 4, LOCATIONS);
-        TestDatabase undisturbed = TestServers.database();
+        TestDatabase undisturbed = RealLake.newDatabase();
         try (var lake = new RealLake(undisturbed)) {
             lake.load(file);
         }
@@ -183,7 +182,7 @@ class ImportIT {
     @Test
     void aPausedImportGoesOnWhereItStopped() throws Exception {
         Path file = takeout("one.zip", 4, PAUSED_LOCATIONS);
-        TestDatabase undisturbed = TestServers.database();
+        TestDatabase undisturbed = RealLake.newDatabase();
         try (var lake = new RealLake(undisturbed)) {
             lake.load(file);
         }
@@ -263,7 +262,7 @@ class ImportIT {
     void twoImportsOfTheSameDaysAtTheSameTimeGiveOneLake() throws Exception {
         Path one = takeout("one.zip", 5, 6000);
         Path two = takeout("two.zip", 5, 7000);
-        TestDatabase undisturbed = TestServers.database();
+        TestDatabase undisturbed = RealLake.newDatabase();
         try (var lake = new RealLake(undisturbed)) {
             lake.load(one);
             lake.load(two);

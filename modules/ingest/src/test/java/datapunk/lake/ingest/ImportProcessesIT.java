@@ -11,7 +11,6 @@ import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.Ledger.Status;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.testkit.TestDatabase;
-import datapunk.lake.testkit.TestServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,7 +86,7 @@ class ImportProcessesIT {
     }
 
     private List<String> importUndisturbed(Path... files) throws Exception {
-        TestDatabase database = TestServers.database();
+        TestDatabase database = RealLake.newDatabase();
         try (var lake = new RealLake(database)) {
             lake.load(files);
         }
@@ -98,7 +97,7 @@ class ImportProcessesIT {
     void anotherProcessResumesTheImportOfAKilledOne() throws Exception {
         Path file = records("life.json", 0, RECORDS);
         List<String> expected = importUndisturbed(file);
-        TestDatabase database = TestServers.database();
+        TestDatabase database = RealLake.newDatabase();
         var first = new RealLake(database);
         try (var second = new RealLake(database)) {
             UUID id = first.startImport(file);
@@ -117,7 +116,7 @@ class ImportProcessesIT {
         Path early = records("early.json", 0, RECORDS / 2);
         Path late = records("late.json", RECORDS / 4, RECORDS / 2);
         List<String> expected = importUndisturbed(early, late);
-        TestDatabase database = TestServers.database();
+        TestDatabase database = RealLake.newDatabase();
         try (var first = new RealLake(database);
                 var second = new RealLake(database)) {
             UUID one = first.startImport(early);
@@ -131,7 +130,7 @@ class ImportProcessesIT {
     @Test
     void anotherProcessCanCancelARunningImportButNotUndoIt() throws Exception {
         Path file = records("long.json", 0, 6 * RECORDS);
-        TestDatabase database = TestServers.database();
+        TestDatabase database = RealLake.newDatabase();
         try (var holder = new RealLake(database);
                 var other = new RealLake(database)) {
             UUID id = holder.startImport(file);
@@ -153,7 +152,7 @@ class ImportProcessesIT {
     void anImportWhoseDatabaseConnectionsAreTerminatedIsCompletedOnce() throws Exception {
         Path file = records("shaken.json", 0, RECORDS);
         List<String> expected = importUndisturbed(file);
-        TestDatabase database = TestServers.database();
+        TestDatabase database = RealLake.newDatabase();
         try (var first = new RealLake(database);
                 var second = new RealLake(database)) {
             UUID id = first.startImport(file);

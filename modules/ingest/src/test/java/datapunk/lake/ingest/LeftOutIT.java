@@ -13,7 +13,6 @@ import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.testkit.TestDatabase;
-import datapunk.lake.testkit.TestServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +34,7 @@ class LeftOutIT {
     @TempDir
     private Path folder;
 
-    private final TestDatabase database = TestServers.database();
+    private final TestDatabase database = RealLake.newDatabase();
 
     private static RealLake lake(TestDatabase database) throws Exception {
         return new RealLake(database, DiaryReader.readers(2), Clock.systemUTC());
@@ -65,7 +64,7 @@ class LeftOutIT {
 
     /** The hashes of a new lake that has only seen this import. */
     private static List<String> fresh(Path file, Set<ObservationKind> without) throws Exception {
-        TestDatabase other = TestServers.database();
+        TestDatabase other = RealLake.newDatabase();
         try (var lake = lake(other)) {
             load(lake, file, without);
         }

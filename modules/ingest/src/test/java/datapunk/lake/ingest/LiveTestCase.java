@@ -22,7 +22,6 @@ import datapunk.lake.model.live.App;
 import datapunk.lake.model.live.Message;
 import datapunk.lake.model.live.MessageSettings;
 import datapunk.lake.testkit.TestDatabase;
-import datapunk.lake.testkit.TestServers;
 import io.vertx.core.Future;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -60,7 +59,7 @@ abstract class LiveTestCase {
 
     @BeforeAll
     static void start() throws Exception {
-        database = TestServers.database();
+        database = RealLake.newDatabase();
         lake = new RealLake(database);
         behind = new RealLake(
                 database,

@@ -12,7 +12,6 @@ import datapunk.lake.bus.store.RereadApi.FileOptions;
 import datapunk.lake.formats.FileWalker;
 import datapunk.lake.formats.FormatReaders;
 import datapunk.lake.testkit.TestDatabase;
-import datapunk.lake.testkit.TestServers;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -38,7 +37,7 @@ class ReadOptionsIT {
     private static final String TIMES =
             "select string_agg(to_char(time at time zone 'UTC', 'MM-DD HH24:MI'), ', ' order by time) from fix";
 
-    private final TestDatabase database = TestServers.database();
+    private final TestDatabase database = RealLake.newDatabase();
 
     private static Path zip(Path file, Map<String, String> entries) throws IOException {
         try (var zip = new ZipOutputStream(Files.newOutputStream(file))) {

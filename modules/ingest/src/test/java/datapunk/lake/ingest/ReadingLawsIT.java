@@ -9,7 +9,6 @@ import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.formats.FileWalker;
 import datapunk.lake.formats.FormatReaders;
 import datapunk.lake.testkit.TestDatabase;
-import datapunk.lake.testkit.TestServers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -41,7 +40,7 @@ class ReadingLawsIT {
     @TempDir
     private Path folder;
 
-    private final TestDatabase database = TestServers.database();
+    private final TestDatabase database = RealLake.newDatabase();
     private final List<Path> files = new ArrayList<>();
     /** What each import holds. */
     private final Map<UUID, Set<Path>> held = new LinkedHashMap<>();
@@ -121,7 +120,7 @@ class ReadingLawsIT {
     }
 
     private List<String> lakeOfLastReadings() throws Exception {
-        TestDatabase fresh = TestServers.database();
+        TestDatabase fresh = RealLake.newDatabase();
         for (int each : new TreeSet<>(read.values())) {
             try (var other = new RealLake(fresh, DiaryReader.readers(each, unsorted), Clock.systemUTC())) {
                 for (var file : read.entrySet()) {

@@ -16,9 +16,12 @@ import datapunk.lake.ingest.job.RetryPolicy;
 import datapunk.lake.ingest.source.WalkFunction;
 import datapunk.lake.model.Owner;
 import datapunk.lake.objects.originals.FileStores;
+import datapunk.lake.pg.Database;
 import datapunk.lake.store.StoreConfig;
 import datapunk.lake.store.StoreModule;
+import datapunk.lake.store.schema.Schema;
 import datapunk.lake.testkit.TestDatabase;
+import datapunk.lake.testkit.TestServers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
@@ -28,6 +31,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -97,6 +102,11 @@ final class RealLake implements AutoCloseable {
         ingest.start().await(GUARD_SECONDS, TimeUnit.SECONDS);
     }
 
+    /** A new database with the current schema. */
+    static TestDatabase newDatabase() {
+        return TestServers.copyLake("migrated", empty -> Schema.prepare(Database.at(empty.url())));
+    }
+
     private static IngestConfig config(ImportLimits limits, FormatReaders readers, Clock clock, boolean mask) {
         return new IngestConfig(
                 limits,
@@ -137,15 +147,9 @@ final class RealLake implements AutoCloseable {
 
     /** Hashes of all tables that must be equal when two lakes have the same data, one line for each. */
     static List<String> tableHashes(TestDatabase database) throws SQLException {
-        var lines = new ArrayList<String>();
-        for (String table : TABLES) {
-            lines.add(table + " "
-                    + queryText(
-                            database,
-                            "select count(*) || ' ' || coalesce(md5(string_agg(h, '' order by h)), '') from (select"
-                                    + " md5(to_jsonb(whole)::text) as h from " + table + " whole) x"));
-        }
-        return lines;
+        var rows = new LinkedHashMap<String, String>();
+        TABLES.forEach(table -> rows.put(table, "select md5(to_jsonb(whole)::text) from " + table + " whole"));
+        return hash(database, rows);
     }
 
     /**
@@ -168,15 +172,16 @@ final class RealLake implements AutoCloseable {
                 "reading",
                 "select concat_ws(' ', content, format, reader_version, complete, partial, records, rejected, observations)"
                         + " from reading where records > 0");
-        var lines = new ArrayList<String>();
-        for (var row : rows.entrySet()) {
-            lines.add(row.getKey() + " "
-                    + queryText(
-                            database,
-                            "select count(*) || ' ' || coalesce(md5(string_agg(x, '' order by x)), '') from ("
-                                    + row.getValue() + ") y(x)"));
-        }
-        return lines;
+        return hash(database, rows);
+    }
+
+    /** Returns a line for each query with its name, its number of rows and their hash. */
+    private static List<String> hash(TestDatabase database, Map<String, String> queries) throws SQLException {
+        var lines = new StringJoiner(", ", "select concat_ws(chr(10), ", ")");
+        queries.forEach((name, query) -> lines.add(
+                "(select '" + name + " ' || count(*) || ' ' || coalesce(md5(string_agg(x, '' order by x)), '') from ("
+                        + query + ") y(x))"));
+        return queryText(database, lines.toString()).lines().toList();
     }
 
     /** The only value of a query, as text. */

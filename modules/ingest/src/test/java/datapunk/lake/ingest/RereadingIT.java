@@ -15,7 +15,6 @@ import datapunk.lake.formats.FileWalker;
 import datapunk.lake.formats.FormatReaders;
 import datapunk.lake.ingest.source.WalkFunction;
 import datapunk.lake.testkit.TestDatabase;
-import datapunk.lake.testkit.TestServers;
 import java.io.IOError;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +44,7 @@ class RereadingIT {
     @TempDir
     private Path folder;
 
-    private final TestDatabase database = TestServers.database();
+    private final TestDatabase database = RealLake.newDatabase();
 
     private static RealLake lake(TestDatabase database, int version) throws Exception {
         return new RealLake(database, DiaryReader.readers(version), Clock.systemUTC());
@@ -66,7 +65,7 @@ class RereadingIT {
 
     /** The hashes of a new lake of one version that has only seen these files. */
     private static List<String> fresh(int version, Path... files) throws Exception {
-        TestDatabase other = TestServers.database();
+        TestDatabase other = RealLake.newDatabase();
         try (var lake = lake(other, version)) {
             for (Path file : files) {
                 lake.load(file);
@@ -190,7 +189,7 @@ class RereadingIT {
 
             assertEquals(Status.REPLACED, ledger(lake, id).status());
             assertEquals(List.of(), rereadable(lake));
-            TestDatabase other = TestServers.database();
+            TestDatabase other = RealLake.newDatabase();
             try (var fresh = new RealLake(other, DiaryReader.readersOfEverything(2), Clock.systemUTC())) {
                 fresh.load(file);
             }

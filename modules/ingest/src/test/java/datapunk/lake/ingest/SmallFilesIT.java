@@ -22,7 +22,6 @@ import datapunk.lake.formats.FormatReaders;
 import datapunk.lake.ingest.job.ImportLimits;
 import datapunk.lake.ingest.source.WalkFunction;
 import datapunk.lake.testkit.TestDatabase;
-import datapunk.lake.testkit.TestServers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -71,7 +70,7 @@ class SmallFilesIT {
                 zip.write(gpx(i, 30).getBytes(UTF_8));
             }
         }
-        TestDatabase database = TestServers.database();
+        TestDatabase database = RealLake.newDatabase();
         try (var lake = new RealLake(database, new ImportLimits(250, 4, 5000, 1_000_000, Integer.MAX_VALUE), WALK)) {
             Ledger ledger = lake.load(folder);
             Ledger.Counts counts = total(ledger);
@@ -83,7 +82,7 @@ class SmallFilesIT {
 
     @Test
     void groupsGiveTheSameRowsAndReportWithFewerTransactionsAndCanBeUndone() throws Exception {
-        TestDatabase database = TestServers.database();
+        TestDatabase database = RealLake.newDatabase();
         try (var lake = new RealLake(database, GROUPED, WALK)) {
             Ledger ledger = lake.load(folder);
             assertEquals(expected, RealLake.tableHashes(database));
@@ -119,7 +118,7 @@ class SmallFilesIT {
     @Test
     @Tag("slow")
     void anImportThatIsKilledWithFilesWaitingResumes() throws Exception {
-        TestDatabase database = TestServers.database();
+        TestDatabase database = RealLake.newDatabase();
         var reached = new CompletableFuture<Boolean>();
         var killed = new CompletableFuture<Boolean>();
         var lake = new RealLake(database, GROUPED, before(20, () -> {
@@ -140,7 +139,7 @@ class SmallFilesIT {
 
     @Test
     void aFileThatAnotherImportTakesFirstOrTheDatabaseRefusesAffectsNoOtherFile() throws Exception {
-        TestDatabase database = TestServers.database();
+        TestDatabase database = RealLake.newDatabase();
         var reached = new CompletableFuture<Boolean>();
         var overtaken = new CompletableFuture<Boolean>();
         try (var lake = new RealLake(database, GROUPED, before(2, () -> {

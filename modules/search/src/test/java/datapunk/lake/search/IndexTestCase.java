@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.bus.search.SearchRequest.Mode;
 import datapunk.lake.bus.search.SearchResults;
 import datapunk.lake.model.Owner;
+import datapunk.lake.pg.Database;
 import datapunk.lake.search.Exports.Mail;
 import datapunk.lake.search.index.Documents;
+import datapunk.lake.store.schema.Schema;
 import datapunk.lake.testkit.TestServers;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,7 +42,10 @@ abstract class IndexTestCase {
 
     @BeforeAll
     static void start() {
-        lake = new SearchLake(TestServers.database(), folder.resolve("data"), true);
+        lake = new SearchLake(
+                TestServers.copyLake("migrated", empty -> Schema.prepare(Database.at(empty.url()))),
+                folder.resolve("data"),
+                true);
         exports = new Exports(folder);
     }
 

@@ -7,8 +7,10 @@ import datapunk.lake.bus.search.SearchHit;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.NoteSubject;
+import datapunk.lake.pg.Database;
 import datapunk.lake.search.Exports.Mail;
 import datapunk.lake.search.Exports.Visit;
+import datapunk.lake.store.schema.Schema;
 import datapunk.lake.testkit.TestServers;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -35,7 +37,8 @@ abstract class QueryTestCase {
 
     @BeforeAll
     static void load() throws Exception {
-        lake = new SearchLake(TestServers.database(), folder, true);
+        lake = new SearchLake(
+                TestServers.copyLake("migrated", empty -> Schema.prepare(Database.at(empty.url()))), folder, true);
         owner = lake.newAccount();
         var exports = new Exports(folder);
         lake.load(

@@ -5,40 +5,58 @@ import java.sql.SQLException;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
-/** Creates fresh databases with PostGIS on one server, as copies of a template. */
+/** Creates databases on one server, as copies of templates. */
 final class Databases {
-    private static final String TEMPLATE = "lake_test_template";
-    private static final long TEMPLATE_LOCK = 7_366_100_341L;
+    private static final String POSTGIS = "lake_test_template";
 
     private final TestDatabase admin;
+    private final boolean external;
     private final AtomicInteger count = new AtomicInteger();
     private final Queue<String> made = new ConcurrentLinkedQueue<>();
 
     /**
-     * Uses a server and makes the template if it is not there.
+     * Uses a server and makes the template with PostGIS if it is not there.
      *
      * @param admin a database of a role that may create databases; nobody may be connected to the template
+     * @param external whether the server outlives the run, so that a prepared template could become outdated
      */
-    Databases(TestDatabase admin) throws SQLException {
+    Databases(TestDatabase admin, boolean external) throws SQLException {
         this.admin = admin;
-        try (Connection connection = admin.connect()) {
-            execute(connection, "select pg_advisory_lock(" + TEMPLATE_LOCK + ")");
-            if (!exists(connection)) {
-                makeTemplate(connection);
-            }
-        }
+        this.external = external;
+        ensureTemplate(POSTGIS, "template0 encoding 'UTF8'", database -> database.execute("create extension postgis"));
     }
 
-    /** A new database. */
+    /** A new database with only PostGIS. */
     TestDatabase fresh() throws SQLException {
+        return copy(POSTGIS);
+    }
+
+    /** Copies the named template, which the first caller prepares. */
+    TestDatabase copy(String name, Consumer<TestDatabase> prepare) throws SQLException {
+        String template =
+                POSTGIS + "_" + name + (external ? "_" + ProcessHandle.current().pid() : "");
+        if (external && !made.contains(template)) {
+            admin.execute("drop database if exists " + template + " with (force)");
+            made.add(template);
+        }
+        ensureTemplate(template, POSTGIS, prepare);
+        return copy(template);
+    }
+
+    private TestDatabase copy(String template) throws SQLException {
         String name = "lake_test_" + ProcessHandle.current().pid() + "_" + count.incrementAndGet();
         try (Connection connection = admin.connect()) {
-            execute(connection, "drop database if exists " + name + " with (force)");
-            execute(connection, "create database " + name + " template " + TEMPLATE + strategy(connection));
+            create(connection, name, template);
         }
         made.add(name);
         return admin.named(name);
+    }
+
+    private static void create(Connection connection, String name, String template) throws SQLException {
+        execute(connection, "drop database if exists " + name + " with (force)");
+        execute(connection, "create database " + name + " template " + template + strategy(connection));
     }
 
     /** Copies files, which takes half the time of the way through the log that is usual since PostgreSQL 15. */
@@ -55,21 +73,24 @@ final class Databases {
         }
     }
 
-    private static boolean exists(Connection connection) throws SQLException {
+    private static boolean exists(Connection connection, String name) throws SQLException {
         try (var statement = connection.createStatement();
-                var rows = statement.executeQuery("select from pg_database where datname = '" + TEMPLATE + "'")) {
+                var rows = statement.executeQuery("select from pg_database where datname = '" + name + "'")) {
             return rows.next();
         }
     }
 
-    private void makeTemplate(Connection connection) throws SQLException {
-        String making = TEMPLATE + "_making";
-        execute(connection, "drop database if exists " + making + " with (force)");
-        execute(connection, "create database " + making + " template template0 encoding 'UTF8'");
-        try (Connection inside = admin.named(making).connect()) {
-            execute(inside, "create extension postgis");
+    /** Other JVMs wait meanwhile. The template gets its name last, so a killed JVM leaves no incomplete one. */
+    private void ensureTemplate(String name, String base, Consumer<TestDatabase> prepare) throws SQLException {
+        try (Connection connection = admin.connect()) {
+            execute(connection, "select pg_advisory_lock(hashtext('" + name + "'))");
+            if (!exists(connection, name)) {
+                String making = name + "_making";
+                create(connection, making, base);
+                prepare.accept(admin.named(making));
+                execute(connection, "alter database " + making + " rename to " + name);
+            }
         }
-        execute(connection, "alter database " + making + " rename to " + TEMPLATE);
     }
 
     private static void execute(Connection connection, String sql) throws SQLException {

@@ -46,6 +46,16 @@ public record TestDatabase(String host, int port, String name, String user, Stri
         return DriverManager.getConnection("jdbc:postgresql://" + host + ":" + port + "/" + name, properties);
     }
 
+    /** Runs SQL on a connection of its own. */
+    public void execute(String sql) {
+        try (Connection connection = connect();
+                var statement = connection.createStatement()) {
+            statement.execute(sql);
+        } catch (SQLException e) {
+            throw new IllegalStateException("A statement failed on " + this + ": " + e.getMessage(), e);
+        }
+    }
+
     /** The same server and role, another database. */
     TestDatabase named(String other) {
         return new TestDatabase(host, port, other, user, password);

@@ -5,6 +5,7 @@ import datapunk.lake.servers.PrivateRedis;
 import datapunk.lake.servers.ServerSettings;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Assumptions;
 
 /**
@@ -36,6 +37,22 @@ public final class TestServers {
         }
     }
 
+    /**
+     * Copies a lake's database from a template, and gives it a new lake ID. It is dropped when the JVM ends.
+     *
+     * @param template a lower-case word that stands for what {@code prepare} does
+     * @param prepare migrates and perhaps fills an empty database, once per run; it must close its connections
+     */
+    public static TestDatabase copyLake(String template, Consumer<TestDatabase> prepare) {
+        try {
+            TestDatabase copy = Postgres.DATABASES.copy(template, prepare);
+            copy.execute("update lake set id = gen_random_uuid()");
+            return copy;
+        } catch (SQLException e) {
+            throw new IllegalStateException("No copy of the template " + template + ": " + e.getMessage(), e);
+        }
+    }
+
     /** `redis://127.0.0.1:PORT`; the test is skipped where no Redis is installed. Keys of other tests may be in it. */
     public static String redisUrl() {
         Assumptions.assumeFalse(Redis.URL.isEmpty(), "no redis-server on this machine");
@@ -53,6 +70,9 @@ public final class TestServers {
 
     /** Started when the first database is requested. */
     private static final class Postgres {
+        /** Several lakes run at once, and each may open 60 connections. */
+        private static final ServerSettings SETTINGS = new ServerSettings(false, 512L << 20, 300, 64);
+
         static final TestDatabase ADMIN = admin();
         static final Databases DATABASES = databases();
 
@@ -62,18 +82,18 @@ public final class TestServers {
             }
             String home = System.getenv(HOME);
             if (home != null) {
-                var shared = PrivatePostgres.share(Path.of(home), ServerSettings.forTests());
+                var shared = PrivatePostgres.share(Path.of(home), SETTINGS);
                 TestHome.atEnd("postgres", shared::close);
-                return TestDatabase.parse(shared.url());
+                return FastConnections.enable(TestDatabase.parse(shared.url()));
             }
-            var server = PrivatePostgres.start(TestHome.ofThisJvm(), ServerSettings.forTests());
+            var server = PrivatePostgres.start(TestHome.ofThisJvm(), SETTINGS);
             TestHome.atEnd("postgres", server::stop);
-            return new TestDatabase(server.host(), server.port(), "postgres", server.user(), server.password());
+            return FastConnections.enable(TestDatabase.parse(server.url()));
         }
 
         private static Databases databases() {
             try {
-                var databases = new Databases(ADMIN);
+                var databases = new Databases(ADMIN, !given(DATABASE).isEmpty());
                 if (!given(DATABASE).isEmpty() || System.getenv(HOME) != null) {
                     TestHome.atEnd("databases", databases::dropAll);
                 }

@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.Socket;
 import java.net.URI;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class TestServersIT {
@@ -42,5 +45,24 @@ class TestServersIT {
             socket.getOutputStream().write("PING\r\n".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
             assertEquals('+', socket.getInputStream().read());
         }
+    }
+
+    @Test
+    void aTemplateIsPreparedOnceAndItsCopiesAreDifferentLakes() throws Exception {
+        var prepared = new AtomicInteger();
+        Set<String> ids = new HashSet<>();
+        for (int i = 0; i < 2; i++) {
+            TestDatabase copy = TestServers.copyLake("counted", database -> {
+                prepared.incrementAndGet();
+                database.execute("create table lake as select gen_random_uuid() as id");
+            });
+            try (var connection = copy.connect();
+                    var rows = connection.createStatement().executeQuery("delete from lake returning id")) {
+                assertTrue(rows.next());
+                ids.add(rows.getString(1));
+            }
+        }
+        assertEquals(1, prepared.get());
+        assertEquals(2, ids.size());
     }
 }

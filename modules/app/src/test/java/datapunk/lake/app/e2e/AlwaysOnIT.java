@@ -10,7 +10,6 @@ import datapunk.lake.app.run.RunningLake;
 import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.app.run.StepPrinter;
 import datapunk.lake.testkit.SelfSigned;
-import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -55,7 +54,7 @@ class AlwaysOnIT {
                 "LAKE_DATA",
                 folder.toString(),
                 "LAKE_DATABASE_URL",
-                TestServers.database().url(),
+                LakeUnderTest.newDatabase().url(),
                 "LAKE_REDIS_URL",
                 LakeUnderTest.NO_REDIS);
         lake = RunningLake.start(LakeConfig.read(variables), "test", new StepPrinter(_ -> {}));

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.testkit.TestDatabase;
-import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -45,7 +44,7 @@ class BadInputIT {
 
     @BeforeAll
     static void start() {
-        database = TestServers.database();
+        database = LakeUnderTest.newDatabase();
         program = new LakeProgram(folder.resolve("data"), database.url());
         lake = program.up();
         empty = DatabaseContent.of(database);

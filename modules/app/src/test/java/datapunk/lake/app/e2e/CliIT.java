@@ -8,7 +8,6 @@ import datapunk.lake.app.cli.LakeCommand;
 import datapunk.lake.servers.ProcessLiveness;
 import datapunk.lake.testkit.FreePorts;
 import datapunk.lake.testkit.TestDatabase;
-import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -57,7 +56,7 @@ class CliIT {
     @Test
     void importEndsWithOneLineForProgramsAndSaysByItsCodeWhetherAllCouldBeRead() {
         Path data = folder.resolve("data");
-        TestDatabase database = TestServers.database();
+        TestDatabase database = LakeUnderTest.newDatabase();
         try (var lake = LakeUnderTest.over(database, data);
                 var program = new LakeProgram(data, database.url())) {
             var commandResult = program.run("import", "--json", good().toString());
@@ -118,7 +117,7 @@ class CliIT {
     @Test
     void anImportWaitsForALakeThatIsStarting() {
         Path data = folder.resolve("data");
-        try (var program = new LakeProgram(data, TestServers.database().url())) {
+        try (var program = new LakeProgram(data, LakeUnderTest.newDatabase().url())) {
             Process up = program.begin("up");
             Await.until("the lake begins to start", () -> Files.exists(data.resolve("lock")));
             var imported = program.run("import", good().toString());
@@ -131,7 +130,7 @@ class CliIT {
     @Test
     void aLakeIsStartedShownAndStopped() throws IOException {
         Path data = folder.resolve("data");
-        TestDatabase database = TestServers.database();
+        TestDatabase database = LakeUnderTest.newDatabase();
         try (var program = new LakeProgram(data, database.url())) {
             var before = program.run("status");
             assertEquals(1, before.code());
@@ -170,7 +169,7 @@ class CliIT {
     @Test
     void anImportWithoutARunningLakeStartsOneForItself() {
         Path data = folder.resolve("data");
-        TestDatabase database = TestServers.database();
+        TestDatabase database = LakeUnderTest.newDatabase();
         try (var program = new LakeProgram(data, database.url())) {
             var commandResult = program.run("import", "--json", good().toString());
             assertEquals(0, commandResult.code(), commandResult::toString);
@@ -186,7 +185,7 @@ class CliIT {
     @Tag("slow")
     void theCacheIsShownChangedAndExplained() {
         Path data = folder.resolve("data");
-        TestDatabase database = TestServers.database();
+        TestDatabase database = LakeUnderTest.newDatabase();
         try (var lake = LakeUnderTest.over(database, data);
                 var program = new LakeProgram(data, database.url())) {
             lake.client.summary();
@@ -220,7 +219,7 @@ class CliIT {
     @Test
     void anInvalidCacheSettingIsReportedAndTheLakeStarts() {
         Path data = folder.resolve("data");
-        TestDatabase database = TestServers.database();
+        TestDatabase database = LakeUnderTest.newDatabase();
         try (var program = new LakeProgram(data, database.url())) {
             program.withVariable("LAKE_PORT", "0").withVariable("LAKE_CACHE_TILES_POLICY", "belady");
             try (var lake = program.up()) {
@@ -235,7 +234,7 @@ class CliIT {
     void theDemoImportsTheSampleAndStops() {
         Path data = folder.resolve("data");
         Takeout.shortenSample(data);
-        TestDatabase database = TestServers.database();
+        TestDatabase database = LakeUnderTest.newDatabase();
         try (var program = new LakeProgram(data, database.url())) {
             var commandResult = program.run("demo", "--exit", "--json");
             assertEquals(0, commandResult.code(), commandResult::toString);

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.client.LakeClientException;
 import datapunk.lake.testkit.TestDatabase;
-import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,7 +47,7 @@ class CrashIT {
                 Takeout.semantic(1, 400),
                 "Takeout/Location History (Timeline)/Records.json",
                 Takeout.records(RECORDS - 2000, RECORDS + 3000));
-        calm = TestServers.database();
+        calm = LakeUnderTest.newDatabase();
         try (var program = new LakeProgram(folder.resolve("calm"), calm.url());
                 var lake = program.up()) {
             empty = DatabaseContent.of(calm);
@@ -69,7 +68,7 @@ class CrashIT {
     @Tag("slow")
     void anImportThatIsKilledAgainAndAgainEndsLikeAnUndisturbedOne() {
         var random = new Random(SEED);
-        TestDatabase database = TestServers.database();
+        TestDatabase database = LakeUnderTest.newDatabase();
         try (var program = new LakeProgram(folder.resolve("killed"), database.url())) {
             LakeProgram.ServingLake first = program.up();
             String id = first.client().startImport(List.of(takeout));
@@ -105,7 +104,7 @@ class CrashIT {
     @Test
     @Tag("slow")
     void anImportDuringWhichTheLakeDiesAgainAndAgainIsSetAsideAndTheOthersGoOn() {
-        TestDatabase database = TestServers.database();
+        TestDatabase database = LakeUnderTest.newDatabase();
         try (var program = new LakeProgram(folder.resolve("aside"), database.url())) {
             Path deadly = Takeout.file(folder.resolve("deadly.json"), Takeout.records(0, 130_000));
             Path other = Takeout.file(folder.resolve("other.json"), Takeout.records(200_000, 200_010));
@@ -134,7 +133,7 @@ class CrashIT {
     @Test
     @Tag("slow")
     void aFileThatWasReplacedWhileItsImportWasInterruptedIsSaidToBeAnotherOne() throws IOException {
-        TestDatabase database = TestServers.database();
+        TestDatabase database = LakeUnderTest.newDatabase();
         try (var program = new LakeProgram(folder.resolve("replaced"), database.url())) {
             Path file = Takeout.file(folder.resolve("replaced.json"), Takeout.records(0, 2 * RECORDS));
             Path other = Takeout.file(folder.resolve("untouched.json"), Takeout.records(2 * RECORDS, 2 * RECORDS + 10));
@@ -159,7 +158,7 @@ class CrashIT {
     @Test
     @Tag("slow")
     void aFileThatIsMissingWhenItsImportIsResumedIsNamedAndItsRecordsAreKept() throws IOException {
-        TestDatabase database = TestServers.database();
+        TestDatabase database = LakeUnderTest.newDatabase();
         try (var program = new LakeProgram(folder.resolve("gone"), database.url())) {
             Path file = Takeout.file(folder.resolve("gone.json"), Takeout.records(0, 2 * RECORDS));
             Path other = Takeout.file(folder.resolve("there.json"), Takeout.records(2 * RECORDS, 2 * RECORDS + 10));
@@ -188,7 +187,7 @@ class CrashIT {
     @Test
     void aKilledUndoIsDoneCompletelyOrNotAtAll() {
         var random = new Random(SEED);
-        TestDatabase database = TestServers.database();
+        TestDatabase database = LakeUnderTest.newDatabase();
         try (var program = new LakeProgram(folder.resolve("undone"), database.url())) {
             LakeProgram.ServingLake first = program.up();
             String id = first.client().startImport(List.of(takeout));

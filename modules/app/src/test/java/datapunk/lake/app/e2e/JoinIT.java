@@ -10,7 +10,6 @@ import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.PrivateRedis;
 import datapunk.lake.servers.ProcessLiveness;
 import datapunk.lake.testkit.TestDatabase;
-import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -102,7 +101,7 @@ class JoinIT {
     void anImportWhoseProcessIsKilledIsFinishedByAnother() {
         Path takeout = Takeout.zip(folder.resolve("long.zip"), "Takeout/Records.json", Takeout.records(0, RECORDS));
         List<String> calm = undisturbed(takeout);
-        TestDatabase database = TestServers.database();
+        TestDatabase database = LakeUnderTest.newDatabase();
         try (var program = new LakeProgram(folder.resolve("killed"), database.url())) {
             LakeProgram.ServingLake first = program.up();
             try (var second = program.up("--join")) {
@@ -120,7 +119,7 @@ class JoinIT {
     }
 
     private static List<String> undisturbed(Path takeout) {
-        TestDatabase database = TestServers.database();
+        TestDatabase database = LakeUnderTest.newDatabase();
         try (var lake = LakeUnderTest.over(database, folder.resolve("calm"))) {
             lake.load(takeout);
             return DatabaseContent.of(database);

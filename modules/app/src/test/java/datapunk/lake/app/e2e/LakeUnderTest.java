@@ -10,7 +10,9 @@ import datapunk.lake.app.run.RunningLake;
 import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.app.run.StepPrinter;
 import datapunk.lake.edge.EdgeConfig;
+import datapunk.lake.pg.Database;
 import datapunk.lake.search.SearchConfig;
+import datapunk.lake.store.schema.Schema;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;
@@ -79,14 +81,19 @@ final class LakeUnderTest implements AutoCloseable {
         this.client = new LakeClient(runningProcess.url(), key);
     }
 
+    /** A new database with the current schema. */
+    static TestDatabase newDatabase() {
+        return TestServers.copyLake("migrated", empty -> Schema.prepare(Database.at(empty.url())));
+    }
+
     /** A lake with a new database. @param data its folder */
     static LakeUnderTest fresh(Path data) {
-        return over(TestServers.database(), data);
+        return over(newDatabase(), data);
     }
 
     /** A new lake that also computes embeddings, which other tests have no time for. */
     static LakeUnderTest withMeaning(Path data) {
-        TestDatabase database = TestServers.database();
+        TestDatabase database = newDatabase();
         return new LakeUnderTest(
                 data,
                 Optional.of(database),

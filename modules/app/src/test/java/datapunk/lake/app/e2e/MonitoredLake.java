@@ -31,7 +31,7 @@ final class MonitoredLake implements AutoCloseable {
     private static final String TRACK =
             "time,lat,lon\n2024-03-01T10:00:00Z,52.51637,13.37769\nQuokka,52.51637,13.37769\n";
 
-    final TestDatabase database = TestServers.database();
+    final TestDatabase database = LakeUnderTest.newDatabase();
     final LakeProgram program;
     final ServingLake lake;
     final String importId;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.testkit.TestDatabase;
-import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -84,7 +83,7 @@ class OriginalsIT {
 
     @Test
     void originalsMoveWithTheDataFolder() throws IOException, InterruptedException {
-        TestDatabase database = TestServers.database();
+        TestDatabase database = LakeUnderTest.newDatabase();
         Path before = folder.resolve("before");
         String id;
         try (var lake = LakeUnderTest.over(database, before)) {

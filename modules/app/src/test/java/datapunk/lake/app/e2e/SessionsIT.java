@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import datapunk.lake.app.client.SearchClient;
 import datapunk.lake.testkit.TestDatabase;
-import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -48,7 +47,7 @@ class SessionsIT {
 
     @Test
     void aSessionWorksInEveryProcessAndEndsInEveryProcess() {
-        TestDatabase database = TestServers.database();
+        TestDatabase database = LakeUnderTest.newDatabase();
         try (var one = LakeUnderTest.over(database, folder.resolve("one"));
                 var two = LakeUnderTest.over(database, folder.resolve("two"))) {
             var code = new JsonObject().put("token", one.client.createCode().getString("code"));

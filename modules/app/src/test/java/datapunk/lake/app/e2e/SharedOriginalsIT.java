@@ -13,7 +13,6 @@ import datapunk.lake.objects.ObjectStore;
 import datapunk.lake.objects.StoredObject;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestPhoto;
-import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -40,7 +39,7 @@ class SharedOriginalsIT {
     @TempDir
     Path folder;
 
-    final TestDatabase database = TestServers.database();
+    final TestDatabase database = LakeUnderTest.newDatabase();
     Path records;
     String hash;
 

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.run.RunningProcess;
-import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,7 +20,9 @@ class StartedAgainIT {
     Path folder;
 
     private LakeProgram program() {
-        return new LakeProgram(folder.resolve("data"), TestServers.database().url()).startedAgain(MOST_CRASHES);
+        return new LakeProgram(
+                        folder.resolve("data"), LakeUnderTest.newDatabase().url())
+                .startedAgain(MOST_CRASHES);
     }
 
     @Test

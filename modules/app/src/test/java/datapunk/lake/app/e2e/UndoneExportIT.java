@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,7 +66,7 @@ class UndoneExportIT {
 
     @Test
     void nothingOfItIsLeftInTheDatabaseInFilesOrInRedis() throws Exception {
-        TestDatabase database = TestServers.database();
+        TestDatabase database = LakeUnderTest.newDatabase();
         Path data = folder.resolve("data");
         try (var http = HttpClient.newHttpClient();
                 var lake = LakeUnderTest.with(database, TestServers.redisUrl(), data)) {
@@ -101,13 +102,15 @@ class UndoneExportIT {
                 database,
                 "select string_agg(table_name, ' ') from information_schema.tables where table_schema = 'public'"
                         + " and table_type = 'BASE TABLE' and table_name not in ('spatial_ref_sys', 'migration')");
-        for (String table : tables.split(" ")) {
-            for (String trace : TRACES) {
-                String rows = "select count(*) from " + table + " t where t::text like '%" + trace + "%'";
-                if (DatabaseContent.number(database, rows) > 0) {
-                    found.add(trace + " in table " + table);
-                }
-            }
+        String rows = Stream.of(tables.split(" "))
+                .map(table -> "select '%s' as name, t::text as content from %<s t".formatted(table))
+                .collect(Collectors.joining(" union all "));
+        for (String trace : TRACES) {
+            String names =
+                    "select coalesce(string_agg(distinct name, chr(10)), '') from (%s) r where content like '%%%s%%'";
+            DatabaseContent.text(database, names.formatted(rows, trace))
+                    .lines()
+                    .forEach(table -> found.add(trace + " in table " + table));
         }
         try (Stream<Path> files = Files.walk(data)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
