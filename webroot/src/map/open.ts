@@ -42,6 +42,7 @@ export function openMap(el: HTMLElement, start: View, first: Scene, events: Even
   let shown: LakeMap = simple
 
   async function load(): Promise<void> {
+    if (!('WebGL2RenderingContext' in window)) return staySimple()
     let library: typeof import('./glmap')
     try {
       library = await import('./glmap')
@@ -55,11 +56,15 @@ export function openMap(el: HTMLElement, start: View, first: Scene, events: Even
     try {
       gl = library.glMap(below, view, scene, { ...events, idle: (is) => (shown === gl ? events.idle?.(is) : is && takeOver()) }, label)
     } catch {
-      isSimple = true
-      below.remove()
-      events.simple()
-      simple.paint(scene)
+      staySimple()
     }
+  }
+
+  function staySimple(): void {
+    isSimple = true
+    below.remove()
+    events.simple()
+    simple.paint(scene)
   }
 
   /** Not while somebody drags the map: the new one would not feel it. */

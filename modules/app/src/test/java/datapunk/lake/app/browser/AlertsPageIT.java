@@ -20,13 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** The Alerts page and its badge, with a real failed import. */
 @Tag("slow")
 class AlertsPageIT extends BrowserTestCase {
-    AlertsPageIT() {
-        super(data -> RestartableLake.withoutToken(data, 6));
-    }
 
     @Test
     void anAlertIsShownMutedAndResolvedByItsRule(@TempDir Path folder) throws IOException {
-        try (LakeClient client = lake.client()) {
+        try (LakeClient client = lake.newClient()) {
             var alerts = new AlertClient(client);
             alerts.changeRule("disk-filling", JsonObject.of("enabled", false));
             client.startImport(List.of(Files.writeString(folder.resolve("cut-off.zip"), "PK\3\4")));
@@ -34,7 +31,7 @@ class AlertsPageIT extends BrowserTestCase {
                     "the alert fires",
                     () -> !alerts.check().getJsonArray("alerts").isEmpty());
         }
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("#/settings")
                     .page
                     .locator("header [data-testid=alert-badge]")

@@ -39,6 +39,8 @@ final class BrowserSession implements AutoCloseable {
     private final List<String> problems = new ArrayList<>();
     private final List<String> expected = new ArrayList<>();
 
+    private boolean closed;
+
     /** The tab. */
     final Page page;
 
@@ -67,6 +69,12 @@ final class BrowserSession implements AutoCloseable {
         if (url.startsWith("http") && !url.startsWith(lake + "/")) {
             problems.add("asked elsewhere: " + url);
         }
+    }
+
+    /** Makes the pages of this tab see a browser without WebGL 2. */
+    BrowserSession disableWebGl() {
+        context.addInitScript("delete window.WebGL2RenderingContext");
+        return this;
     }
 
     /** Allows an error that the browser writes on the console and that the test provokes. @param part of the text */
@@ -166,20 +174,39 @@ final class BrowserSession implements AutoCloseable {
     /** Asserts that the page, as it is shown now, breaks no accessibility rule that can be checked automatically. */
     void assertAccessible() {
         try {
-            page.evaluate(Files.readString(Chromium.PACKAGES.resolve("axe-core/axe.min.js")));
+            if (!(Boolean) page.evaluate("() => 'axe' in window")) {
+                page.evaluate(Files.readString(Chromium.PACKAGES.resolve("axe-core/axe.min.js")));
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         assertEquals(List.of(), page.evaluate(AXE), () -> "axe at " + page.url());
     }
 
-    /** Writes a picture into {@code target/browser}. */
+    /** Saves a screenshot if {@code LAKE_TEST_SCREENSHOTS} is set. */
     void screenshot(String name) {
+        if (System.getenv("LAKE_TEST_SCREENSHOTS") != null) {
+            saveScreenshot(name);
+        }
+    }
+
+    /** Writes a picture into {@code target/browser}. */
+    void saveScreenshot(String name) {
         page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target/browser", name + ".png")));
     }
 
+    /** Ends its use. The tab stays until the next one opens or the test ends, for a screenshot if the test failed. */
     @Override
     public void close() {
+        closed = true;
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    /** Closes the tab, and fails if the page had a problem. */
+    void dispose() {
         context.close(); // the last messages of the page arrive meanwhile
         problems.removeIf(problem -> expected.stream().anyMatch(problem::contains));
         assertEquals(List.of(), problems);

@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -33,19 +32,14 @@ class CachePageIT extends BrowserTestCase {
     private static final String SCROLLED = "() => document.querySelector('.page').scrollTop";
 
     CachePageIT() {
-        super(data -> RestartableLake.withoutToken(data, 6));
-    }
-
-    @BeforeAll
-    void fill() {
-        lake.loadSample();
+        super(With.SAMPLE);
     }
 
     @Test
     void thePageShowsWhatTheMapLoadedAndASecondVisitIsServedFromMemory() {
         openMap();
         openMap();
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go(CACHE);
             Locator tiles = session.byTestId("region-tiles");
             assertFalse(session.byTestId("verdict").innerText().isBlank());
@@ -58,14 +52,14 @@ class CachePageIT extends BrowserTestCase {
 
     /** Opens the map in a browser with an empty cache. */
     private void openMap() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("#/map@8.5,47.2,7");
         }
     }
 
     @Test
     void settingsChangeWhileItRunsAndAnInvalidOneIsReportedAtItsField() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP).expecting("status of 422")) {
+        try (BrowserSession session = open(Screen.DESKTOP).expecting("status of 422")) {
             Locator queries = session.go(CACHE).byTestId("region-queries");
             queries.getByTestId("policy").selectOption("sieve");
             queries.getByTestId("bytes").fill("24");
@@ -85,7 +79,7 @@ class CachePageIT extends BrowserTestCase {
 
     @Test
     void warmingCanBeSwitchedOffAndOn() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go(CACHE).byTestId("warmer-switch").click();
             session.awaitTrue(WARMING + " === 'off'");
             session.page.reload();
@@ -99,7 +93,7 @@ class CachePageIT extends BrowserTestCase {
     @Tag("slow")
     void anAnswerShowsItsHistoryAndTheAddressKeepsTheQuestion() {
         openMap();
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP).expecting("status of 4")) {
+        try (BrowserSession session = open(Screen.DESKTOP).expecting("status of 4")) {
             session.go(CACHE).byTestId("why-path").fill(lake.url() + TILE);
             session.byTestId("why-ask").click();
             session.byTestId("why-sentence").waitFor();
@@ -115,7 +109,7 @@ class CachePageIT extends BrowserTestCase {
 
     @Test
     void newFiguresDoNotScrollThePage() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.PHONE)) {
+        try (BrowserSession session = open(Screen.PHONE)) {
             session.go(CACHE).byTestId("region-tiles").locator("summary").click();
             session.page.evaluate("() => document.querySelector('.page').scrollTop = 700");
             double before = session.byTestId("region-tiles").locator("details").boundingBox().y;
@@ -133,7 +127,7 @@ class CachePageIT extends BrowserTestCase {
 
     @Test
     void anybodyButTheOwnerIsRefusedWithASentence() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP).expecting("status of 403")) {
+        try (BrowserSession session = open(Screen.DESKTOP).expecting("status of 403")) {
             session.page.route("**/api/cache", route -> route.fulfill(new Route.FulfillOptions().setStatus(403)));
             session.go(CACHE).awaitText("Only the owner of this lake can view the cache.");
             session.assertAccessible();
@@ -142,7 +136,7 @@ class CachePageIT extends BrowserTestCase {
 
     @Test
     void everyRequestAfterTheFirstStatesItsGeneration() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = openWithWebGl(Screen.DESKTOP)) {
             var tiles = new ConcurrentLinkedQueue<Request>();
             session.go("#/health").page.onRequest(request -> {
                 if (request.url().contains("/api/ways/")) {
@@ -158,7 +152,7 @@ class CachePageIT extends BrowserTestCase {
 
     @Test
     void answersFromBeforeTheDatabaseWentAwayAreMarked() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.PHONE)) {
+        try (BrowserSession session = open(Screen.PHONE)) {
             session.page.route("**/api/summary", CachePageIT::asIfTheDatabaseWereAway);
             session.go("#/health").byTestId("away").waitFor();
             session.assertAccessible();
@@ -178,7 +172,7 @@ class CachePageIT extends BrowserTestCase {
     void thePageIsAccessibleAndFitsEveryScreen() {
         openMap();
         for (Screen screen : List.of(Screen.DESKTOP, Screen.DESKTOP.light(), Screen.PHONE, Screen.PHONE.dark())) {
-            try (BrowserSession session = chromium.open(lake.url(), screen)) {
+            try (BrowserSession session = open(screen)) {
                 session.go(CACHE + "?why=%2Fapi%2Fsummary")
                         .byTestId("why-sentence")
                         .waitFor();

@@ -4,6 +4,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Playwright;
 import datapunk.lake.app.e2e.Await;
+import datapunk.lake.testkit.TestHome;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,6 +35,8 @@ final class Chromium implements AutoCloseable {
             "--disable-component-update",
             "--disable-sync");
 
+    private static Chromium shared;
+
     private final Playwright playwright;
     private final Browser browser;
 
@@ -42,12 +45,15 @@ final class Chromium implements AutoCloseable {
         this.browser = browser;
     }
 
-    /** Starts one that draws WebGL in software. */
-    static Chromium start() {
-        return start("--disable-gpu", "--enable-unsafe-swiftshader");
+    /** The browser of this JVM, which draws WebGL in software. Playwright's driver closes it when the JVM ends. */
+    static synchronized Chromium shared() {
+        if (shared == null) {
+            shared = start("--disable-gpu", "--enable-unsafe-swiftshader");
+        }
+        return shared;
     }
 
-    /** Starts one without WebGL. */
+    /** Starts another one, which has no WebGL at all. */
     static Chromium withoutWebGl() {
         return start("--disable-gpu", "--disable-software-rasterizer");
     }
@@ -78,8 +84,7 @@ final class Chromium implements AutoCloseable {
     /** The folder in which Playwright looks for its driver: links to the system's Node and to the package. */
     private static Path driver(Path core) {
         try {
-            Path folder =
-                    Files.createDirectories(Path.of("target/browser-driver").toAbsolutePath());
+            Path folder = Files.createDirectories(TestHome.ofThisJvm().resolve("browser-driver"));
             link(folder.resolve("node"), node());
             link(folder.resolve("package"), core);
             return folder;

@@ -59,10 +59,6 @@ class ClusterPageIT extends BrowserTestCase {
             Optional.of(new Archive(Optional.of(42L), 1, false)),
             List.of(new Problem("host-down", "a", "Host a does not answer. <b>Start it</b>.")));
 
-    ClusterPageIT() {
-        super(data -> RestartableLake.withoutToken(data, 6));
-    }
-
     private static void degraded(Route route) {
         route.fulfill(new Route.FulfillOptions()
                 .setContentType("application/json")
@@ -71,7 +67,7 @@ class ClusterPageIT extends BrowserTestCase {
 
     @Test
     void aSingleMachineIsToldHowToTryACluster() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("#/cluster").awaitText("This lake runs on one machine");
             session.awaitText("cluster demo");
             session.assertAccessible();
@@ -80,7 +76,7 @@ class ClusterPageIT extends BrowserTestCase {
 
     @Test
     void aClusterFitsAPhoneAndStaysVisibleWhileTheServerFails() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.PHONE).expecting("status of 503")) {
+        try (BrowserSession session = open(Screen.PHONE).expecting("status of 503")) {
             session.page.route(API, ClusterPageIT::degraded);
             session.go("#/cluster").awaitText("Host a does not answer. <b>Start it</b>.");
             String hosts = session.byTestId("hosts").innerText();

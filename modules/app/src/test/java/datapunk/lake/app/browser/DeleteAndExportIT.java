@@ -25,10 +25,6 @@ class DeleteAndExportIT extends BrowserTestCase {
     private static final Instant MORNING = Instant.parse("2019-10-12T00:00:00Z");
     private static final int POINTS = 150;
 
-    DeleteAndExportIT() {
-        super(data -> RestartableLake.withoutToken(data, 9));
-    }
-
     /** Two stays in Kamakura, and a photo of the first. */
     private static Path takeout(Path file) throws IOException {
         String records = IntStream.range(0, POINTS)
@@ -49,8 +45,8 @@ class DeleteAndExportIT extends BrowserTestCase {
 
     @Test
     void anExportIsRecognisedAndADeletionShowsWhatItRemoves(@TempDir Path folder) throws IOException {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP);
-                var client = lake.client()) {
+        try (BrowserSession session = open(Screen.DESKTOP);
+                var client = lake.newClient()) {
             session.go("#/add").drop(takeout(folder.resolve("takeout.zip")));
             session.page
                     .locator("[data-testid=ledger][data-status=done]")

@@ -36,13 +36,9 @@ import org.junit.jupiter.api.Test;
 class DevicesIT extends BrowserTestCase {
     private static final String UNREACHABLE = "Phones cannot reach this server yet";
 
-    DevicesIT() {
-        super(data -> RestartableLake.withoutToken(data, 12));
-    }
-
     @Test
     void aPhoneIsConnectedByItsCodeFollowedAndForgotten() throws IOException, ReaderException {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.PHONE)) {
+        try (BrowserSession session = openWithWebGl(Screen.PHONE)) {
             session.go("").awaitText("Connect a phone").click();
             session.button("GPSLogger").click();
             session.awaitText(UNREACHABLE);
@@ -90,7 +86,7 @@ class DevicesIT extends BrowserTestCase {
     }
 
     private void keepsItsSecrets(Phone phone) {
-        try (LakeClient client = lake.client()) {
+        try (LakeClient client = lake.newClient()) {
             JsonObject changed = client.devices("PATCH", "/my-phone", JsonObject.of("secret", "open sesame"));
             JsonObject all = client.devices("GET", "", null);
             assertTrue(changed.getBoolean("encrypted"));

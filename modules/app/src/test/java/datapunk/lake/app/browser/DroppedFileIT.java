@@ -21,12 +21,12 @@ class DroppedFileIT extends BrowserTestCase {
     private static final int NORTH_OF_THE_POLE = 910_000_000;
 
     DroppedFileIT() {
-        super(data -> RestartableLake.withToken(data, 2));
+        super(With.TOKEN);
     }
 
     /** A tab with a session, so that uploads, tiles and messages are known to work with one. */
     private BrowserSession signedIn() {
-        BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP);
+        BrowserSession session = open(Screen.DESKTOP);
         session.page.navigate(lake.link());
         session.awaitIdle();
         return session;

@@ -20,13 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 class EditingPageIT extends BrowserTestCase {
     private static final String DAY = "#/day/" + DayToEdit.DATE;
 
-    EditingPageIT() {
-        super(data -> RestartableLake.withoutToken(data, 13));
-    }
-
     @BeforeAll
     void importTheDay(@TempDir Path folder) {
-        try (var client = lake.client()) {
+        try (var client = lake.newClient()) {
             String id = client.startImport(List.of(DayToEdit.csv(folder.resolve("day.csv"))));
             Await.until(
                     "the day is imported",
@@ -36,7 +32,7 @@ class EditingPageIT extends BrowserTestCase {
 
     @AfterEach
     void undoAll() {
-        try (var client = lake.client()) {
+        try (var client = lake.newClient()) {
             var edits = new EditClient(client);
             edits.all("corrections").forEach(correction -> edits.undo(correction.getString("id")));
         }
@@ -44,7 +40,7 @@ class EditingPageIT extends BrowserTestCase {
 
     @Test
     void pointsAreSelectedExcludedAndRestored() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP.light())) {
+        try (BrowserSession session = openWithWebGl(Screen.DESKTOP.light())) {
             session.go(DAY).awaitText("6 points ignored. Too far from the neighbouring points");
             session.awaitTrue("() => window.lakeMap?.getZoom() > 9");
             session.screenshot("edit-day");
@@ -85,7 +81,7 @@ class EditingPageIT extends BrowserTestCase {
     @Test
     @Tag("slow")
     void aGapIsFilledOnAPhoneAndAnEmptyDayGetsAStay() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.PHONE).expecting("400")) {
+        try (BrowserSession session = open(Screen.PHONE).expecting("400")) {
             session.go(DAY).byTestId("story").locator("li.gap > button").nth(1).click();
             session.page.getByLabel("Record type").getByText("Move").click();
             session.byTestId("add-start").fill(DayToEdit.DATE + "T16:40");
@@ -110,7 +106,7 @@ class EditingPageIT extends BrowserTestCase {
 
     @Test
     void notesStayTextAndModesAreTurnedOff() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             String text = "<b>Swim</b> *at* five\nCold!";
             session.go(DAY).byTestId("add-note").click();
             session.page.getByLabel("Note").fill(text);

@@ -22,10 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 class FirstTrackIT extends BrowserTestCase {
     private static final String POINT = "<trkpt lat=\"%.6f\" lon=\"-122.418\"><time>%s</time></trkpt>";
 
-    FirstTrackIT() {
-        super(data -> RestartableLake.withoutToken(data, 10));
-    }
-
     @BeforeAll
     void fill(@TempDir Path folder) throws IOException {
         var gpx = new StringBuilder("<gpx version=\"1.1\" xmlns=\"http://www.topografix.com/GPX/1/1\"><trk><trkseg>");
@@ -35,7 +31,7 @@ class FirstTrackIT extends BrowserTestCase {
         }
         gpx.append(String.format(Locale.ROOT, POINT, 37.5, "2025-12-14T02:00:00Z"));
         Path file = Files.writeString(folder.resolve("walk.gpx"), gpx + "</trkseg></trk></gpx>");
-        try (LakeClient client = lake.client()) {
+        try (LakeClient client = lake.newClient()) {
             String id = client.startImport(List.of(file));
             Await.until(
                     "the walk is imported",
@@ -45,7 +41,7 @@ class FirstTrackIT extends BrowserTestCase {
 
     private List<String> terminal(String date) {
         LocalDate day = LocalDate.parse(date);
-        try (LakeClient client = lake.client()) {
+        try (LakeClient client = lake.newClient()) {
             var diary =
                     client.life("diary", day, day.plusDays(1)).mergeIn(client.life("unassigned", day, day.plusDays(1)));
             return LifeText.day(day, diary, Instant.now());
@@ -60,7 +56,7 @@ class FirstTrackIT extends BrowserTestCase {
                         "  18:00 – 18:20    walk, 1.7 km, from Mission District, to Mission District",
                         "  18:20 –        No data"),
                 terminal("2025-12-06").subList(2, 5));
-        try (BrowserSession session = chromium.open(lake.url(), Screen.PHONE)) {
+        try (BrowserSession session = open(Screen.PHONE)) {
             session.go("#/day/2025-12-06").awaitText("Walk in San Francisco");
             List<String> rows = session.byTestId("story").locator("li").allInnerTexts();
             assertEquals(3, rows.size(), rows::toString);
@@ -76,7 +72,7 @@ class FirstTrackIT extends BrowserTestCase {
     void pageAndTerminalAgreeOnDaysWithoutAMove() {
         assertEquals(List.of("Saturday, 13 December 2025: 1 point, but no stay or move."), terminal("2025-12-13"));
         assertEquals(List.of("No location data for Sunday, 7 December 2025."), terminal("2025-12-07"));
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("#/day/2025-12-13").awaitText("1 point, but no stay or move.");
             session.go("#/day/2025-12-07").awaitText("No location data for this day.");
         }
@@ -84,7 +80,7 @@ class FirstTrackIT extends BrowserTestCase {
 
     @Test
     void lifeGreetsTheFirstDayWithoutAHomeAndTheMapFitsTheWalk() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = openWithWebGl(Screen.DESKTOP)) {
             session.go("#/life").awaitText("Got older data?");
             session.awaitText("Your first day");
             session.awaitText("6 Dec 2025");

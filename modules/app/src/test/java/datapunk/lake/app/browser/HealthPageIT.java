@@ -29,15 +29,11 @@ class HealthPageIT extends BrowserTestCase {
 
             """;
 
-    HealthPageIT() {
-        super(data -> RestartableLake.withoutToken(data, 11));
-    }
-
     @BeforeAll
     void fill(@TempDir Path folder) throws IOException {
         List<Path> files = new ArrayList<>(HealthExports.write(folder));
         files.add(Files.writeString(folder.resolve("mail.mbox"), EMAIL.formatted(1) + EMAIL.formatted(2)));
-        try (LakeClient client = lake.client()) {
+        try (LakeClient client = lake.newClient()) {
             String id = client.startImport(files);
             Await.until(
                     "the exports are imported",
@@ -59,7 +55,7 @@ class HealthPageIT extends BrowserTestCase {
 
     @Test
     void chartsLeadFromAYearToADayOnTheDesktop() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("#/life").awaitText("7,953 steps");
             assertEquals(
                     List.of("Life", "Email", "Health"),
@@ -102,7 +98,7 @@ class HealthPageIT extends BrowserTestCase {
 
     @Test
     void aPhoneReachesChartsWorkoutsAndDays() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.PHONE)) {
+        try (BrowserSession session = open(Screen.PHONE)) {
             session.go("#/memories").page.locator("main").getByText("Health").click();
             session.page.getByLabel("Other measurements").selectOption("floors");
             session.byTestId("series-floors").getByText("3 on 1 day").waitFor();

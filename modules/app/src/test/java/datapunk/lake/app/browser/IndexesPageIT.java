@@ -8,14 +8,11 @@ import org.junit.jupiter.api.Test;
 /** The Indexes page, on a real lake. */
 @Tag("slow")
 class IndexesPageIT extends BrowserTestCase {
-    IndexesPageIT() {
-        super(data -> RestartableLake.withoutToken(data, 6));
-    }
 
     @Test
     void aMissingIndexIsRepairedAndACustomOneDroppedOnAPhone() {
-        lake.execute("drop index item_time; create index \"<b>mine</b>\" on stay (t_end)");
-        try (BrowserSession session = chromium.open(lake.url(), Screen.PHONE)) {
+        lake.database().execute("drop index item_time; create index \"<b>mine</b>\" on stay (t_end)");
+        try (BrowserSession session = open(Screen.PHONE)) {
             session.go("#/indexes").awaitText("This required index is missing.");
             session.assertAccessible();
             assertEquals(

@@ -7,18 +7,18 @@ import org.junit.jupiter.api.Test;
 /** What the page does while the lake is away. */
 class LakeAwayIT extends BrowserTestCase {
     LakeAwayIT() {
-        super(data -> RestartableLake.withoutToken(data, 4));
+        super(With.SAMPLE_ON_OFFER);
     }
 
     @Test
     void aPageSaysThatTheLakeIsAwayAndContinuesWhenItIsBack() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)
+        try (BrowserSession session = open(Screen.DESKTOP)
                 .expecting("ERR_CONNECTION_REFUSED")
                 .expecting("ERR_SOCKET")
                 .expecting("ERR_EMPTY_RESPONSE")
                 .expecting("ERR_CONNECTION_RESET")) {
             session.go("").byTestId("empty").waitFor();
-            lake.stop();
+            lake.close();
             Locator banner = session.awaitText("The server is unavailable.");
             session.assertAccessible();
             session.byTestId("empty").waitFor();

@@ -112,7 +112,7 @@ class MailPageIT extends BrowserTestCase {
     private HttpServer sender;
 
     MailPageIT() {
-        super(data -> RestartableLake.withToken(data, 6));
+        super(With.TOKEN);
     }
 
     @BeforeAll
@@ -133,7 +133,7 @@ class MailPageIT extends BrowserTestCase {
         Files.writeString(folder.resolve("mail.mbox"), withServer(MAILBOX));
         Files.writeString(folder.resolve("contacts.vcf"), CONTACTS);
         Files.writeString(folder.resolve("calendar.ics"), CALENDAR);
-        try (LakeClient client = lake.client()) {
+        try (LakeClient client = lake.newClient()) {
             String id = client.startImport(List.of(folder));
             Await.until(
                     "the import is done",
@@ -151,7 +151,7 @@ class MailPageIT extends BrowserTestCase {
     }
 
     private BrowserSession open(Screen screen, String hash) {
-        BrowserSession session = chromium.open(lake.url(), screen);
+        BrowserSession session = open(screen);
         session.page.navigate(lake.link());
         return session.awaitIdle().go(hash);
     }

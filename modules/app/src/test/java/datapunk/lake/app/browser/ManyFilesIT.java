@@ -27,10 +27,6 @@ class ManyFilesIT extends BrowserTestCase {
     private static final Locator.WaitForOptions GONE =
             new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED);
 
-    ManyFilesIT() {
-        super(data -> RestartableLake.withoutToken(data, 6));
-    }
-
     private static Path track(Path file, Instant time) throws IOException {
         return Files.writeString(file, """
                 <gpx version="1.1" creator="test" xmlns="http://www.topografix.com/GPX/1/1"><trk><trkseg>
@@ -65,7 +61,7 @@ class ManyFilesIT extends BrowserTestCase {
     @Test
     void anImportThatEndsBeforeTheWebSocketOpensIsShownAsDone(@TempDir Path folder) throws IOException {
         Path file = track(folder.resolve("quick.gpx"), Instant.parse("2024-05-06T07:00:00Z"));
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             // The page opens its WebSocket when it has the session.
             List<Route> held = new CopyOnWriteArrayList<>();
             session.page.route("**/api/session", held::add);
@@ -99,7 +95,7 @@ class ManyFilesIT extends BrowserTestCase {
         Path first = track(folder.resolve("a-monday.gpx"), Instant.parse("2024-05-01T07:00:00Z"));
         Path empty = Files.createFile(folder.resolve("b-empty.gpx"));
         Path last = track(folder.resolve("c-tuesday.gpx"), Instant.parse("2024-05-02T07:00:00Z"));
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("#/add").drop(first, empty, last);
             Locator ledger = ledger(session, "done", "b-empty.gpx");
             String said = ledger.innerText();
@@ -113,7 +109,7 @@ class ManyFilesIT extends BrowserTestCase {
         Path tracks = Files.createDirectories(folder.resolve("walks/2024"));
         track(tracks.resolve("bern.gpx"), Instant.parse("2024-05-05T07:00:00Z"));
         Files.writeString(tracks.resolve("notes.pdf"), "%PDF-1.7 some notes");
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("#/add").drop(folder.resolve("walks"));
             Locator ledger = ledger(session, "done", "bern.gpx");
             assertTrue(ledger.innerText().contains("walks/* (document)"), ledger.innerText());
@@ -128,7 +124,7 @@ class ManyFilesIT extends BrowserTestCase {
                   {"title": "Tides", "url": "https://example.org/", "time_usec": 1677672000000000},
                   {"title": "Waves", "url": "https://example.org/waves", "time_usec": 1677672000000000}]}
                 """);
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("#/add").drop(history);
             ledger(session, "done", "History.json");
             session.go("#/day/2023-03-01").awaitText("Tides");
@@ -141,7 +137,7 @@ class ManyFilesIT extends BrowserTestCase {
     void anUploadGoesOnWhereItStoppedWhenTheSameFileIsChosenAfterAReload(@TempDir Path folder) throws IOException {
         Path file = large(folder.resolve("takeout-001.zip"));
         List<String> sent = new CopyOnWriteArrayList<>();
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP).expecting("ERR_FAILED")) {
+        try (BrowserSession session = open(Screen.DESKTOP).expecting("ERR_FAILED")) {
             session.page.onRequest((Request request) -> {
                 if (request.method().equals("PATCH")) {
                     sent.add(request.url().replaceFirst(".*offset=", ""));
@@ -177,10 +173,10 @@ class ManyFilesIT extends BrowserTestCase {
     @Test
     void afterAnUpdateFilesAreReadAgainWithOneClick(@TempDir Path folder) throws IOException {
         Path file = track(folder.resolve("early.gpx"), Instant.parse("2024-05-04T07:00:00Z"));
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("#/add").drop(file);
             ledger(session, "done", "early.gpx");
-            lake.becomeUpdated();
+            lake.database().execute("update reading set reader_version = 0");
             session.page.reload();
             Locator better = session.byTestId("read-better");
             better.getByText("Improved import available").waitFor();

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** What people do with a life: the last of the eleven years of the sample. */
@@ -49,17 +48,12 @@ class PagesIT extends BrowserTestCase {
             .normalize();
 
     PagesIT() {
-        super(data -> RestartableLake.withoutToken(data, 5));
-    }
-
-    @BeforeAll
-    void fill() {
-        lake.loadSample();
+        super(With.SAMPLE);
     }
 
     @Test
     void pointingAtADayTellsItAndAClickOpensIt() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             BoundingBox ribbon = session.go("").byTestId("ribbon").boundingBox();
             String told = session.byTestId("told").innerText();
             session.page.mouse().move(ribbon.x + ribbon.width / 2, ribbon.y + ribbon.height / 2);
@@ -73,7 +67,7 @@ class PagesIT extends BrowserTestCase {
 
     @Test
     void draggingPicksAPeriodThatEverythingFollowsAndTheAddressKeeps() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("").dragRibbon(0.3, 0.6);
             session.awaitText("Nights in this period");
             session.page.reload();
@@ -85,7 +79,7 @@ class PagesIT extends BrowserTestCase {
 
     @Test
     void playRunsThroughTheDays() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("").byTestId("play").click();
             session.page.evaluate("() => window.said = new Set()");
             session.awaitTrue("() => said.add(document.querySelector('[data-testid=told]').textContent).size > 5");
@@ -95,7 +89,7 @@ class PagesIT extends BrowserTestCase {
 
     @Test
     void aDayTellsItsStoryAndTheNextOneIsOneKeyAway() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = openWithWebGl(Screen.DESKTOP)) {
             session.go("#/day/2025-06-14")
                     .byTestId("story")
                     .locator("li")
@@ -109,7 +103,7 @@ class PagesIT extends BrowserTestCase {
 
     @Test
     void timesOfATwelveHourClockFitTheirColumn() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.PHONE)) {
+        try (BrowserSession session = open(Screen.PHONE)) {
             session.page.addInitScript("localStorage.setItem('lake-look', '{\"hour12\":true}')");
             session.go("#/day/2025-05-18")
                     .byTestId("story")
@@ -126,7 +120,7 @@ class PagesIT extends BrowserTestCase {
 
     @Test
     void aDayOfTwoDevicesSaysWhichOneToldTheRun() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("#/day/2025-05-18")
                     .byTestId("tellers")
                     .getByText("New phone")
@@ -143,7 +137,7 @@ class PagesIT extends BrowserTestCase {
 
     @Test
     void aPlaceIsRenamedOnItsDayAndThatIsTakenBack() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             Locator first = session.go("#/day/2025-06-14")
                     .byTestId("story")
                     .locator("li.stay strong")
@@ -181,7 +175,7 @@ class PagesIT extends BrowserTestCase {
 
     @Test
     void settingsSayWhenSearchByMeaningIsDisabled() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("#/settings").awaitText("Search by meaning is turned off on this server");
             assertEquals(
                     0,
@@ -193,7 +187,7 @@ class PagesIT extends BrowserTestCase {
 
     @Test
     void theMapShowsWaysOrTheDaysOnWhichOnePassed() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = openWithWebGl(Screen.DESKTOP)) {
             session.go("#/map@5.13,52.08,13");
             session.awaitTrue(WAYS.formatted("tiles"));
             session.byTestId("days").click();
@@ -205,7 +199,7 @@ class PagesIT extends BrowserTestCase {
 
     @Test
     void aPlaceShowsNoFlightsAndATripLabelsEachTownOnAPhone() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.PHONE)) {
+        try (BrowserSession session = openWithWebGl(Screen.PHONE)) {
             session.go("#/trip/2025-05-09");
             session.awaitTrue("() => lakeMap.queryRenderedFeatures({layers: ['disc-name']}).length === 2");
             session.go("#/places").byTestId("place").click();
@@ -218,7 +212,7 @@ class PagesIT extends BrowserTestCase {
 
     @Test
     void eachCountSaysWhatItCounts() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("#/life").awaitText("towns slept in");
             session.go("#/places").awaitText("towns visited");
             session.go("#/settings").awaitText("Location records");
@@ -227,7 +221,7 @@ class PagesIT extends BrowserTestCase {
 
     @Test
     void whatIsTypedIntoTheBarIsFoundWithoutTheMouse() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("").page.keyboard().press("/");
             session.page.keyboard().type("14 june 2025");
             session.byTestId("find").getByText("14 June 2025").waitFor();
@@ -238,7 +232,7 @@ class PagesIT extends BrowserTestCase {
 
     @Test
     void aYearIsSavedAsAPicture() throws IOException {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("#/years/2025");
             Download picture = session.page.waitForDownload(
                     () -> session.button("Save as image").click());
@@ -249,7 +243,7 @@ class PagesIT extends BrowserTestCase {
 
     @Test
     void aStreetMapThatIsDroppedIsOnTheMapUntilItIsRemoved() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = openWithWebGl(Screen.DESKTOP)) {
             session.go("#/life").drop(STREETS);
             session.awaitText("added to the map");
             session.go("#/settings").button("Remove: town-protomaps.pmtiles").click();
@@ -259,7 +253,7 @@ class PagesIT extends BrowserTestCase {
 
     @Test
     void theLicenceOfEveryLibraryCanBeRead() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("#/about");
             Locator licences = session.byTestId("licences");
             licences.locator("summary").first().click();
@@ -276,7 +270,7 @@ class PagesIT extends BrowserTestCase {
 
     @Test
     void theThemeIsOneKeyAwayAndStays() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             Locator page = session.go("").page.locator("html");
             assertEquals("dark", page.getAttribute("data-theme"));
             session.page.keyboard().press("t");
@@ -289,7 +283,7 @@ class PagesIT extends BrowserTestCase {
 
     @Test
     void everythingCanBeDoneWithKeys() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("").page.keyboard().press("Tab");
             assertEquals("Skip to content", session.page.evaluate("() => document.activeElement.textContent"));
             session.page.keyboard().press("Enter");
@@ -317,21 +311,18 @@ class PagesIT extends BrowserTestCase {
             session.awaitTrue(
                     "() => Number(document.querySelector('[data-testid=simple-map] canvas').dataset.discs) > 2");
             session.screenshot("simple-map");
+            session.dispose();
         }
     }
 
-    /** Without WebGL, which only draws: the pages are the same, and drawn many times as fast without a graphics card. */
     @Test
     void everyPageIsAccessibleOnEveryScreenAndInBothThemes() {
-        try (Chromium simple = Chromium.withoutWebGl()) {
-            for (Screen screen : List.of(Screen.DESKTOP, Screen.PHONE)) {
-                assertAccessible(simple, screen);
-            }
-        }
+        assertAccessible(Screen.DESKTOP);
+        assertAccessible(Screen.PHONE);
     }
 
-    private void assertAccessible(Chromium browser, Screen screen) {
-        try (BrowserSession session = browser.open(lake.url(), screen)) {
+    private void assertAccessible(Screen screen) {
+        try (BrowserSession session = open(screen)) {
             for (String page : PAGES) {
                 session.go(page).assertAccessible();
                 assertEquals(0, session.number(WIDER_THAN_THE_SCREEN), page);

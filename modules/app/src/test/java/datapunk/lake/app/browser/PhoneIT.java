@@ -10,12 +10,12 @@ import org.junit.jupiter.api.Test;
 /** The journeys that a person makes, on a phone with a light theme. */
 class PhoneIT extends BrowserTestCase {
     PhoneIT() {
-        super(data -> RestartableLake.withoutToken(data, 7));
+        super(With.SAMPLE_ON_OFFER);
     }
 
     @Test
     void aLifeIsBegunSearchedCorrectedAndKept() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.PHONE)) {
+        try (BrowserSession session = open(Screen.PHONE)) {
             session.go("").byTestId("empty").waitFor();
             session.button("Try sample data").click();
             session.awaitSample();

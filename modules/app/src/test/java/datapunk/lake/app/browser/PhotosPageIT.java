@@ -24,13 +24,13 @@ class PhotosPageIT extends BrowserTestCase {
     private Path library;
 
     PhotosPageIT() {
-        super(data -> RestartableLake.withToken(data, 8));
+        super(With.TOKEN);
     }
 
     @BeforeAll
     void fill(@TempDir Path folder) throws IOException {
         library = PhotoLibrary.write(folder);
-        try (LakeClient client = lake.client()) {
+        try (LakeClient client = lake.newClient()) {
             String id = client.startImport(List.of(library));
             Await.until(
                     "the import has ended",
@@ -41,8 +41,11 @@ class PhotosPageIT extends BrowserTestCase {
 
     /** The damaged photo has no thumbnail, which the browser logs. */
     private BrowserSession open(Screen screen, String hash) {
-        BrowserSession session = chromium.open(lake.url(), screen).expecting("Failed to load resource");
-        session.page.navigate(lake.link());
+        return signIn(open(screen), hash);
+    }
+
+    private BrowserSession signIn(BrowserSession session, String hash) {
+        session.expecting("Failed to load resource").page.navigate(lake.link());
         return session.awaitIdle().go(hash);
     }
 
@@ -133,7 +136,7 @@ class PhotosPageIT extends BrowserTestCase {
     @Tag("slow")
     void tripsPlacesYearsTheMapAndSearchShowPhotos() {
         for (Screen screen : List.of(Screen.DESKTOP, Screen.PHONE)) {
-            try (BrowserSession session = open(screen, "#/trip/2021-05-10")) {
+            try (BrowserSession session = signIn(openWithWebGl(screen), "#/trip/2021-05-10")) {
                 assertThat(session.byTestId("photo-marker").locator("> :last-child"))
                         .hasText("4");
                 session.assertAccessible();

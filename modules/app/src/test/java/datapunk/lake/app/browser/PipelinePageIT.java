@@ -25,13 +25,9 @@ class PipelinePageIT extends BrowserTestCase {
             <trkpt lat="52.7" lon="13.4"><time>2120-05-01T10:20:00Z</time></trkpt>
             </trkseg></trk></gpx>""";
 
-    PipelinePageIT() {
-        super(data -> RestartableLake.withoutToken(data, 6));
-    }
-
     @Test
     void showsAnImportOnAPhoneAndKeepsItsHistoryAcrossARestart(@TempDir Path folder) throws Exception {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.PHONE)) {
+        try (BrowserSession session = open(Screen.PHONE)) {
             session.go("#/pipeline").awaitText("The pipeline is idle");
             assertTrue(session.byTestId("import").innerText().contains("No activity in this period."));
 
@@ -49,7 +45,7 @@ class PipelinePageIT extends BrowserTestCase {
                     0, session.number("() => (p => p.scrollWidth - p.clientWidth)(document.querySelector('.page'))"));
             session.assertAccessible();
         }
-        lake.stop();
+        lake.close();
         lake.start();
 
         JsonObject validate =

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The page shows what a reader assumed, and reads the file again with the user's choice. */
 class ReadOptionsPageIT extends BrowserTestCase {
     ReadOptionsPageIT() {
-        super(data -> RestartableLake.withToken(data, 2));
+        super(With.TOKEN);
     }
 
     @Test
@@ -21,7 +21,7 @@ class ReadOptionsPageIT extends BrowserTestCase {
         Path table = Files.writeString(
                 folder.resolve("walk.csv"),
                 "time,lat,lon,alt\n03/04/2021 12:00,48.1,11.5,1\n03/04/2021 12:00,48.1,11.5,2\n");
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             session.expecting("400").page.navigate(lake.link());
             session.awaitIdle().go("#/add").drop(table);
             session.byTestId("assumed").getByText("assumed UTC").waitFor();
@@ -47,7 +47,7 @@ class ReadOptionsPageIT extends BrowserTestCase {
                     .getByText("1 point,")
                     .waitFor();
         }
-        try (LakeClient client = lake.client()) {
+        try (LakeClient client = lake.newClient()) {
             assertEquals("2021-03-04T03:00:00Z", client.summary().getString("first"));
             assertEquals("2021-03-04T03:00:00Z", client.summary().getString("last"));
         }

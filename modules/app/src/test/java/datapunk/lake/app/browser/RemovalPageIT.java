@@ -17,12 +17,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** Connecting Immich, and hiding, restoring and deleting items on the pages that show them. */
 class RemovalPageIT extends BrowserTestCase {
     RemovalPageIT() {
-        super(data -> RestartableLake.withToken(data, 8));
+        super(With.TOKEN);
     }
 
     /** A page may still request an item that has just gone, which the browser logs. */
     private BrowserSession open(Screen screen, String hash) {
-        BrowserSession session = chromium.open(lake.url(), screen).expecting("Failed to load resource");
+        BrowserSession session = open(screen).expecting("Failed to load resource");
         session.page.navigate(lake.link());
         return session.awaitIdle().go(hash);
     }
@@ -77,7 +77,7 @@ class RemovalPageIT extends BrowserTestCase {
                 folder.resolve("a.eml"),
                 "From: a@example.org\nMessage-ID: <1@example.org>\nDate: 1 May 2019 12:00:00 +0000\nSubject: Honey\n\nJars\n");
         Files.writeString(folder.resolve("a.vcf"), "BEGIN:VCARD\nVERSION:3.0\nFN:Maren Holm\nEND:VCARD\n");
-        try (LakeClient client = lake.client()) {
+        try (LakeClient client = lake.newClient()) {
             String id = client.startImport(List.of(folder));
             Await.until(
                     "the import has ended",

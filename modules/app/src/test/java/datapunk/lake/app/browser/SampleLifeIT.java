@@ -10,12 +10,12 @@ import org.junit.jupiter.api.Test;
 /** The sample life is imported with one click and removed with another. */
 class SampleLifeIT extends BrowserTestCase {
     SampleLifeIT() {
-        super(data -> RestartableLake.withoutToken(data, 3));
+        super(With.SAMPLE_ON_OFFER);
     }
 
     @Test
     void theExampleLifeComesWithOneClickAndGoesWithAnother() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("").byTestId("empty").waitFor();
             session.awaitText("12 October 2019?");
             var held = new ArrayList<Route>();

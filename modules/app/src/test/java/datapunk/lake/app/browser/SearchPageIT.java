@@ -33,7 +33,7 @@ class SearchPageIT extends BrowserTestCase {
             """;
 
     SearchPageIT() {
-        super(data -> RestartableLake.withMeaning(data, 8));
+        super(With.TOKEN, With.SEARCH_BY_MEANING);
     }
 
     private static String email(String sender, String date, String subject, String body) {
@@ -50,7 +50,7 @@ class SearchPageIT extends BrowserTestCase {
     }
 
     private String importFile(Path file, String text) throws IOException {
-        try (LakeClient client = lake.client()) {
+        try (LakeClient client = lake.newClient()) {
             String id = client.startImport(List.of(Files.writeString(file, text)));
             Await.until(
                     "the import is done",
@@ -72,13 +72,13 @@ class SearchPageIT extends BrowserTestCase {
     }
 
     private void setMeaning(boolean on) {
-        try (LakeClient client = lake.client()) {
+        try (LakeClient client = lake.newClient()) {
             new SearchClient(client).setMeaning(on);
         }
     }
 
     private BrowserSession open(Screen screen, String hash) {
-        BrowserSession session = chromium.open(lake.url(), screen);
+        BrowserSession session = open(screen);
         session.page.navigate(lake.link());
         return session.awaitIdle().go(hash);
     }
@@ -165,7 +165,7 @@ class SearchPageIT extends BrowserTestCase {
     @Test
     void resultsSurviveAnErrorAndFollowAnImportAndItsUndo(@TempDir Path folder) throws IOException {
         try (BrowserSession session = open(Screen.DESKTOP, "#/search").expecting("500");
-                LakeClient client = lake.client()) {
+                LakeClient client = lake.newClient()) {
             session.page.route(
                     url -> url.contains("/api/search?"),
                     route -> route.fulfill(new Route.FulfillOptions().setStatus(500)));

@@ -15,12 +15,12 @@ class SignInIT extends BrowserTestCase {
             "() => JSON.stringify([{...localStorage}, {...sessionStorage}, document.cookie, history.state])";
 
     SignInIT() {
-        super(data -> RestartableLake.withToken(data, 1));
+        super(With.TOKEN);
     }
 
     @Test
     void aFirstVisitNeedsTheTokenAndAWrongOneIsRefused() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP).expecting(REFUSED)) {
+        try (BrowserSession session = open(Screen.DESKTOP).expecting(REFUSED)) {
             session.go("");
             session.page.getByLabel("Access token").fill("not-the-token");
             session.button("Sign in").click();
@@ -39,7 +39,7 @@ class SignInIT extends BrowserTestCase {
     @Test
     void aLinkOpensTheLakeOnceAndItsCodeLeavesTheAddress() {
         String link = lake.link();
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP)) {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
             session.page.navigate(link);
             session.byTestId("empty").waitFor();
             assertFalse(session.page.url().contains("code="), session.page::url);
@@ -48,7 +48,7 @@ class SignInIT extends BrowserTestCase {
             session.byTestId("empty").waitFor();
         }
         for (Screen screen : List.of(Screen.DESKTOP, Screen.DESKTOP.light(), Screen.PHONE, Screen.PHONE.dark())) {
-            try (BrowserSession other = chromium.open(lake.url(), screen).expecting(REFUSED)) {
+            try (BrowserSession other = open(screen).expecting(REFUSED)) {
                 other.page.navigate(link);
                 other.awaitText("This sign-in link is no longer valid");
                 assertFalse(other.page.url().contains("code="), other.page::url);
@@ -60,7 +60,7 @@ class SignInIT extends BrowserTestCase {
     @Test
     void aUsedLinkStillOpensTheBrowserThatHasASession() {
         String link = lake.link();
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP).expecting(REFUSED)) {
+        try (BrowserSession session = open(Screen.DESKTOP).expecting(REFUSED)) {
             session.page.navigate(link);
             session.byTestId("empty").waitFor();
             session.page.navigate("about:blank");
@@ -71,12 +71,8 @@ class SignInIT extends BrowserTestCase {
 
     @Test
     void aBrowserIsSignedOutFromAnotherAndNoticesItByItself() {
-        try (BrowserSession phone = chromium.open(lake.url(), Screen.PHONE)
-                        .expecting(REFUSED)
-                        .expecting(SOCKET_REFUSED);
-                BrowserSession desktop = chromium.open(lake.url(), Screen.DESKTOP)
-                        .expecting(REFUSED)
-                        .expecting(SOCKET_REFUSED)) {
+        try (BrowserSession phone = open(Screen.PHONE).expecting(REFUSED).expecting(SOCKET_REFUSED);
+                BrowserSession desktop = open(Screen.DESKTOP).expecting(REFUSED).expecting(SOCKET_REFUSED)) {
             phone.page.navigate(lake.link());
             phone.byTestId("empty").waitFor();
             desktop.page.navigate(lake.link());
@@ -104,7 +100,7 @@ class SignInIT extends BrowserTestCase {
     void theHintNamesTheCommandOfTheServerWithoutItsFolders() {
         String before = CommandName.typed();
         System.setProperty(CommandName.PROPERTY, "java -jar /home/nora/lake.jar");
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP).expecting(REFUSED)) {
+        try (BrowserSession session = open(Screen.DESKTOP).expecting(REFUSED)) {
             session.go("").awaitText("run java -jar lake.jar link on the server");
             assertFalse(session.page.content().contains("nora"));
         } finally {
@@ -115,7 +111,7 @@ class SignInIT extends BrowserTestCase {
     @Test
     void theSignInIsAccessibleInBothThemes() {
         for (Screen screen : List.of(Screen.DESKTOP, Screen.DESKTOP.light(), Screen.PHONE, Screen.PHONE.dark())) {
-            try (BrowserSession session = chromium.open(lake.url(), screen).expecting(REFUSED)) {
+            try (BrowserSession session = open(screen).expecting(REFUSED)) {
                 session.go("").assertAccessible();
                 session.screenshot("sign-in-" + screen.width() + "-" + screen.scheme());
                 assertEquals(0, session.number("() => document.documentElement.scrollWidth - innerWidth"));

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.microsoft.playwright.Route;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** What the page shows while responses are slow or fail. */
@@ -16,12 +15,7 @@ class SlowServerIT extends BrowserTestCase {
     private static final String NOT_LOADING = "() => !document.querySelector('[data-testid=map-loading]')";
 
     SlowServerIT() {
-        super(data -> RestartableLake.withoutToken(data, 14));
-    }
-
-    @BeforeAll
-    void fill() {
-        lake.loadSample();
+        super(With.SAMPLE);
     }
 
     private static void refuse(BrowserSession session, int status) {
@@ -30,7 +24,7 @@ class SlowServerIT extends BrowserTestCase {
 
     @Test
     void aMapSaysThatItIsLoadingAndRetriesWhileTheServerIsBusy() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP).expecting("503")) {
+        try (BrowserSession session = openWithWebGl(Screen.DESKTOP).expecting("503")) {
             refuse(session, 503);
             session.page.waitForResponse(TILES, () -> session.page.navigate(lake.url() + "/" + MAP));
             session.byTestId("map-loading").waitFor();
@@ -44,7 +38,7 @@ class SlowServerIT extends BrowserTestCase {
 
     @Test
     void theErrorOfAMapEndsWithItsPage() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.DESKTOP).expecting("500")) {
+        try (BrowserSession session = openWithWebGl(Screen.DESKTOP).expecting("500")) {
             refuse(session, 500);
             session.page.navigate(lake.url() + "/" + MAP);
             session.awaitText(FAILED);
@@ -56,7 +50,7 @@ class SlowServerIT extends BrowserTestCase {
 
     @Test
     void theOldDayIsNotShownUnderTheNewDate() {
-        try (BrowserSession session = chromium.open(lake.url(), Screen.PHONE)) {
+        try (BrowserSession session = open(Screen.PHONE)) {
             session.go("#/day/2025-06-14").byTestId("story").waitFor();
             List<Route> held = new ArrayList<>();
             session.page.route("**/api/diary?*from=2025-03-10*", held::add);

@@ -25,10 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 class StreetsPresetIT extends BrowserTestCase {
     private static final String SERVICE = "https://tiles.openfreemap.org";
 
-    StreetsPresetIT() {
-        super(data -> RestartableLake.withoutToken(data, 8));
-    }
-
     @BeforeAll
     void fill(@TempDir Path folder) throws IOException {
         var gpx = new StringBuilder("<gpx version=\"1.1\" xmlns=\"http://www.topografix.com/GPX/1/1\"><trk><trkseg>");
@@ -37,7 +33,7 @@ class StreetsPresetIT extends BrowserTestCase {
                     .formatted(Instant.parse("2024-05-01T10:00:00Z").plusSeconds(60L * minute)));
         }
         Path file = Files.writeString(folder.resolve("stay.gpx"), gpx + "</trkseg></trk></gpx>");
-        try (LakeClient client = lake.client()) {
+        try (LakeClient client = lake.newClient()) {
             String id = client.startImport(List.of(file));
             Await.until(
                     "the stay is imported",
@@ -57,7 +53,7 @@ class StreetsPresetIT extends BrowserTestCase {
         tiles.start();
         try {
             for (Screen screen : List.of(Screen.DESKTOP, Screen.PHONE)) {
-                try (BrowserSession session = chromium.open(lake.url(), screen)) {
+                try (BrowserSession session = openWithWebGl(screen)) {
                     session.go("#/map@15.55,49.65,13").awaitText("which areas you view");
                     redirect(session, "http://127.0.0.1:" + tiles.getAddress().getPort());
                     session.assertAccessible();

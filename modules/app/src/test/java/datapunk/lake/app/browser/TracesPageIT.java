@@ -12,17 +12,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TracesPageIT extends BrowserTestCase {
-    TracesPageIT() {
-        super(data -> RestartableLake.withoutToken(data, 6));
-    }
 
     @Test
     void anImportOpensAsAWaterfallThatFitsAPhone(@TempDir Path folder) throws IOException {
         Path track = Files.writeString(folder.resolve("a.csv"), "time,lat,lon\n2024-03-01T10:00:00Z,52.5,13.4\n");
-        try (BrowserSession session = chromium.open(lake.url(), Screen.PHONE).expecting("status of 404")) {
+        try (BrowserSession session = open(Screen.PHONE).expecting("status of 404")) {
             session.go("#/traces/unknown").awaitText("This trace is not available");
             session.go("#/traces").awaitText("Recent requests that failed");
-            lake.client().startImport(List.of(track));
+            lake.newClient().startImport(List.of(track));
             session.byTestId("traces")
                     .getByText("import", new Locator.GetByTextOptions().setExact(true))
                     .click();

@@ -186,7 +186,7 @@ class BucketsIT extends SharedOriginalsIT {
             done(program.run("restore", backup));
             proxy.repair();
         }
-        try (var lake = LakeUnderTest.withStorage(empty, folder.resolve("new"), shared())) {
+        try (var lake = LakeUnderTest.withSettings(empty, folder.resolve("new"), shared())) {
             assertEquals(before, lake.content());
             Await.until("the original is in the bucket again", () -> stored().equals(List.of("1/" + hash)));
             assertEquals(

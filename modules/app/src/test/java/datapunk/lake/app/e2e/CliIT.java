@@ -233,7 +233,7 @@ class CliIT {
     @Test
     void theDemoImportsTheSampleAndStops() {
         Path data = folder.resolve("data");
-        Takeout.shortenSample(data);
+        SampleYear.offer(data);
         TestDatabase database = LakeUnderTest.newDatabase();
         try (var program = new LakeProgram(data, database.url())) {
             var commandResult = program.run("demo", "--exit", "--json");

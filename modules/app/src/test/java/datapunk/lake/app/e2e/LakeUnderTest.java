@@ -3,15 +3,9 @@ package datapunk.lake.app.e2e;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.client.LakeClientException;
 import datapunk.lake.app.config.LakeConfig;
-import datapunk.lake.app.config.LiveConfig;
-import datapunk.lake.app.config.MonitoringConfig;
-import datapunk.lake.app.config.StorageConfig;
 import datapunk.lake.app.run.RunningLake;
-import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.app.run.StepPrinter;
-import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.pg.Database;
-import datapunk.lake.search.SearchConfig;
 import datapunk.lake.store.schema.Schema;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
@@ -19,70 +13,47 @@ import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** A lake in this JVM on a free port with its own database, used through its API. */
-final class LakeUnderTest implements AutoCloseable {
+/** A lake in this JVM on a free port with its own database, used through its API or a browser. */
+public final class LakeUnderTest implements AutoCloseable {
     /** An address where no Redis answers. */
     static final String NO_REDIS = "redis://127.0.0.1:9";
 
     private static final Set<String> RUNNING = Set.of("queued", "running", "waiting");
+    private static final Map<String, String> DEFAULTS = Map.of(
+            "LAKE_PORT", "0",
+            "LAKE_DATABASE_POOL", "4",
+            "LAKE_REDIS_URL", NO_REDIS,
+            "LAKE_UPLOAD_BYTES", "4g",
+            "LAKE_SEARCH_MEANING", "false",
+            "LAKE_BACKUP_KEEP", "0");
 
-    private final RunningLake lake;
+    private final LakeConfig config;
     private final Optional<TestDatabase> database;
-    private final String key;
+    private RunningLake lake;
+    private String token = "";
 
     /** Client of its API. */
-    final LakeClient client;
+    LakeClient client;
 
-    private LakeUnderTest(Path data, Optional<TestDatabase> database, Optional<String> databaseUrl, String redis) {
-        this(data, database, databaseUrl, redis, Map.of());
-    }
-
-    private LakeUnderTest(
-            Path data,
-            Optional<TestDatabase> database,
-            Optional<String> databaseUrl,
-            String redis,
-            Map<String, String> variables) {
-        this.database = database;
-        boolean meaning = variables.containsKey("LAKE_SEARCH_MEANING");
-        var environment = new HashMap<>(variables);
+    private LakeUnderTest(Path data, Optional<TestDatabase> database, Map<String, String> variables) {
+        var environment = new HashMap<>(DEFAULTS);
+        environment.putAll(variables);
         environment.put("LAKE_DATA", data.toString());
-        var config = new LakeConfig(
-                data,
-                "127.0.0.1",
-                0,
-                false,
-                EdgeConfig.DIRECT,
-                LiveConfig.OFF,
-                databaseUrl,
-                4,
-                Optional.of(redis),
-                Map.of(),
-                1L << 32,
-                true,
-                true,
-                new SearchConfig(data, meaning, ""),
-                new LakeConfig.Backup(data.resolve("backups"), 0, true),
-                variables.isEmpty()
-                        ? StorageConfig.LOCAL
-                        : LakeConfig.read(environment).storage(),
-                variables.isEmpty()
-                        ? MonitoringConfig.DEFAULT
-                        : LakeConfig.read(environment).monitoring());
-        this.lake = RunningLake.start(config, "test", new StepPrinter(line -> {}));
-        RunningProcess runningProcess = RunningProcess.of(data).orElseThrow();
-        this.key = runningProcess.key();
-        this.client = new LakeClient(runningProcess.url(), key);
+        database.ifPresent(given -> environment.put("LAKE_DATABASE_URL", given.url()));
+        this.config = LakeConfig.read(environment);
+        this.database = database;
+        start();
     }
 
     /** A new database with the current schema. */
-    static TestDatabase newDatabase() {
+    public static TestDatabase newDatabase() {
         return TestServers.copyLake("migrated", empty -> Schema.prepare(Database.at(empty.url())));
     }
 
@@ -93,42 +64,63 @@ final class LakeUnderTest implements AutoCloseable {
 
     /** A new lake that also computes embeddings, which other tests have no time for. */
     static LakeUnderTest withMeaning(Path data) {
-        TestDatabase database = newDatabase();
-        return new LakeUnderTest(
-                data,
-                Optional.of(database),
-                Optional.of(database.url()),
-                NO_REDIS,
-                Map.of("LAKE_SEARCH_MEANING", "true"));
+        return withSettings(newDatabase(), data, Map.of("LAKE_SEARCH_MEANING", "true"));
     }
 
     /** A lake with this database. */
     static LakeUnderTest over(TestDatabase database, Path data) {
-        return new LakeUnderTest(data, Optional.of(database), Optional.of(database.url()), NO_REDIS);
+        return withSettings(database, data, Map.of());
     }
 
-    /** A lake with this database, and the settings for object storage in these environment variables. */
-    static LakeUnderTest withStorage(TestDatabase database, Path data, Map<String, String> variables) {
-        return new LakeUnderTest(data, Optional.of(database), Optional.of(database.url()), NO_REDIS, variables);
+    /** A lake with this database and the settings in these environment variables. */
+    public static LakeUnderTest withSettings(TestDatabase database, Path data, Map<String, String> variables) {
+        return new LakeUnderTest(data, Optional.of(database), variables);
     }
 
     /** A lake with this database and this Redis. */
     static LakeUnderTest with(TestDatabase database, String redisUrl, Path data) {
-        return new LakeUnderTest(data, Optional.of(database), Optional.of(database.url()), redisUrl);
+        return withSettings(database, data, Map.of("LAKE_REDIS_URL", redisUrl));
     }
 
     /** A lake with the PostgreSQL at this address. */
     static LakeUnderTest at(String databaseUrl, Path data) {
-        return new LakeUnderTest(data, Optional.empty(), Optional.of(databaseUrl), NO_REDIS);
+        return new LakeUnderTest(data, Optional.empty(), Map.of("LAKE_DATABASE_URL", databaseUrl));
     }
 
     /** A lake with a private PostgreSQL. */
     static LakeUnderTest withOwnServers(Path data) {
-        return new LakeUnderTest(data, Optional.empty(), Optional.empty(), NO_REDIS);
+        return new LakeUnderTest(data, Optional.empty(), Map.of());
+    }
+
+    /** Starts it again after {@link #close}. It keeps its address only if {@code LAKE_PORT} was set. */
+    public void start() {
+        lake = RunningLake.start(config, "test", new StepPrinter(line -> {}));
+        lake.token().ifPresent(created -> token = created);
+        client = newClient();
+    }
+
+    /** Creates a client as commands have it, which the caller closes. */
+    public LakeClient newClient() {
+        return new LakeClient(lake.process().url(), lake.process().key());
+    }
+
+    /** Its address, without a slash at the end. */
+    public String url() {
+        return "http://127.0.0.1:" + lake.port();
+    }
+
+    /** The owner's access token. */
+    public String token() {
+        return token;
+    }
+
+    /** A link that signs one browser in. */
+    public String link() {
+        return url() + "/#code=" + lake.createCode(Duration.ofMinutes(15));
     }
 
     /** Its database, if the test gave it one. */
-    TestDatabase database() {
+    public TestDatabase database() {
         return database.orElseThrow();
     }
 
@@ -170,8 +162,8 @@ final class LakeUnderTest implements AutoCloseable {
 
     /** A request with the local key of this lake. */
     HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + lake.port() + path))
-                .header("Authorization", "Bearer " + key);
+        return HttpRequest.newBuilder(URI.create(url() + path))
+                .header("Authorization", "Bearer " + lake.process().key());
     }
 
     @Override

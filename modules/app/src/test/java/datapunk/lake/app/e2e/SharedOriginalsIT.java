@@ -63,7 +63,7 @@ class SharedOriginalsIT {
     }
 
     LakeUnderTest host(String name) throws IOException {
-        return LakeUnderTest.withStorage(database, folder.resolve(name), shared());
+        return LakeUnderTest.withSettings(database, folder.resolve(name), shared());
     }
 
     LakeConfig config(String host) throws IOException {
@@ -146,7 +146,7 @@ class SharedOriginalsIT {
         sql("drop function busy cascade");
         Map<String, String> settings = shared();
         AutoCloseable away = outage();
-        try (var second = LakeUnderTest.withStorage(database, folder.resolve("second"), settings)) {
+        try (var second = LakeUnderTest.withSettings(database, folder.resolve("second"), settings)) {
             try (away) {
                 Await.until(
                         "it waits",

@@ -1,13 +1,11 @@
 package datapunk.lake.app.e2e;
 
-import datapunk.lake.sample.SampleTakeout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.Year;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -17,16 +15,6 @@ public final class Takeout {
     private static final long STEP = 61_007;
 
     private Takeout() {}
-
-    /** Lets the sample of a lake with this data folder be only the last of its eleven years. */
-    public static void shortenSample(Path data) {
-        try {
-            Path sample = Files.createDirectories(data.resolve("sample")).resolve("eleven-years.zip");
-            SampleTakeout.write(sample, Year.of(2025), Year.of(2025));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
 
     /** Records of a walk. @param from number of the first record @param to number after the last */
     static String records(int from, int to) {
