@@ -92,12 +92,13 @@ class BackupIT {
                 id = upload(lake, records);
                 lake.load(semantic);
                 before = DatabaseContent.of(database(data()));
-                assertTrue(done(program.run("backup", usb.toString())).out().contains("./lake restore " + usb));
+                assertTrue(
+                        done(program.runProcess("backup", usb.toString())).out().contains("./lake restore " + usb));
                 lake.client.undo(id);
                 after = DatabaseContent.of(database(data()));
                 assertNotEquals(before, after);
                 assertEquals(List.of(), originals(data()));
-                var refused = program.run("restore", usb.toString());
+                var refused = program.runProcess("restore", usb.toString());
                 assertEquals(1, refused.code());
                 assertTrue(refused.err().contains("./lake stop"), refused::err);
             }
@@ -172,7 +173,7 @@ class BackupIT {
                 Await.until("a backup is being written", () -> unfinished(backups));
                 backup.destroyForcibly().waitFor();
                 assertEquals(List.of(), new BackupFolder(backups).list());
-                done(program.run("backup"));
+                done(program.runProcess("backup"));
                 assertEquals(1, new BackupFolder(backups).list().size());
                 assertTrue(!unfinished(backups), "what was left of the first one is deleted");
                 lake.load(Takeout.file(folder.resolve("more.json"), Takeout.records(RECORDS, RECORDS + 10)));

@@ -79,7 +79,7 @@ class CliIT {
                     file.getJsonArray("rejects").encode());
             String id = line.getString("import");
 
-            var wrong = program.run("import", "--json", pdf().toString());
+            var wrong = program.runProcess("import", "--json", pdf().toString());
             assertEquals(1, wrong.code(), wrong::toString);
             assertTrue(wrong.json().encode().contains("This is a PDF document"));
             var mixed = program.run("import", "--json", good().toString(), pdf().toString());
@@ -143,7 +143,7 @@ class CliIT {
                 JsonObject status = program.run("status", "--json").json();
                 assertEquals(port, status.getInteger("port"));
                 assertEquals(0, status.getJsonObject("summary").getLong("fixes"));
-                var second = program.run("up");
+                var second = program.runProcess("up");
                 assertEquals(1, second.code(), second::toString);
                 assertTrue(second.err().contains("lake: A lake is already running in " + data), second::toString);
                 String link = program.run("link", "--json").json().getString("url");
@@ -171,7 +171,7 @@ class CliIT {
         Path data = folder.resolve("data");
         TestDatabase database = LakeUnderTest.newDatabase();
         try (var program = new LakeProgram(data, database.url())) {
-            var commandResult = program.run("import", "--json", good().toString());
+            var commandResult = program.runProcess("import", "--json", good().toString());
             assertEquals(0, commandResult.code(), commandResult::toString);
             assertEquals(
                     2,

@@ -83,7 +83,8 @@ class DatabaseAwayIT {
         try (var lake = LakeUnderTest.at(server.url(), data);
                 var program = new LakeProgram(data, server.url());
                 var live = lake.client.listen(progress::onMessage)) {
-            var command = CompletableFuture.supplyAsync(() -> program.run("import", "--json", takeout.toString()));
+            var command =
+                    CompletableFuture.supplyAsync(() -> program.runProcess("import", "--json", takeout.toString()));
             Await.until("the import is under way", () -> progress.records().get() > 0);
             server.stop();
             Await.until("the import waits", () -> progress.statuses().contains("waiting"));

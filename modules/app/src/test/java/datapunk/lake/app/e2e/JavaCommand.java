@@ -3,7 +3,7 @@ package datapunk.lake.app.e2e;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import datapunk.lake.testkit.TestHome;
+import datapunk.lake.testkit.RunFolder;
 import datapunk.lake.testkit.TestServers;
 import java.io.File;
 import java.io.IOException;
@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.spi.ToolProvider;
 
 /**
- * How tests start the program. They do so about a hundred times, so a first run leaves its classes in an archive (class
+ * How tests start the program. They do so dozens of times, so a first run leaves its classes in an archive (class
  * data sharing), which needs them in jars.
  */
 final class JavaCommand {
@@ -25,25 +25,28 @@ final class JavaCommand {
     private JavaCommand() {}
 
     private static List<String> prepare() {
-        try {
-            Path folder = Files.createTempDirectory(TestHome.ofThisJvm(), "program");
-            List<String> jars = new ArrayList<>();
-            for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
-                if (entry.endsWith(".jar")) {
-                    jars.add(entry);
-                } else if (entry.endsWith(File.separator + "classes")) {
-                    jars.add(folder.resolve(jars.size() + ".jar").toString());
-                    assertEquals(
-                            0,
-                            ToolProvider.findFirst("jar")
-                                    .orElseThrow()
-                                    .run(System.out, System.err, "c0f", jars.getLast(), "-C", entry, "."));
-                }
+        Path folder = RunFolder.prepare("program", JavaCommand::createArchive);
+        return words(folder, "-XX:SharedArchiveFile=");
+    }
+
+    private static void createArchive(Path folder) throws IOException {
+        List<String> jars = new ArrayList<>();
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
+            if (entry.endsWith(".jar")) {
+                jars.add(entry);
+            } else if (entry.endsWith(File.separator + "classes")) {
+                jars.add(folder.resolve(jars.size() + ".jar").toString());
+                assertEquals(
+                        0,
+                        ToolProvider.findFirst("jar")
+                                .orElseThrow()
+                                .run(System.out, System.err, "c0f", jars.getLast(), "-C", entry, "."));
             }
-            Path archive = folder.resolve("classes.jsa");
-            importOnce(words(jars, "-XX:ArchiveClassesAtExit=" + archive), folder);
-            return words(jars, "-XX:SharedArchiveFile=" + archive);
-        } catch (IOException | InterruptedException e) {
+        }
+        Files.writeString(folder.resolve("classpath"), String.join(File.pathSeparator, jars));
+        try {
+            importOnce(words(folder, "-XX:ArchiveClassesAtExit="), folder);
+        } catch (InterruptedException e) {
             throw new AssertionError(e);
         }
     }
@@ -72,7 +75,7 @@ final class JavaCommand {
         assertTrue(run.start().waitFor(Await.GUARD));
     }
 
-    private static List<String> words(List<String> jars, String archive) {
+    private static List<String> words(Path folder, String archiveOption) {
         return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
@@ -80,10 +83,10 @@ final class JavaCommand {
                 "-XX:+ExitOnOutOfMemoryError",
                 "-Xmx256m",
                 "--enable-native-access=ALL-UNNAMED",
-                archive,
+                archiveOption + folder.resolve("classes.jsa"),
                 "-Xlog:disable",
                 "-cp",
-                String.join(File.pathSeparator, jars),
+                LakeProgram.text(folder.resolve("classpath")),
                 "datapunk.lake.app.Main");
     }
 }

@@ -16,8 +16,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** Runs the program as a person does: a new process for every command, on one data folder. */
+/** Runs commands and server processes on one data folder. */
 final class LakeProgram implements AutoCloseable {
+
+    /** These are read from the real environment, not through the settings. */
+    private static final List<String> PROCESS_VARIABLES = List.of("TZ", "PATH", "COLUMNS", "LAKE_PG_BIN");
 
     private final Path data;
     private final Map<String, String> environment = new TreeMap<>();
@@ -64,8 +67,15 @@ final class LakeProgram implements AutoCloseable {
         return this;
     }
 
-    /** Runs a command to its end. */
+    /** Runs a command to its end, in this JVM unless a variable is set that only a process can have. */
     CommandResult run(String... words) {
+        return PROCESS_VARIABLES.stream().anyMatch(environment::containsKey)
+                ? runProcess(words)
+                : EmbeddedCommand.run(Map.copyOf(environment), words);
+    }
+
+    /** Runs a command in a new process: for tests of exit codes and file locks, or beside another command. */
+    CommandResult runProcess(String... words) {
         try {
             Path folder = Files.createDirectories(data.resolveSibling(data.getFileName() + "-said"));
             Path out = Files.createTempFile(folder, "out", ".txt");

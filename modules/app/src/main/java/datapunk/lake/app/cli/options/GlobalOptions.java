@@ -6,6 +6,7 @@ import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.model.program.CommandName;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -14,14 +15,19 @@ import picocli.CommandLine.Option;
 
 /** Options of every command. */
 public final class GlobalOptions {
+    /** Replaces the environment of the process as the source of settings, so that tests can run commands in their JVM. */
+    public static final ScopedValue<Map<String, String>> ENVIRONMENT = ScopedValue.newInstance();
+
     private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
+
+    private final Map<String, String> environment = ENVIRONMENT.orElse(System.getenv());
 
     @Option(names = "--json", description = "Print the result as JSON. Other output goes to standard error.")
     public boolean json;
 
     /** The configuration. Settings that have no effect are reported on standard error, once each. */
     public LakeConfig config() {
-        LakeConfig config = LakeConfig.read(System.getenv(), GlobalOptions::report);
+        LakeConfig config = LakeConfig.read(environment, GlobalOptions::report);
         Installation.current().notices(config.data()).forEach(GlobalOptions::report);
         return config;
     }
