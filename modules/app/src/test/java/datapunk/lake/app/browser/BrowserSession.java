@@ -192,7 +192,9 @@ final class BrowserSession implements AutoCloseable {
 
     /** Writes a picture into {@code target/browser}. */
     void saveScreenshot(String name) {
-        page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target/browser", name + ".png")));
+        if (!page.isClosed()) {
+            page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target/browser", name + ".png")));
+        }
     }
 
     /** Ends its use. The tab stays until the next one opens or the test ends, for a screenshot if the test failed. */
@@ -205,7 +207,7 @@ final class BrowserSession implements AutoCloseable {
         return closed;
     }
 
-    /** Closes the tab, and fails if the page had a problem. */
+    /** Closes the tab now, as a test must before it stops the lake, and fails if the page had a problem. */
     void dispose() {
         context.close(); // the last messages of the page arrive meanwhile
         problems.removeIf(problem -> expected.stream().anyMatch(problem::contains));

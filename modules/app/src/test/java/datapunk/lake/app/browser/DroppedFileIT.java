@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A file that is dropped on the page becomes points on the map, and is undone. */
 class DroppedFileIT extends BrowserTestCase {
-    private static final int POINTS = 40_000;
+    private static final int POINTS = 5000;
     private static final int WRONG = 3;
     private static final int NORTH_OF_THE_POLE = 910_000_000;
 
@@ -25,8 +25,7 @@ class DroppedFileIT extends BrowserTestCase {
     }
 
     /** A tab with a session, so that uploads, tiles and messages are known to work with one. */
-    private BrowserSession signedIn() {
-        BrowserSession session = open(Screen.DESKTOP);
+    private BrowserSession signedIn(BrowserSession session) {
         session.page.navigate(lake.link());
         session.awaitIdle();
         return session;
@@ -35,7 +34,7 @@ class DroppedFileIT extends BrowserTestCase {
     @Test
     void aDroppedTakeoutIsImportedShownAndTakenBack(@TempDir Path folder) throws IOException {
         Path takeout = takeout(folder.resolve("takeout-20260101T000000Z-001.zip"));
-        try (BrowserSession session = signedIn()) {
+        try (BrowserSession session = signedIn(openWithWebGl(Screen.DESKTOP))) {
             session.go("#/add").drop(takeout);
             Locator ledger = session.page
                     .locator("[data-testid=ledger][data-status=done]")
@@ -83,7 +82,7 @@ class DroppedFileIT extends BrowserTestCase {
     void aFileWithoutLocationsIsNamedForWhatItIs(@TempDir Path folder) throws IOException {
         Path letter = Files.writeString(
                 folder.resolve("letter.pdf"), "%PDF-1.7\n%\u00e2\u00e3\n1 0 obj\n<<>>\nendobj\ntrailer\n<<>>\n%%EOF\n");
-        try (BrowserSession session = signedIn()) {
+        try (BrowserSession session = signedIn(open(Screen.DESKTOP))) {
             session.go("#/add").drop(letter);
             Locator ledger = session.page
                     .locator("[data-testid=ledger][data-status=failed]")

@@ -44,6 +44,7 @@ class PipelinePageIT extends BrowserTestCase {
             assertEquals(
                     0, session.number("() => (p => p.scrollWidth - p.clientWidth)(document.querySelector('.page'))"));
             session.assertAccessible();
+            session.dispose();
         }
         lake.close();
         lake.start();
