@@ -71,7 +71,7 @@ package() { # package MODULE [MAVEN_ARGUMENT…]: builds a module and its depend
   shift
   log=$home/target/build.log
   begun=$(date +%s)
-  (cd "$home" && exec mvn -B -ntp -Dstyle.color=never -Dfast -DskipTests -Dmaven.test.skip -pl "$module" -am package "$@" \
+  (cd "$home" && exec mvn -B -ntp -Dstyle.color=never -DskipTests -Dmaven.test.skip -pl "$module" -am package "$@" \
     >"$log" 2>&1) &
   maven=$!
   trap 'kill "$maven" 2>/dev/null; exit 130' INT TERM

@@ -155,25 +155,6 @@
 
   <profiles>
     <profile>
-      <!-- For a run of several modules at once: CoherenceIT starts the jar of the app, so that has to be made before. -->
-      <id>together</id>
-      <dependencies>
-        <dependency>
-          <groupId>datapunk.lake</groupId>
-          <artifactId>lake-app</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
-    </profile>
-    <profile>
       <!-- Replays the public traces too: fetches the jar that carries them (96 MB) and tells the tests where it is. -->
       <id>traces</id>
       <properties>

@@ -47,8 +47,7 @@ run_selected() { # run_selected [MAVEN_ARGUMENT…]
   else
     set -- -Dlicense.skipAddThirdParty "$@"
   fi
-  MAVEN_OPTS="$MAVEN_OPTS -XX:+UseSerialGC"
-  run_maven -Dfast -Dweb.skip=true -Dmaven.compiler.useIncrementalCompilation=false -Dlake.test.excluded=none \
+  run_maven -Dweb.skip=true -Dmaven.compiler.useIncrementalCompilation=false -Dlake.test.excluded=none \
     -pl "$(echo "$selected" | cut -d/ -f1,2 | sort -u | paste -sd, -)" -am "-Dtest=$selection" "$@" test
   if grep -Eq 'NoSuch(Method|Field)Error|AbstractMethodError|IncompatibleClassChangeError' target/test.log; then
     say "a class may be outdated. Add --rebuild to compile everything again."

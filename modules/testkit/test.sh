@@ -8,7 +8,7 @@ Run the tests of all modules and of the web interface, the documentation check, 
   --all           Also run the tests tagged "slow". Some of them need micromamba.
   --fast          Only run tests that need no server, browser or network. Skips the static checks.
   --changed       Only test modules that differ from upstream, and the modules that depend on them.
-  --lint          Only run the linters.
+  --lint          Only run the linters, NullAway and the formatting check.
   --coverage      Write a JaCoCo report to target/coverage/index.html. Can be combined with the options above.
   -Dtest=A,B      Only run these classes, even if they are slow. Also takes Class#method and patterns such as '*PageIT'.
                   Compiles only changed files and their direct users, and skips the static checks.
@@ -107,14 +107,6 @@ report_coverage() {
   say "coverage report: $home/target/coverage/index.html"
 }
 
-forget_unchecked() { # Maven would not compile again what a quick build compiled without Error Prone and NullAway
-  for classes in modules/*/target/classes; do
-    if [ ! -f target/checked ] || [ -n "$(find "$classes" -name '*.class' -newer target/checked 2>/dev/null | head -n 1)" ]; then
-      rm -rf "$classes"
-    fi
-  done
-}
-
 patterns() { # of the test classes in some folders: patterns "FOLDER…" "ENDING…"
   for folder in $1; do
     for ending in $2; do printf '%s/**/*%s,' "$folder" "$ending"; done
@@ -127,7 +119,6 @@ share_postgres() { # among all test classes. If this run is killed, the next one
 }
 
 run_maven() { # shows a line for each test class; the rest is in the log
-  say "building and testing; the full output is in target/test.log"
   maven -T 2 --fail-at-end -Dmaven.test.failure.ignore=true -Dsurefire.failIfNoSpecifiedTests=false "$@" 2>&1 \
     | tee target/test.log \
     | sed -un -e 's/^\[INFO\] Tests run.* elapsed: \(.*\) s -- in datapunk\.lake\./  \1 s /p' \
@@ -136,6 +127,23 @@ run_maven() { # shows a line for each test class; the rest is in the log
 }
 
 classpaths="dependency:build-classpath -Dmdep.outputFile=target/test.classpath" # for the linters
+
+run_all() { # builds everything first, so that the linters can use the time in which tests wait
+  touch target/test-started # for selection.sh
+  # shellcheck disable=SC2086
+  run_maven "$@" -DskipTests package $classpaths
+  grep -q 'BUILD SUCCESS' target/test.log || return 0
+  share_postgres
+  # A pipeline, not a background job, so that Ctrl-C stops both.
+  { nice sh tools/lint/lint.sh >target/lint.log 2>&1 && : >"$LAKE_TEST_HOME/linted"; } | {
+    run_maven -Dmaven.main.skip -Dmaven.resources.skip -Dmaven.compiler.useIncrementalCompilation=false \
+      -Dlicences.skip -Dlicense.skipAddThirdParty "$@" test
+    say "waiting for the linters"
+  }
+  cat target/lint.log >&2
+  [ -f "$LAKE_TEST_HOME/linted" ] || unlinted="linters: see target/lint.log, or run them alone with: ./lake test --lint"
+  rm -rf "$LAKE_TEST_HOME"
+}
 
 fast=
 all=
@@ -189,11 +197,13 @@ if [ -z "$fast$lint_only" ]; then
   fi
 fi
 use_build_tools
+# Most of Maven's work is over before the optimising compiler would pay.
+MAVEN_OPTS="$MAVEN_OPTS -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC"
 [ -z "$rebuild" ] || rm -rf modules/*/target/*classes
 if [ -n "$lint_only" ]; then
   sh webroot/build.sh packages
   # shellcheck disable=SC2086
-  maven -q -Dfast -Dweb.skip=true test-compile $classpaths
+  maven -q -T 2 -Dweb.skip=true test-compile $classpaths
   exec sh tools/lint/lint.sh
 fi
 rm -rf modules/*/target/surefire-reports
@@ -211,33 +221,22 @@ elif [ -n "$fast" ]; then
 elif [ -n "$changed" ]; then
   set -- "-Dtest=$(patterns "$folders" 'Test Properties IT Golden')" "$@"
 fi
-unformatted=
 unlinted=
 unmatched=
-MAVEN_OPTS="$MAVEN_OPTS -XX:TieredStopAtLevel=1" # most of it is over before a better compiler would pay
+say "building and testing; the full output is in target/test.log"
 if [ -n "$selection" ]; then
   share_postgres
   run_selected "$@"
   rm -rf "$LAKE_TEST_HOME"
   unmatched=$(unmatched_selectors)
 elif [ -n "$fast" ]; then
-  LAKE_TEST_DATABASE=none LAKE_TEST_REDIS=none run_maven -Dfast -Dweb.skip=true "$@" test
+  LAKE_TEST_DATABASE=none LAKE_TEST_REDIS=none run_maven -Dweb.skip=true "$@" test
 else
-  say "checking the formatting"
-  maven -T 2 -Pformat spotless:check -q || unformatted="formatting: fix it with: mvn -Pformat spotless:apply"
-  forget_unchecked
-  touch target/test-started # for selection.sh
-  share_postgres
-  # shellcheck disable=SC2086
-  run_maven -Ptogether "$@" verify $classpaths
-  touch target/checked
-  rm -rf "$LAKE_TEST_HOME"
-  say "running the linters"
-  sh tools/lint/lint.sh || unlinted="linters: run them alone with: ./lake test --lint"
+  run_all "$@"
 fi
 [ -z "$coverage" ] || report_coverage
 result=0
-"$JAVA_HOME/bin/java" modules/testkit/src/main/java/datapunk/lake/testkit/report/TestSummary.java . ${unformatted:+"$unformatted"} \
+"$JAVA_HOME/bin/java" modules/testkit/src/main/java/datapunk/lake/testkit/report/TestSummary.java . \
   ${unlinted:+"$unlinted"} ${unmatched:+"no test matches:$unmatched"} || result=$?
 cat target/test-summary.txt
 exit "$result"

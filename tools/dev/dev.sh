@@ -42,7 +42,7 @@ stop_server() {
 start_server() {
   touch "$work/compiled"
   say "compiling"
-  if ! MAVEN_OPTS="$MAVEN_OPTS -XX:TieredStopAtLevel=1" maven -q -Dfast -Dweb.skip=true -pl modules/app -am compile \
+  if ! MAVEN_OPTS="$MAVEN_OPTS -XX:TieredStopAtLevel=1" maven -q -Dweb.skip=true -pl modules/app -am compile \
     dependency:build-classpath -DincludeScope=runtime -Dmdep.outputFile=target/dev.classpath >"$work/build.log" 2>&1; then
     grep '^\[ERROR\]' "$work/build.log" | head -n 20 >&2
     say "compilation failed; waiting for the next change"

@@ -1,61 +1,92 @@
 #!/bin/sh
-# Runs Error Prone, ESLint and ShellCheck on every file that is not listed in exempt.txt.
+# Runs Spotless, Error Prone with NullAway, ESLint and ShellCheck; README.md says on which files.
 # Needs JAVA_HOME, compiled modules and their target/test.classpath; ./lake test provides them.
 set -eu
 cd "$(dirname -- "$0")/../.."
 work=target/lint
+cache=target/lint-cache
 rm -rf "$work"
-mkdir -p "$work/classes"
+mkdir -p "$work/classes" "$cache"
 
 {
   echo lake
   find .ci modules tools webroot \( -name target -o -name node_modules -o -name dist \) -prune -o -type f -print
-} | LC_ALL=C sort | LC_ALL=C comm -23 - tools/lint/exempt.txt >"$work/new"
+} | LC_ALL=C sort >"$work/all"
+LC_ALL=C comm -23 "$work/all" tools/lint/exempt.txt >"$work/new"
 
-# Writes the new files that match a pattern to $work/files; fails if there are none.
-select_files() {
-  grep -E "$1" "$work/new" | grep -v '/package-info\.java$' >"$work/files"
+# Prints each Java source folder with a checksum of all that its findings depend on: its files, the main sources of its
+# module and of the modules on its class path, the libraries and these rules.
+fingerprint_folders() {
+  grep -E '\.java$|/pom\.xml$' "$work/all" | xargs cksum >"$work/checksums"
+  rules=$(cksum pom.xml tools/lint/lint.sh tools/lint/exempt.txt "$JAVA_HOME/release")
+  for folder in modules/*/src/main/java modules/*/src/test/java; do
+    module=${folder%%/src/*}
+    used=$({ echo "$module" && grep -oE 'modules/[^/:]+/target' "$module/target/test.classpath"; } | cut -d/ -f2 | paste -sd'|' -)
+    echo "$folder $({ echo "$rules" && grep -E " ($folder/|modules/($used)/(src/main/|pom))" "$work/checksums"; } | cksum)"
+  done
+  echo "tools $({ echo "$rules" && grep -v ' modules/[^/]*/src/test/' "$work/checksums"; } | cksum)"
+}
+
+analyse() { # analyse LIST ERROR_PRONE_OPTIONS: prints the findings for the files in $work/LIST
+  [ -s "$work/$1" ] || return 0
+  set -- "-Xplugin:ErrorProne $2" "@$work/$1"
+  for package in api code comp file main model parser processing tree util; do
+    set -- "-J--add-opens=jdk.compiler/com.sun.tools.javac.$package=ALL-UNNAMED" "$@"
+  done
+  "$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 -J-XX:ReservedCodeCacheSize=160m -J-XX:+UseSerialGC -J-Xms600m \
+    -Xmaxwarns 1000 -proc:none -implicit:none -parameters -encoding UTF-8 -d "$work/classes" \
+    -XDcompilePolicy=simple --should-stop=ifError=FLOW -XDaddTypeAnnotationsToSymbol=true \
+    -processorpath "$(cat "$work/processor.classpath")" "@$work/options" "$@" 2>&1 || echo "error: javac failed"
 }
 
 error_prone() {
+  fingerprint_folders >"$work/folders"
+  touch "$cache/folders"
+  grep -vxFf "$cache/folders" "$work/folders" | sed 's,^\([^ ]*\) .*,^\1/.*\\.java$,' >"$work/changed"
+  [ -s "$work/changed" ] || return 0
+  main='^modules/[^/]*/src/main/'
+  grep -f "$work/changed" "$work/new" | grep -v '/package-info\.java$' >"$work/java"
+  grep "$main" "$work/java" >"$work/new-main"
+  grep -v "$main" "$work/java" >"$work/new-tests"
+  grep -f "$work/changed" "$work/all" | grep "$main" | LC_ALL=C comm -23 - "$work/new-main" >"$work/exempt-main"
+
   mvn -B -ntp -q -N -Plint dependency:build-classpath -Dmdep.outputFile="$work/processor.classpath" || return
   {
-    ls -d modules/*/target/classes modules/*/target/test-classes
+    # Main classes come first, because a package of tests may have a package-info without @NullMarked.
+    ls -d modules/*/target/classes
+    ls -d modules/*/target/test-classes
     for list in modules/*/target/test.classpath; do
       tr ':' '\n' <"$list"
       echo
     done | sort -u
   } | paste -sd: - | sed 's/.*/-classpath "&"/' >"$work/options"
-  set --
-  for package in api code comp file main model parser processing tree util; do
-    set -- "$@" "-J--add-opens=jdk.compiler/com.sun.tools.javac.$package=ALL-UNNAMED"
-  done
-  "$JAVA_HOME/bin/javac" "$@" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC \
-    -Xmaxwarns 1000 -proc:none -implicit:none -parameters -encoding UTF-8 -d "$work/classes" \
-    -XDcompilePolicy=simple --should-stop=ifError=FLOW -XDaddTypeAnnotationsToSymbol=true \
-    -processorpath "$(cat "$work/processor.classpath")" -Xplugin:ErrorProne \
-    "@$work/options" "@$work/java" 2>"$work/javac.log" || echo "error: javac failed" >>"$work/javac.log"
-  cat "$work/javac.log" >&2
+  nullaway='-Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true'
+  analyse exempt-main "-XepDisableAllWarnings $nullaway" >"$work/exempt.log"
+  {
+    analyse new-main "$nullaway"
+    analyse new-tests -Xep:NullAway:OFF
+  } >"$work/new.log"
+  cat "$work/exempt.log" "$work/new.log" | grep -v '^Note: ' >&2
   # Not -Werror, which would stop at the first class with a warning.
-  ! grep -Eq '(^|: )(warning|error): ' "$work/javac.log"
+  ! grep -Eq '(^|: )error: ' "$work/exempt.log" && ! grep -Eq '(^|: )(warning|error): ' "$work/new.log" \
+    && cp "$work/folders" "$cache/folders"
 }
 
-failed=
-javac=
-if select_files '^(modules/[^/]+/src/(main|test)/java|tools)/.*\.java$'; then
-  mv "$work/files" "$work/java"
-  error_prone &
-  javac=$!
-fi
-if select_files '\.(ts|js|mjs|svelte)$'; then
-  xargs webroot/node_modules/.bin/eslint --config webroot/eslint.config.js --max-warnings 0 <"$work/files" \
-    || failed="$failed ESLint"
-fi
-if select_files '\.sh$|^lake$|^\.ci/'; then
-  xargs shellcheck <"$work/files" || failed="$failed ShellCheck"
-fi
-[ -z "$javac" ] || wait "$javac" || failed="$failed Error-Prone"
-[ -z "$failed" ] || {
-  echo "lint failed:$failed" >&2
+eslint() { # its cache notices a changed configuration, but not a new version of a plugin
+  grep -E '\.(ts|js|mjs|svelte)$' "$work/new" \
+    | xargs webroot/node_modules/.bin/eslint --config webroot/eslint.config.js --max-warnings 0 --cache \
+      --cache-strategy content --cache-location "$cache/eslint-$(cksum <webroot/package-lock.json | cut -d' ' -f1)"
+}
+
+fail() { echo "lint failed: $1" >>"$work/failed"; }
+
+# A pipeline runs both sides at once, and Ctrl-C stops both.
+{ error_prone || fail "Error Prone or NullAway"; } >&2 | {
+  mvn -B -ntp -q -Pformat spotless:check || fail "formatting. Fix it with: mvn -Pformat spotless:apply"
+  eslint || fail ESLint
+  grep -E '\.sh$|^lake$|^\.ci/' "$work/new" | xargs shellcheck || fail ShellCheck
+}
+[ ! -f "$work/failed" ] || {
+  cat "$work/failed" >&2
   exit 1
 }
