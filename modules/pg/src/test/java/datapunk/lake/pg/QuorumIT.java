@@ -17,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -110,7 +109,6 @@ class QuorumIT {
     }
 
     @Test
-    @Tag("slow")
     void aCommitThatACrashMadeVisibleIsNotAcknowledgedByItsRepetition() {
         CompletableFuture<?> first = insert("reactive", "crashed");
         postgres.await("count(*) = 1" + ReplicatedPostgres.WAITING);

@@ -217,7 +217,6 @@ class ReplicationIT {
     }
 
     @Test
-    @Tag("slow")
     void aPointWhoseCommitIsCancelledIsNeverAcknowledged() {
         postgres.stopStandby();
         var sending = CompletableFuture.supplyAsync(() -> send(1));

@@ -18,7 +18,6 @@ import java.util.List;
 import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.store.FSDirectory;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +27,6 @@ class SearchRecoveryIT {
     Path folder;
 
     @Test
-    @Tag("slow")
     void textThatIsNoLongerInTheDatabaseLeavesResultsFilesAndEmbeddings() throws Exception {
         Path data = folder.resolve("data");
         TestDatabase first = TestServers.database();

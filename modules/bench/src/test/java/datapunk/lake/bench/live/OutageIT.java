@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Phones send by HTTP and MQTT, with garbage and broken connections, while the database and the lake go away. */
-@Tag("slow")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class OutageIT {
     private static final ServerSettings DURABLE = new ServerSettings(true, 512L << 20, 50, 64);
     private static final List<String> FLAGS =
@@ -68,8 +68,18 @@ class OutageIT {
     }
 
     @Test
-    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void everyAcknowledgedPointIsThereOnceAfterAnOutageAndAKill() throws Exception {
+        assertNothingIsLost(0);
+    }
+
+    @Test
+    @Tag("slow")
     void everyAcknowledgedPointIsThereOnceAfterAMinuteWithoutPostgresAndAKill() throws Exception {
+        assertNothingIsLost(OUTAGE_MILLIS);
+    }
+
+    /** The outage lasts this long, and then until senders have been refused. */
+    private void assertNothingIsLost(int outageMillis) throws Exception {
         List<Phone> phones = Phone.add(lake, "owntracks", 8, Instant.parse("2024-01-01T00:00:00Z"));
         var plan = new Load.Plan(1, Duration.ZERO, Integer.MAX_VALUE, true);
         try (var http = new Load(phones.subList(0, 4), Wire.http(httpPort), plan);
@@ -77,7 +87,11 @@ class OutageIT {
             awaitMore(http, mqtt);
             postgres.stop();
             long before = http.points() + mqtt.points();
-            lake.pause(OUTAGE_MILLIS);
+            lake.pause(outageMillis);
+            while (http.failures().getOrDefault("503 with Retry-After", 0L) < 4) {
+                assertTrue(lake.isAlive());
+                lake.pause(20);
+            }
             assertTrue(http.points() + mqtt.points() <= before + phones.size(), "only answers that were on their way");
             Map<String, Long> answers = http.failures();
             answers.remove("hung up");
