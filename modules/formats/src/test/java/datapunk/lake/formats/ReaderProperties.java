@@ -87,7 +87,8 @@ final class ReaderProperties {
                     assertTimeoutPreemptively(GUARD, () -> {
                         for (int seed = 0; seed < MUTATIONS; seed++) {
                             byte[] bytes = mutated(whole, new Random(seed));
-                            READERS.all().forEach(r -> r.certainty(new ContentHead(bytes)));
+                            var head = new ContentHead(bytes);
+                            READERS.all().forEach(r -> r.certainty(head));
                             long start = System.nanoTime();
                             CollectingSink sink = CollectingSink.of(reader, bytes);
                             String input = "mutation " + seed;

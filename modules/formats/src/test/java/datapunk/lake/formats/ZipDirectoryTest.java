@@ -66,7 +66,7 @@ final class ZipDirectoryTest {
 
     /** One photo, listed this many times; the end record states another number. */
     private Path listed(int times, int stated) throws IOException {
-        byte[] one = TestArchives.storedZip("photos/0000000.jpg", "\u00ff\u00d8\u00ff\u00e0");
+        byte[] one = TestArchives.storedZip("photos/0000000.jpg", new byte[] {(byte) 0xff, (byte) 0xd8, (byte) 0xff});
         int end = one.length - 22;
         int start = ByteBuffer.wrap(one).order(ByteOrder.LITTLE_ENDIAN).getInt(end + 16);
         byte[] entry = Arrays.copyOfRange(one, start, end);

@@ -32,7 +32,7 @@ record IngestConfig(
         boolean maskSecrets) {
     static IngestConfig standard(FileStores stores, LongSupplier freeBytes, boolean maskSecrets) {
         return new IngestConfig(
-                ImportLimits.DEFAULT,
+                ImportLimits.ofThisProcess(),
                 RetryPolicy.DEFAULT,
                 stores,
                 freeBytes,

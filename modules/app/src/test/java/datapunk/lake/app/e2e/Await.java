@@ -18,6 +18,7 @@ public final class Await {
     public static final Duration LONG_GUARD = seconds(300);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(15);
+    private static final Duration MAX_POLL_INTERVAL = Duration.ofMillis(150);
 
     private Await() {}
 
@@ -37,6 +38,15 @@ public final class Await {
 
     /** The same with another limit. */
     public static <T> T value(String what, Duration limit, Supplier<Optional<T>> look) {
+        return poll(what, limit, POLL_INTERVAL, look);
+    }
+
+    /** Waits for a value that lasts, and looks less and less often, because each look takes CPU time from the work. */
+    public static <T> T valueWithBackoff(String what, Supplier<Optional<T>> look) {
+        return poll(what, GUARD, MAX_POLL_INTERVAL, look);
+    }
+
+    private static <T> T poll(String what, Duration limit, Duration maxPause, Supplier<Optional<T>> look) {
         long begun = System.nanoTime();
         for (Optional<T> seen = look.get(); ; seen = look.get()) {
             if (seen.isPresent()) {
@@ -46,7 +56,8 @@ public final class Await {
                 throw new AssertionError("Waited " + limit.toSeconds() + " s in vain until " + what
                         + ". On a slow machine, set LAKE_TEST_TIMEOUT_FACTOR.");
             }
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            LockSupport.parkNanos(
+                    Math.clamp((System.nanoTime() - begun) / 2, POLL_INTERVAL.toNanos(), maxPause.toNanos()));
         }
     }
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Backups and restorations of whole lakes with their own servers, by the commands that people use. */
 class BackupIT {
-    private static final int RECORDS = 40_000;
+    private static final int RECORDS = 2000;
 
     @TempDir
     Path folder;

@@ -37,6 +37,8 @@ class CliIT {
             "observations",
             "partial");
 
+    private static final CommandLine PARSER = new CommandLine(new LakeCommand());
+
     @TempDir
     Path folder;
 
@@ -254,8 +256,7 @@ class CliIT {
 
     @Test
     void everyCommandHasHelpAndRefusesUnknownOptions() {
-        List<String> commands =
-                List.copyOf(new CommandLine(new LakeCommand()).getSubcommands().keySet());
+        List<String> commands = List.copyOf(PARSER.getSubcommands().keySet());
         assertTrue(commands.containsAll(
                 List.of("demo", "up", "link", "stop", "status", "import", "imports", "undo", "cache", "doctor")));
         for (String command : commands) {
@@ -279,8 +280,7 @@ class CliIT {
 
     private static String run(int code, String... words) {
         var out = new StringWriter();
-        var line =
-                new CommandLine(new LakeCommand()).setOut(new PrintWriter(out)).setErr(new PrintWriter(out));
+        var line = PARSER.setOut(new PrintWriter(out)).setErr(new PrintWriter(out));
         assertEquals(code, line.execute(words), () -> List.of(words) + " " + out);
         return out.toString();
     }

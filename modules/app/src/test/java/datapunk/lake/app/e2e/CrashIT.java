@@ -16,11 +16,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The lake is killed with -9 at arbitrary moments, and its content is the same as without a crash. */
+@ExtendWith(SmallChunks.class)
 class CrashIT {
-    private static final int RECORDS = 140_000;
+    private static final int RECORDS = 5000;
     private static final int KILLS = 4;
     private static final long SEED = System.nanoTime();
 
@@ -42,11 +44,11 @@ class CrashIT {
                 "Takeout/Location History/Records.json",
                 Takeout.records(0, RECORDS),
                 "Takeout/Location History/Semantic Location History/2015/2015_JANUARY.json",
-                Takeout.semantic(0, 400),
+                Takeout.semantic(0, 80),
                 "Takeout/Location History/Semantic Location History/2015/2015_FEBRUARY.json",
-                Takeout.semantic(1, 400),
+                Takeout.semantic(1, 80),
                 "Takeout/Location History (Timeline)/Records.json",
-                Takeout.records(RECORDS - 2000, RECORDS + 3000));
+                Takeout.records(RECORDS - 600, RECORDS + 900));
         calm = LakeUnderTest.newDatabase();
         try (var program = new LakeProgram(folder.resolve("calm"), calm.url());
                 var lake = program.up()) {
@@ -65,14 +67,12 @@ class CrashIT {
     }
 
     @Test
-    @Tag("slow")
     void anImportThatIsKilledAgainAndAgainEndsLikeAnUndisturbedOne() {
         var random = new Random(SEED);
         TestDatabase database = LakeUnderTest.newDatabase();
         try (var program = new LakeProgram(folder.resolve("killed"), database.url())) {
             LakeProgram.ServingLake first = program.up();
-            String id = first.client().startImport(List.of(takeout));
-            first.killAfter(random.nextLong(millis));
+            String id = killDuringImport(first, database, takeout);
             for (int i = 1; i < KILLS; i++) {
                 LakeProgram.ServingLake next = program.up();
                 if (i % 2 == 0) {
@@ -86,6 +86,16 @@ class CrashIT {
                 assertEquals(calmContent, DatabaseContent.of(database), () -> "seed " + SEED);
                 assertEquals(1, last.client().imports().size());
             }
+        }
+    }
+
+    /** Starts an import, and kills the lake when some chunks are committed and the next is written but not committed. */
+    private static String killDuringImport(LakeProgram.ServingLake lake, TestDatabase database, Path... files) {
+        try (var gate = new CommitGate(database, 2000)) {
+            String id = lake.client().startImport(List.of(files));
+            gate.killWhenHeld(lake);
+            assertEquals(2000, DatabaseContent.number(database, "select count(*) from fix"));
+            return id;
         }
     }
 
@@ -106,19 +116,17 @@ class CrashIT {
     void anImportDuringWhichTheLakeDiesAgainAndAgainIsSetAsideAndTheOthersGoOn() {
         TestDatabase database = LakeUnderTest.newDatabase();
         try (var program = new LakeProgram(folder.resolve("aside"), database.url())) {
-            Path deadly = Takeout.file(folder.resolve("deadly.json"), Takeout.records(0, 130_000));
+            Path deadly = Takeout.file(folder.resolve("deadly.json"), Takeout.records(0, RECORDS));
             Path other = Takeout.file(folder.resolve("other.json"), Takeout.records(200_000, 200_010));
             LakeProgram.ServingLake lake = program.up();
-            String id = lake.client().startImport(List.of(deadly));
-            Await.until(
-                    "it is being read",
-                    () -> !lake.client().ledger(id).getJsonArray("files").isEmpty());
-            lake.killAfter(0);
-            for (int starts = 1; starts <= 2; starts++) {
-                LakeProgram.ServingLake next = program.up();
-                String taken = "select starts from import where starts >= " + starts + " union all select 0 limit 1";
-                Await.until("it was taken up again", () -> DatabaseContent.number(database, taken) > 0);
-                next.killAfter(0);
+            String id;
+            try (var gate = new CommitGate(database, 0)) {
+                id = lake.client().startImport(List.of(deadly));
+                gate.killWhenHeld(lake);
+                for (int starts = 1; starts <= 2; starts++) {
+                    gate.killWhenHeld(program.up());
+                    assertEquals(starts, DatabaseContent.number(database, "select starts from import"));
+                }
             }
             try (var last = program.up()) {
                 JsonObject ledger = LakeUnderTest.awaitEnd(last.client(), id);
@@ -138,9 +146,7 @@ class CrashIT {
             Path file = Takeout.file(folder.resolve("replaced.json"), Takeout.records(0, 2 * RECORDS));
             Path other = Takeout.file(folder.resolve("untouched.json"), Takeout.records(2 * RECORDS, 2 * RECORDS + 10));
             LakeProgram.ServingLake first = program.up();
-            String id = first.client().startImport(List.of(file, other));
-            Await.until("a part is committed", () -> first.client().ledger(id).getLong("stored") > 0);
-            first.killAfter(0);
+            String id = killDuringImport(first, database, file, other);
             Files.delete(file);
             Takeout.file(file, Takeout.records(3 * RECORDS, 3 * RECORDS + 5));
             try (var second = program.up()) {
@@ -163,9 +169,7 @@ class CrashIT {
             Path file = Takeout.file(folder.resolve("gone.json"), Takeout.records(0, 2 * RECORDS));
             Path other = Takeout.file(folder.resolve("there.json"), Takeout.records(2 * RECORDS, 2 * RECORDS + 10));
             LakeProgram.ServingLake first = program.up();
-            String id = first.client().startImport(List.of(file, other));
-            Await.until("a part is committed", () -> first.client().ledger(id).getLong("stored") > 0);
-            first.killAfter(0);
+            String id = killDuringImport(first, database, file, other);
             Files.delete(file);
             try (var second = program.up()) {
                 JsonObject ledger = LakeUnderTest.awaitEnd(second.client(), id);

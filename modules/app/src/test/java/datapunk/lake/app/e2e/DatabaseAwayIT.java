@@ -19,12 +19,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** PostgreSQL is restarted or killed during an import, or cannot be used at all. */
+@ExtendWith(SmallChunks.class)
 class DatabaseAwayIT {
     private static final ServerSettings DURABLE = new ServerSettings(true, 512L << 20, 50, 64);
-    private static final int RECORDS = 250_000;
+    private static final int RECORDS = 5000;
 
     @TempDir
     static Path folder;
@@ -40,7 +42,7 @@ class DatabaseAwayIT {
                 "Takeout/Records.json",
                 Takeout.records(0, RECORDS),
                 "Takeout/2015_JANUARY.json",
-                Takeout.semantic(0, 300));
+                Takeout.semantic(0, 80));
         try (var lake = LakeUnderTest.fresh(folder.resolve("calm"))) {
             calmBalance = Balance.of(lake.load(takeout));
             calmContent = lake.content();
@@ -82,10 +84,12 @@ class DatabaseAwayIT {
         var progress = new ProgressRecorder();
         try (var lake = LakeUnderTest.at(server.url(), data);
                 var program = new LakeProgram(data, server.url());
+                var gate = new CommitGate(database(server), 2000);
                 var live = lake.client.listen(progress::onMessage)) {
             var command =
                     CompletableFuture.supplyAsync(() -> program.runProcess("import", "--json", takeout.toString()));
             Await.until("the import is under way", () -> progress.records().get() > 0);
+            gate.awaitImport();
             server.stop();
             Await.until("the import waits", () -> progress.statuses().contains("waiting"));
             server = postgres();
@@ -105,18 +109,21 @@ class DatabaseAwayIT {
         var progress = new ProgressRecorder();
         try (var lake = LakeUnderTest.withOwnServers(data);
                 var live = lake.client.listen(progress::onMessage)) {
-            String id = lake.client.startImport(List.of(takeout));
-            Await.until("the import is under way", () -> progress.records().get() > 0);
             Path home = data.resolve("postgres/postgres");
             long postmaster = Long.parseLong(LakeProgram.text(home.resolve("data/postmaster.pid"))
                     .lines()
                     .findFirst()
                     .orElseThrow());
-            assertTrue(ProcessHandle.of(postmaster).orElseThrow().destroyForcibly());
-            assertEquals(calmBalance, Balance.of(lake.awaitEnd(id)));
             int port = Integer.parseInt(LakeProgram.text(home.resolve("port")).strip());
             String secret = LakeProgram.text(home.resolve("secret")).strip();
             var database = new TestDatabase("127.0.0.1", port, "lake", "lake", secret);
+            try (var gate = new CommitGate(database, 2000)) {
+                String id = lake.client.startImport(List.of(takeout));
+                Await.until("the import is under way", () -> progress.records().get() > 0);
+                gate.awaitImport();
+                assertTrue(ProcessHandle.of(postmaster).orElseThrow().destroyForcibly());
+                assertEquals(calmBalance, Balance.of(lake.awaitEnd(id)));
+            }
             assertEquals(calmContent, DatabaseContent.of(database));
         }
     }

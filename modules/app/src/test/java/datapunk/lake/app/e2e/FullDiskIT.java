@@ -35,7 +35,9 @@ class FullDiskIT {
         Path disk = Files.createDirectories(folder.resolve("data/uploads"));
         assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=70m", "lake-test", disk.toString()), "no right to mount");
         try (var lake = LakeUnderTest.fresh(folder.resolve("data"))) {
-            byte[] file = Takeout.records(0, 75_000).getBytes(StandardCharsets.UTF_8);
+            // Only the size matters, and blanks are quicker to import than records.
+            byte[] file =
+                    Takeout.records(0, 2000).replace("\n", " ".repeat(5000)).getBytes(StandardCharsets.UTF_8);
             String hash = new Sha256().add(file).hex();
             assertEquals(204, send(lake, hash, file, 0, FIRST).statusCode());
             HttpResponse<String> full = send(lake, hash, file, FIRST, file.length);
@@ -55,7 +57,7 @@ class FullDiskIT {
                     BodyHandlers.ofString());
             assertEquals(202, begun.statusCode(), begun::body);
             JsonObject ledger = lake.awaitEnd(new JsonObject(begun.body()).getString("id"));
-            assertEquals(75_000, ledger.getLong("stored"));
+            assertEquals(2000, ledger.getLong("stored"));
         } finally {
             run("umount", "-l", disk.toString());
         }

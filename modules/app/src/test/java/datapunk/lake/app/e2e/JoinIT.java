@@ -19,11 +19,13 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Several processes of one lake: each can do everything, and none depends on another. */
+@ExtendWith(SmallChunks.class)
 class JoinIT {
-    private static final int RECORDS = 300_000;
+    private static final int RECORDS = 5000;
 
     @TempDir
     static Path folder;
@@ -105,11 +107,15 @@ class JoinIT {
         try (var program = new LakeProgram(folder.resolve("killed"), database.url())) {
             LakeProgram.ServingLake first = program.up();
             try (var second = program.up("--join")) {
-                String id = first.client().startImport(List.of(takeout));
-                Await.until(
-                        "a part is committed", () -> second.client().ledger(id).getLong("stored") > 0);
-                assertEquals("running", second.client().ledger(id).getString("status"));
-                first.killAfter(0);
+                String id;
+                try (var gate = new CommitGate(database, 2000)) {
+                    id = first.client().startImport(List.of(takeout));
+                    Await.until(
+                            "a part is committed",
+                            () -> second.client().ledger(id).getLong("stored") > 0);
+                    assertEquals("running", second.client().ledger(id).getString("status"));
+                    gate.killWhenHeld(first);
+                }
                 JsonObject ledger = LakeUnderTest.awaitEnd(second.client(), id);
                 assertEquals("done", ledger.getString("status"));
                 assertEquals(RECORDS, ledger.getLong("read"));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.run.RunningProcess;
+import datapunk.lake.ingest.job.ImportLimits;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -181,6 +182,8 @@ final class LakeProgram implements AutoCloseable {
     private ProcessBuilder builder(String... words) {
         List<String> command = new ArrayList<>(launcher);
         command.addAll(JavaCommand.WORDS);
+        Optional.ofNullable(System.getProperty(ImportLimits.CHUNK_PROPERTY))
+                .ifPresent(size -> command.add(launcher.size() + 1, "-D" + ImportLimits.CHUNK_PROPERTY + "=" + size));
         command.addAll(List.of(words));
         var builder = new ProcessBuilder(command).directory(data.getParent().toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("LAKE_"));

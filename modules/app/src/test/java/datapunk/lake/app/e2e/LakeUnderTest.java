@@ -141,7 +141,7 @@ public final class LakeUnderTest implements AutoCloseable {
 
     /** Waits for the end of an import in another lake. @return the ledger, whose counts are checked */
     static JsonObject awaitEnd(LakeClient client, String id) {
-        JsonObject ledger = Await.value(
+        JsonObject ledger = Await.valueWithBackoff(
                 "import " + id + " has ended",
                 () -> ledger(client, id).filter(l -> !RUNNING.contains(l.getString("status"))));
         Balance.check(ledger);

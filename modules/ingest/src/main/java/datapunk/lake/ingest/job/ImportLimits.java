@@ -25,6 +25,19 @@ public record ImportLimits(
     /** Suits a small machine. */
     public static final ImportLimits DEFAULT = new ImportLimits(1000, 8, 131_072, 1_000_000, 16);
 
+    /** System property with which tests of whole processes get many chunks from a small file. It is not a setting. */
+    public static final String CHUNK_PROPERTY = "lake.test.chunk";
+
+    /** The default limits, unless {@link #CHUNK_PROPERTY} is set. */
+    public static ImportLimits ofThisProcess() {
+        return new ImportLimits(
+                DEFAULT.recordsPerBatch,
+                DEFAULT.batchesInFlight,
+                Integer.getInteger(CHUNK_PROPERTY, DEFAULT.recordsPerChunk),
+                DEFAULT.recordsPerIndexUpdate,
+                DEFAULT.linesBeforeGroups);
+    }
+
     public ImportLimits {
         check(recordsPerBatch >= 1 && recordsPerBatch <= 1000, "recordsPerBatch must be 1 to 1000");
         check(batchesInFlight >= 1 && batchesInFlight <= 64, "batchesInFlight must be 1 to 64");
