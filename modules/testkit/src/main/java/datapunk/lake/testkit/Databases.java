@@ -25,7 +25,12 @@ final class Databases {
     Databases(TestDatabase admin, boolean external) throws SQLException {
         this.admin = admin;
         this.external = external;
-        ensureTemplate(POSTGIS, "template0 encoding 'UTF8'", database -> database.execute("create extension postgis"));
+        ensureTemplate(POSTGIS, "template0 encoding 'UTF8'", database -> {
+            database.execute("create extension postgis");
+            // The other coordinate systems are half of the bytes of each copy.
+            database.execute("delete from spatial_ref_sys where srid not in (3857, 4326)");
+            database.execute("vacuum full spatial_ref_sys");
+        });
     }
 
     /** A new database with only PostGIS. */

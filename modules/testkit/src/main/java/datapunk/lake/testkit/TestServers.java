@@ -80,15 +80,16 @@ public final class TestServers {
             if (!given(DATABASE).isEmpty()) {
                 return TestDatabase.parse(given(DATABASE));
             }
+            FastConnections.configureServer();
             String home = System.getenv(HOME);
             if (home != null) {
                 var shared = PrivatePostgres.share(Path.of(home), SETTINGS);
                 TestHome.atEnd("postgres", shared::close);
-                return FastConnections.enable(TestDatabase.parse(shared.url()));
+                return FastConnections.skipKeyStretching(TestDatabase.parse(shared.url()));
             }
             var server = PrivatePostgres.start(TestHome.ofThisJvm(), SETTINGS);
             TestHome.atEnd("postgres", server::stop);
-            return FastConnections.enable(TestDatabase.parse(server.url()));
+            return FastConnections.skipKeyStretching(TestDatabase.parse(server.url()));
         }
 
         private static Databases databases() {

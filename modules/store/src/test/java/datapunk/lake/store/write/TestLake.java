@@ -18,7 +18,6 @@ import datapunk.lake.model.Locality;
 import datapunk.lake.model.Observation;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Database;
-import datapunk.lake.pg.DatabaseAddress;
 import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.store.schema.Schema;
 import datapunk.lake.testkit.TestServers;
@@ -36,15 +35,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class TestLake implements AutoCloseable {
     private static final AtomicInteger OWNERS = new AtomicInteger();
     static final String URL = TestServers.database().url();
-    private static final DatabaseAddress DATABASE = DatabaseAddress.parse(URL);
+
+    /** Shared, because a new session must first load the catalogue and plan each statement. */
+    private static final WriteConnections CONNECTIONS = Database.at(URL).writers(12);
+
+    static {
+        Schema.prepare(CONNECTIONS.database());
+    }
 
     final Owner owner = new Owner(OWNERS.incrementAndGet());
-    final WriteConnections writeConnections = new Database(DATABASE).writers(4);
+    final WriteConnections writeConnections = CONNECTIONS;
     final StoreWriter writer = new StoreWriter(writeConnections, false);
-
-    TestLake() {
-        Schema.prepare(writeConnections.database());
-    }
 
     /** A file of a test. Files of the same name have the same bytes. */
     record TestFile(String name, List<Observation> observations) {
@@ -153,6 +154,5 @@ final class TestLake implements AutoCloseable {
     @Override
     public void close() {
         writer.close();
-        writeConnections.close();
     }
 }
