@@ -14,7 +14,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.util.HashMap;
@@ -206,15 +205,10 @@ class DeletionIT {
     }
 
     @Test
-    void anotherAccountSeesAndRemovesNothingOfMine() throws IOException, SQLException {
+    void anotherAccountSeesAndRemovesNothingOfMine() throws IOException {
         http.upload(new Upload(takeout()));
-        try (var connection = lake.database().connect();
-                var account = connection.prepareStatement(
-                        "insert into account (shard_key, name, token_hash) values (2, 'other', ?)")) {
-            account.setString(1, new Sha256().add("other-token").hex());
-            account.executeUpdate();
-        }
-        try (var other = new LakeClient(lake.request("").build().uri(), "other-token")) {
+
+        try (var other = new LakeClient(lake.request("").build().uri(), lake.createAccount())) {
             assertEquals(Optional.empty(), other.zoneAt(LocalDateTime.of(2019, 10, 12, 18, 30)));
             assertEquals(List.of(), actions(other.previewDeletion(deletion("drop"))));
             assertEquals(0, other.delete(deletion("drop")).getLong("observations"));

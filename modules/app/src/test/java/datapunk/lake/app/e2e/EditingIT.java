@@ -9,17 +9,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.app.client.LakeClient;
-import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.app.e2e.LakeHttp.Upload;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,24 +29,30 @@ import org.junit.jupiter.api.io.TempDir;
 class EditingIT {
     private static final List<String> PARTS = List.of("stays", "moves", "outliers", "notes");
 
+    private static LakeUnderTest lake;
+
     private Path file;
-    private LakeUnderTest lake;
     private LakeHttp http;
     private EditClient edits;
     private String imported;
 
-    @BeforeEach
-    void importTheDay(@TempDir Path folder) {
-        file = DayToEdit.csv(folder.resolve("day.csv"));
-        lake = LakeUnderTest.fresh(folder.resolve("data"));
-        http = new LakeHttp(lake);
-        edits = new EditClient(lake.client);
-        imported = lake.load(file).getString("id");
+    @BeforeAll
+    static void start(@TempDir Path data) {
+        lake = LakeUnderTest.fresh(data);
     }
 
-    @AfterEach
-    void close() {
+    @AfterAll
+    static void stop() {
         lake.close();
+    }
+
+    @BeforeEach
+    void importTheDay(@TempDir Path folder) throws IOException {
+        file = DayToEdit.csv(folder.resolve("day.csv"));
+        lake.switchToNewAccount();
+        http = new LakeHttp(lake);
+        edits = new EditClient(lake.client);
+        imported = http.upload(new Upload(file)).getString("id");
     }
 
     private List<List<JsonObject>> shown() {
@@ -101,7 +108,7 @@ class EditingIT {
     }
 
     @Test
-    void everyEditSurvivesAReimportAndCanBeUndone() {
+    void everyEditSurvivesAReimportAndCanBeUndone() throws IOException {
         var unedited = shown();
         assertEquals("car", during("moves", "07:05", "07:10").getFirst().getString("mode"));
         for (JsonObject correction : oneOfEach()) {
@@ -115,7 +122,7 @@ class EditingIT {
 
         lake.client.undo(imported);
         assertEquals(List.of(), edits.all("outliers"));
-        lake.load(file);
+        http.upload(new Upload(file));
         assertEdited();
     }
 
@@ -186,16 +193,10 @@ class EditingIT {
     }
 
     @Test
-    void anotherAccountNeitherSeesNorUndoesEdits() throws SQLException {
+    void anotherAccountNeitherSeesNorUndoesEdits() {
         List<String> ids = oneOfEach().stream().map(edits::add).toList();
         var before = shown();
-        String token = "the-token-of-somebody-else";
-        try (var connection = lake.database().connect();
-                var account = connection.prepareStatement(
-                        "insert into account (shard_key, name, token_hash) values (2, 'else', ?)")) {
-            account.setString(1, new Sha256().add(token).hex());
-            account.executeUpdate();
-        }
+        String token = lake.createAccount();
         try (var client = new LakeClient(lake.request("/").build().uri(), token)) {
             var other = new EditClient(client);
             Stream.concat(PARTS.stream(), Stream.of("corrections"))

@@ -5,6 +5,7 @@ import datapunk.lake.app.client.LakeClientException;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.run.RunningLake;
 import datapunk.lake.app.run.StepPrinter;
+import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.pg.Database;
 import datapunk.lake.store.schema.Schema;
 import datapunk.lake.testkit.TestDatabase;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 
 /** A lake in this JVM on a free port with its own database, used through its API or a browser. */
 public final class LakeUnderTest implements AutoCloseable {
@@ -38,6 +40,7 @@ public final class LakeUnderTest implements AutoCloseable {
     private final Optional<TestDatabase> database;
     private RunningLake lake;
     private String token = "";
+    private String key;
 
     /** Client of its API. */
     LakeClient client;
@@ -96,12 +99,30 @@ public final class LakeUnderTest implements AutoCloseable {
     public void start() {
         lake = RunningLake.start(config, "test", new StepPrinter(line -> {}));
         lake.token().ifPresent(created -> token = created);
+        key = lake.process().key();
+        client = newClient();
+    }
+
+    /** Creates another account, and returns its access token. */
+    String createAccount() {
+        String secret = UUID.randomUUID().toString();
+        database()
+                .execute(
+                        "insert into account (shard_key, name, token_hash) select max(shard_key) + 1, 'member ' || count(*), '"
+                                + new Sha256().add(secret).hex() + "' from account");
+        return secret;
+    }
+
+    /** Acts as a new, empty account from now on, so that tests can share the lake. Such an account must upload its files. */
+    void switchToNewAccount() {
+        key = createAccount();
+        client.close();
         client = newClient();
     }
 
     /** Creates a client as commands have it, which the caller closes. */
     public LakeClient newClient() {
-        return new LakeClient(lake.process().url(), lake.process().key());
+        return new LakeClient(lake.process().url(), key);
     }
 
     /** Its address, without a slash at the end. */
@@ -160,10 +181,9 @@ public final class LakeUnderTest implements AutoCloseable {
         }
     }
 
-    /** A request with the local key of this lake. */
+    /** A request with the key of the current account. */
     HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create(url() + path))
-                .header("Authorization", "Bearer " + lake.process().key());
+        return HttpRequest.newBuilder(URI.create(url() + path)).header("Authorization", "Bearer " + key);
     }
 
     @Override

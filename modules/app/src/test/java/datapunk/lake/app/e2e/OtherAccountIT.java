@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import datapunk.lake.model.hash.Sha256;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -22,7 +21,6 @@ class OtherAccountIT {
     /** A name that occurs nowhere else. */
     private static final String NAME = "Xanthippe";
 
-    private static final String TOKEN = "the-token-of-somebody-else";
     private static final String MAIL = "From a@x.org Fri Mar  1 18:30:05 2024\nFrom: a@x.org\nMessage-ID: <1@x>\n"
             + "Date: Fri, 1 Mar 2024 18:30:05 +0000\nSubject: " + NAME + "\n\nHello\n";
     private static final String DAY = "from=2024-03-01T00:00:00Z&to=2024-03-02T00:00:00Z";
@@ -62,12 +60,7 @@ class OtherAccountIT {
                     .getString("id");
             String before = see(http, lake);
             assertTrue(before.contains(NAME), before);
-            try (var connection = lake.database().connect();
-                    var account = connection.prepareStatement(
-                            "insert into account (shard_key, name, token_hash) values (2, 'else', ?)")) {
-                account.setString(1, new Sha256().add(TOKEN).hex());
-                account.executeUpdate();
-            }
+            String token = lake.createAccount();
 
             for (String route : List.of(
                     "GET /api/imports/" + id,
@@ -91,7 +84,7 @@ class OtherAccountIT {
                     "GET /api/imports")) {
                 String[] parts = route.split(" ");
                 HttpRequest.Builder request = lake.request(parts[1])
-                        .setHeader("Authorization", "Bearer " + TOKEN)
+                        .setHeader("Authorization", "Bearer " + token)
                         .method(parts[0], BodyPublishers.ofString(parts[0].equals("POST") ? "{}" : ""));
                 HttpResponse<String> answer = send(http, request);
                 assertFalse(answer.body().contains(NAME), route);
