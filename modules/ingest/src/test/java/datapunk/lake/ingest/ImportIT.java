@@ -25,6 +25,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,13 @@ class ImportIT {
     private static final int LOCATIONS = 12_000;
     /** So many that the import does not end before somebody can pause it. */
     private static final int PAUSED_LOCATIONS = 40_000;
+
+    private record Undisturbed(Path file, Ledger ledger, List<String> hashes) {}
+
+    private static Undisturbed undisturbedImport;
+
+    @TempDir
+    private static Path sharedFolder;
 
     @TempDir
     private Path folder;
@@ -86,6 +94,18 @@ class ImportIT {
             zip.write("<!DOCTYPE html><html>archive".getBytes(StandardCharsets.UTF_8));
         }
         return file;
+    }
+
+    /** Imports the file of the tests that disturb an import, once for all of them. */
+    private Undisturbed importUndisturbed() throws Exception {
+        if (undisturbedImport == null) {
+            TestDatabase other = RealLake.newDatabase();
+            try (var lake = new RealLake(other)) {
+                Path file = Files.move(takeout("one.zip", 4, LOCATIONS), sharedFolder.resolve("one.zip"));
+                undisturbedImport = new Undisturbed(file, lake.load(file), RealLake.tableHashes(other));
+            }
+        }
+        return undisturbedImport;
     }
 
     private static FileLine recordsLine(Ledger ledger) {
@@ -145,15 +165,12 @@ class ImportIT {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void anImportThatIsKilledAndResumedEqualsAnUndisturbedOne(long seed) throws Exception {
-        Path file = takeout("one.zip", 4, LOCATIONS);
-        TestDatabase undisturbed = RealLake.newDatabase();
-        Ledger expected;
-        try (var lake = new RealLake(undisturbed)) {
-            expected = lake.load(file);
-        }
-        Ledger resumed = killedAndResumed(file, new Random(seed));
+        Undisturbed undisturbed = importUndisturbed();
+        Ledger expected = undisturbed.ledger();
 
-        assertEquals(RealLake.tableHashes(undisturbed), RealLake.tableHashes(database));
+        Ledger resumed = killedAndResumed(undisturbed.file(), new Random(seed));
+
+        assertEquals(undisturbed.hashes(), RealLake.tableHashes(database));
         assertEquals(Status.DONE, resumed.status());
         for (int i = 0; i < expected.files().size(); i++) {
             assertEquals(expected.files().get(i), resumed.files().get(i));
@@ -162,11 +179,8 @@ class ImportIT {
 
     @Test
     void anImportEndsAndLosesNothingWhileSomebodyAsksAllTheTime() throws Exception {
-        Path file = takeout("one.zip", 4, LOCATIONS);
-        TestDatabase undisturbed = RealLake.newDatabase();
-        try (var lake = new RealLake(undisturbed)) {
-            lake.load(file);
-        }
+        Undisturbed undisturbed = importUndisturbed();
+        Path file = undisturbed.file();
         try (var lake = new RealLake(database)) {
             lake.startImport(file);
             var world = new Question.Tile(RealLake.OWNER, 0, 0, 0, Period.ALWAYS);
@@ -176,7 +190,7 @@ class ImportIT {
             assertEquals(Status.DONE, lake.awaitEnd().status());
         }
 
-        assertEquals(RealLake.tableHashes(undisturbed), RealLake.tableHashes(database));
+        assertEquals(undisturbed.hashes(), RealLake.tableHashes(database));
     }
 
     @Test
@@ -320,7 +334,7 @@ class ImportIT {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(RealLake.GUARD_SECONDS);
         while (!RealLake.queryText(database, query).equals(expected)) {
             assertTrue(System.nanoTime() < end, query);
-            Thread.onSpinWait();
+            LockSupport.parkNanos(20_000_000);
         }
     }
 

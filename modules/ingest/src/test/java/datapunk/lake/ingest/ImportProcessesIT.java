@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two processes with one database import at the same time, resume and cancel each other's imports. */
 class ImportProcessesIT {
     private static final int RECORDS = 60_000;
-    private static final long POLL_NANOS = 5_000_000;
+    private static final long POLL_NANOS = 25_000_000;
 
     @TempDir
     private Path folder;

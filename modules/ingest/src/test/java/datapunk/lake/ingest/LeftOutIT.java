@@ -16,7 +16,6 @@ import datapunk.lake.testkit.TestDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What somebody does not want of a file is not in the lake, whether they say so before or after it was imported. */
 class LeftOutIT {
-    private static final int LINES = 3000;
+    private static final int LINES = 600;
     private static final int VISITS = LINES / 100;
     private static final Set<ObservationKind> VISIT = Set.of(ObservationKind.STAY);
 
@@ -37,7 +36,7 @@ class LeftOutIT {
     private final TestDatabase database = RealLake.newDatabase();
 
     private static RealLake lake(TestDatabase database) throws Exception {
-        return new RealLake(database, DiaryReader.readers(2), Clock.systemUTC());
+        return RealLake.forShortDiaries(database, 2);
     }
 
     private Path diary(String name) throws IOException {

@@ -85,6 +85,13 @@ final class RealLake implements AutoCloseable {
         this(database, config(SMALL, readers, clock, mask), walkFunction);
     }
 
+    /** A lake that reads diaries with this version of their reader, and commits after every 400 lines. */
+    static RealLake forShortDiaries(TestDatabase database, int version) throws Exception {
+        FormatReaders readers = DiaryReader.readers(version);
+        var limits = new ImportLimits(100, 4, 400, 5000, 1);
+        return new RealLake(database, config(limits, readers, Clock.systemUTC(), true), new FileWalker(readers)::walk);
+    }
+
     /** A lake with other limits. */
     RealLake(TestDatabase database, ImportLimits limits, WalkFunction walkFunction) throws Exception {
         this(database, config(limits, FormatReaders.standard(), Clock.systemUTC(), true), walkFunction);

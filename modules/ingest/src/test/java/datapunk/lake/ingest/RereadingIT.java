@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a file was once understood to say is never the last word on it. */
 class RereadingIT {
-    private static final int LINES = 3000;
+    private static final int LINES = 600;
     private static final int VISITS = LINES / 100;
 
     @TempDir
@@ -47,7 +47,7 @@ class RereadingIT {
     private final TestDatabase database = RealLake.newDatabase();
 
     private static RealLake lake(TestDatabase database, int version) throws Exception {
-        return new RealLake(database, DiaryReader.readers(version), Clock.systemUTC());
+        return RealLake.forShortDiaries(database, version);
     }
 
     private Path diary(String name, long seed, int lines) throws IOException {
@@ -115,8 +115,8 @@ class RereadingIT {
     @Test
     void whatOtherFilesStateStaysWhenOneIsReadAgain() throws Exception {
         Path file = diary("diary.txt", 2, LINES);
-        Path longer = diary("longer.txt", 2, LINES + 500);
-        Path other = diary("other.txt", 3, 500);
+        Path longer = diary("longer.txt", 2, LINES + 200);
+        Path other = diary("other.txt", 3, 200);
         try (var lake = lake(database, 1)) {
             lake.load(file);
             lake.load(other);
@@ -242,7 +242,7 @@ class RereadingIT {
 
     @Test
     void foldersOfSmallFilesGoOnWhereTheyStoodWhenTheyAreCancelled() throws Exception {
-        int lines = 12 * LINES;
+        int lines = 16 * LINES;
         Path file = folder.resolve("diaries.zip");
         DiaryReader.zipOfSmallFiles(file, DiaryReader.diary(10, lines), 20);
         try (var lake = lake(database, 2)) {
@@ -280,10 +280,11 @@ class RereadingIT {
 
     @Test
     void aDriveThatFailsForAMomentIsNotNoticed() throws Exception {
-        Path file = diary("diary.txt", 8, LINES);
+        int lines = 3000; // The file must be longer than the offset of the failure.
+        Path file = diary("diary.txt", 8, lines);
         try (var lake = lakeOn(new FailingDrive(50_000, 3))) {
             assertEquals(
-                    new Counts(LINES, LINES, 0, 0, 0),
+                    new Counts(lines, lines, 0, 0, 0),
                     lake.load(file).files().getFirst().counts());
         }
     }
@@ -308,7 +309,7 @@ class RereadingIT {
     @ValueSource(booleans = {true, false})
     @Tag("slow")
     void aFileOnADriveThatFailsIsNotDamagedAndGoesOnWhereItStood(boolean packed) throws Exception {
-        int lines = 20 * LINES;
+        int lines = 60_000;
         Path file = packed ? zipped("diary.zip", DiaryReader.diary(9, lines)) : diary("diary.txt", 9, lines);
         long before;
         try (var lake = lakeOn(new FailingDrive(Files.size(file) / 2, 1000))) {
