@@ -135,7 +135,7 @@ run_all() { # builds everything first, so that the linters can use the time in w
   grep -q 'BUILD SUCCESS' target/test.log || return 0
   share_postgres
   # A pipeline, not a background job, so that Ctrl-C stops both.
-  { nice sh tools/lint/lint.sh >target/lint.log 2>&1 && : >"$LAKE_TEST_HOME/linted"; } | {
+  { nice -n 19 sh tools/lint/lint.sh >target/lint.log 2>&1 && : >"$LAKE_TEST_HOME/linted"; } | {
     run_maven -Dmaven.main.skip -Dmaven.resources.skip -Dmaven.compiler.useIncrementalCompilation=false \
       -Dlicences.skip -Dlicense.skipAddThirdParty "$@" test
     say "waiting for the linters"

@@ -43,6 +43,8 @@ class ClusterDemoIT {
         assumeTrue(Programs.missing().isEmpty(), () -> "not installed: " + Programs.missing());
         Path data = home.resolve("data");
         try (var program = LakeProgram.withOwnServers(data)) {
+            // The lakes that the demo starts inherit this, and have the same class path.
+            program.withVariable("JAVA_TOOL_OPTIONS", JavaCommand.ARCHIVE_OPTION);
             Path output = home.resolve("demo.txt");
             Process demo = program.begin(output, "cluster", "demo");
             Path folder;

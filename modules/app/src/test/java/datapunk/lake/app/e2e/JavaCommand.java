@@ -15,19 +15,20 @@ import java.util.Map;
 import java.util.spi.ToolProvider;
 
 /**
- * How tests start the program. They do so dozens of times, so a first run leaves its classes in an archive (class
- * data sharing), which needs them in jars.
+ * How tests start the program. They do so dozens of times, so a first run leaves its classes in an
+ * archive (an ahead-of-time cache), which needs them in jars.
  */
 final class JavaCommand {
+    private static final String ARCHIVE = "classes.aot";
+    private static final Path FOLDER = RunFolder.prepare("program", JavaCommand::createArchive);
+
+    /** The JVM option that loads the archive. */
+    static final String ARCHIVE_OPTION = "-XX:AOTCache=" + FOLDER.resolve(ARCHIVE);
+
     /** Everything before the arguments of the program. */
-    static final List<String> WORDS = prepare();
+    static final List<String> WORDS = words(FOLDER, ARCHIVE_OPTION);
 
     private JavaCommand() {}
-
-    private static List<String> prepare() {
-        Path folder = RunFolder.prepare("program", JavaCommand::createArchive);
-        return words(folder, "-XX:SharedArchiveFile=");
-    }
 
     private static void createArchive(Path folder) throws IOException {
         List<String> jars = new ArrayList<>();
@@ -45,7 +46,7 @@ final class JavaCommand {
         }
         Files.writeString(folder.resolve("classpath"), String.join(File.pathSeparator, jars));
         try {
-            importOnce(words(folder, "-XX:ArchiveClassesAtExit="), folder);
+            importOnce(words(folder, "-XX:AOTCacheOutput=" + folder.resolve(ARCHIVE)), folder);
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }
@@ -68,11 +69,13 @@ final class JavaCommand {
                         folder.resolve("data").toString(),
                         "LAKE_PORT",
                         "0",
+                        "LAKE_SEARCH_MEANING",
+                        "false",
                         "LAKE_DATABASE_URL",
                         TestServers.database().url(),
                         "LAKE_REDIS_URL",
                         LakeUnderTest.NO_REDIS));
-        assertTrue(run.start().waitFor(Await.GUARD));
+        assertTrue(run.start().waitFor(Await.LONG_GUARD));
     }
 
     private static List<String> words(Path folder, String archiveOption) {
@@ -82,8 +85,9 @@ final class JavaCommand {
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-Xmx256m",
+                "-XX:MetaspaceSize=96m",
                 "--enable-native-access=ALL-UNNAMED",
-                archiveOption + folder.resolve("classes.jsa"),
+                archiveOption,
                 "-Xlog:disable",
                 "-cp",
                 LakeProgram.text(folder.resolve("classpath")),

@@ -62,6 +62,8 @@ class StandaloneJarIT {
     @Test
     void aFirstStartGeneratesNoSampleAndHintsNameTheJar() throws Exception {
         try (var shell = new UserShell(home)) {
+            // These commands end before the optimising compiler would pay.
+            shell.environment.put("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
             String started = shell.start(LAKE + "up", "Ctrl-C");
             assertContains("Your access token", started);
             assertFalse(Files.exists(home.resolve("data/sample")));

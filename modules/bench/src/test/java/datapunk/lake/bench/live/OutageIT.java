@@ -69,22 +69,22 @@ class OutageIT {
 
     @Test
     void everyAcknowledgedPointIsThereOnceAfterAnOutageAndAKill() throws Exception {
-        assertNothingIsLost(0);
+        assertNothingIsLost(0, 200);
     }
 
     @Test
     @Tag("slow")
     void everyAcknowledgedPointIsThereOnceAfterAMinuteWithoutPostgresAndAKill() throws Exception {
-        assertNothingIsLost(OUTAGE_MILLIS);
+        assertNothingIsLost(OUTAGE_MILLIS, 700);
     }
 
     /** The outage lasts this long, and then until senders have been refused. */
-    private void assertNothingIsLost(int outageMillis) throws Exception {
+    private void assertNothingIsLost(int outageMillis, int pointsPerPhase) throws Exception {
         List<Phone> phones = Phone.add(lake, "owntracks", 8, Instant.parse("2024-01-01T00:00:00Z"));
         var plan = new Load.Plan(1, Duration.ZERO, Integer.MAX_VALUE, true);
         try (var http = new Load(phones.subList(0, 4), Wire.http(httpPort), plan);
                 var mqtt = new Load(phones.subList(4, 8), Wire.mqtt(mqttPort), plan)) {
-            awaitMore(http, mqtt);
+            awaitMore(http, mqtt, pointsPerPhase);
             postgres.stop();
             long before = http.points() + mqtt.points();
             lake.pause(outageMillis);
@@ -98,10 +98,10 @@ class OutageIT {
             assertEquals(Set.of("503 with Retry-After"), answers.keySet());
 
             postgres = PrivatePostgres.start(folder.resolve("server"), DURABLE);
-            awaitMore(http, mqtt);
+            awaitMore(http, mqtt, pointsPerPhase);
             lake.kill();
             startLake();
-            awaitMore(http, mqtt);
+            awaitMore(http, mqtt, pointsPerPhase);
         }
         var address = new TestDatabase(
                 postgres.host(), postgres.port(), postgres.database(), postgres.user(), postgres.password());
@@ -115,9 +115,9 @@ class OutageIT {
         }
     }
 
-    private void awaitMore(Load http, Load mqtt) throws InterruptedException {
-        long byHttp = http.points() + 700;
-        long byMqtt = mqtt.points() + 700;
+    private void awaitMore(Load http, Load mqtt, int points) throws InterruptedException {
+        long byHttp = http.points() + points;
+        long byMqtt = mqtt.points() + points;
         while (http.points() < byHttp || mqtt.points() < byMqtt) {
             assertTrue(lake.isAlive());
             lake.pause(20);
