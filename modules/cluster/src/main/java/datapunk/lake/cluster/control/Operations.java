@@ -145,12 +145,13 @@ public record Operations(ClusterClient client) {
     public ClusterStatus pause(boolean paused) {
         configure(anyPatroni(Observation.take(client)), HttpMethod.PATCH, JsonObject.of("pause", paused));
         return Waiting.until(
-                client,
-                "all hosts to notice",
-                LIMIT,
-                _ -> Observation.take(client).hosts().stream()
-                        .map(Observation.Answers::patroni)
-                        .allMatch(patroni -> patroni.isEmpty() || patroni.getBoolean("pause", false) == paused));
+                client, "all hosts to notice", LIMIT, status -> status.paused() == paused && allHostsReport(paused));
+    }
+
+    private boolean allHostsReport(boolean paused) {
+        return Observation.take(client).hosts().stream()
+                .map(Observation.Answers::patroni)
+                .allMatch(patroni -> patroni.isEmpty() || patroni.getBoolean("pause", false) == paused);
     }
 
     /** Replaces the shared configuration with the cluster file's durability and parameters. */
