@@ -18,7 +18,7 @@ LC_ALL=C comm -23 "$work/all" tools/lint/exempt.txt >"$work/new"
 # module and of the modules on its class path, the libraries and these rules.
 fingerprint_folders() {
   grep -E '\.java$|/pom\.xml$' "$work/all" | xargs cksum >"$work/checksums"
-  rules=$(cksum pom.xml tools/lint/lint.sh tools/lint/exempt.txt "$JAVA_HOME/release")
+  rules=$(cksum pom.xml tools/lint/lint.sh tools/lint/RunJavac.java tools/lint/exempt.txt "$JAVA_HOME/release")
   for folder in modules/*/src/main/java modules/*/src/test/java; do
     module=${folder%%/src/*}
     used=$({ echo "$module" && grep -oE 'modules/[^/:]+/target' "$module/target/test.classpath"; } | cut -d/ -f2 | paste -sd'|' -)
@@ -27,16 +27,26 @@ fingerprint_folders() {
   echo "tools $({ echo "$rules" && grep -v ' modules/[^/]*/src/test/' "$work/checksums"; } | cksum)"
 }
 
-analyse() { # analyse LIST ERROR_PRONE_OPTIONS: prints the findings for the files in $work/LIST
+add_pass() { # add_pass LIST ERROR_PRONE_OPTIONS: writes the arguments of javac for the files in $work/LIST
+  : >"$work/$1.args.log"
   [ -s "$work/$1" ] || return 0
-  set -- "-Xplugin:ErrorProne $2" "@$work/$1"
+  cat - "$work/options" "$work/$1" >"$work/$1.args" <<EOF
+-Xmaxwarns 1000 -proc:none -implicit:none -parameters -encoding UTF-8 -d $work/classes
+-XDcompilePolicy=simple --should-stop=ifError=FLOW -XDaddTypeAnnotationsToSymbol=true
+-processorpath "$(cat "$work/processor.classpath")" "-Xplugin:ErrorProne $2"
+EOF
+}
+
+run_passes() {
+  set -- "$work"/*.args
+  [ -f "$1" ] || return 0
+  set -- -cp "$(cat "$work/processor.classpath")" tools/lint/RunJavac.java "$@"
   for package in api code comp file main model parser processing tree util; do
-    set -- "-J--add-opens=jdk.compiler/com.sun.tools.javac.$package=ALL-UNNAMED" "$@"
+    set -- "--add-opens=jdk.compiler/com.sun.tools.javac.$package=ALL-UNNAMED" "$@"
   done
-  "$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 -J-XX:ReservedCodeCacheSize=160m -J-XX:+UseSerialGC -J-Xms600m \
-    -Xmaxwarns 1000 -proc:none -implicit:none -parameters -encoding UTF-8 -d "$work/classes" \
-    -XDcompilePolicy=simple --should-stop=ifError=FLOW -XDaddTypeAnnotationsToSymbol=true \
-    -processorpath "$(cat "$work/processor.classpath")" "@$work/options" "$@" 2>&1 || echo "error: javac failed"
+  # With its usual inlining, the optimising compiler takes more time than it saves.
+  "$JAVA_HOME/bin/java" -XX:+UseSerialGC -Xms900m -XX:MaxInlineLevel=3 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600 \
+    -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages "$@"
 }
 
 error_prone() {
@@ -61,15 +71,14 @@ error_prone() {
     done | sort -u
   } | paste -sd: - | sed 's/.*/-classpath "&"/' >"$work/options"
   nullaway='-Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true'
-  analyse exempt-main "-XepDisableAllWarnings $nullaway" >"$work/exempt.log"
-  {
-    analyse new-main "$nullaway"
-    analyse new-tests -Xep:NullAway:OFF
-  } >"$work/new.log"
-  cat "$work/exempt.log" "$work/new.log" | grep -v '^Note: ' >&2
+  add_pass exempt-main "-XepDisableAllWarnings $nullaway"
+  add_pass new-main "$nullaway"
+  add_pass new-tests -Xep:NullAway:OFF
+  run_passes
+  status=$?
+  grep -hv '^Note: ' "$work"/*.args.log
   # Not -Werror, which would stop at the first class with a warning.
-  ! grep -Eq '(^|: )error: ' "$work/exempt.log" && ! grep -Eq '(^|: )(warning|error): ' "$work/new.log" \
-    && cp "$work/folders" "$cache/folders"
+  [ "$status" = 0 ] && ! grep -Eq '(^|: )warning: ' "$work"/new-*.args.log && cp "$work/folders" "$cache/folders"
 }
 
 eslint() { # its cache notices a changed configuration, but not a new version of a plugin
