@@ -193,12 +193,7 @@ final class RealLake implements AutoCloseable {
 
     /** The only value of a query, as text. */
     static String queryText(TestDatabase database, String query) throws SQLException {
-        try (var connection = database.connect();
-                var statement = connection.createStatement();
-                var rows = statement.executeQuery(query)) {
-            rows.next();
-            return String.valueOf(rows.getString(1));
-        }
+        return database.queryText(query);
     }
 
     /** Ends the process as abruptly as a test can: the store closes under a running import. */

@@ -10,6 +10,8 @@ import java.util.function.Consumer;
 /** Creates databases on one server, as copies of templates. */
 final class Databases {
     private static final String POSTGIS = "lake_test_template";
+    private static final String COPY_PREFIX =
+            "lake_test_" + ProcessHandle.current().pid() + "_";
 
     private final TestDatabase admin;
     private final boolean external;
@@ -33,6 +35,11 @@ final class Databases {
         });
     }
 
+    /** Whether this JVM created the database for a test. */
+    static boolean isCopy(TestDatabase database) {
+        return database.name().startsWith(COPY_PREFIX);
+    }
+
     /** A new database with only PostGIS. */
     TestDatabase fresh() throws SQLException {
         return copy(POSTGIS);
@@ -51,7 +58,7 @@ final class Databases {
     }
 
     private TestDatabase copy(String template) throws SQLException {
-        String name = "lake_test_" + ProcessHandle.current().pid() + "_" + count.incrementAndGet();
+        String name = COPY_PREFIX + count.incrementAndGet();
         try (Connection connection = admin.connect()) {
             create(connection, name, template);
         }

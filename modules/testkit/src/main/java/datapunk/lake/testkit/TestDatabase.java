@@ -56,6 +56,15 @@ public record TestDatabase(String host, int port, String name, String user, Stri
         }
     }
 
+    /** Returns the first value of a query as text. The query must leave no state in its session, which is reused. */
+    public String queryText(String sql) {
+        try {
+            return QueryConnection.queryText(this, sql);
+        } catch (SQLException e) {
+            throw new IllegalStateException("A query failed on " + this + ": " + e.getMessage(), e);
+        }
+    }
+
     /** The same server and role, another database. */
     TestDatabase named(String other) {
         return new TestDatabase(host, port, other, user, password);

@@ -1,7 +1,6 @@
 package datapunk.lake.app.e2e;
 
 import datapunk.lake.testkit.TestDatabase;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -37,14 +36,7 @@ final class DatabaseContent {
 
     /** The only value of a query, as text. */
     static String text(TestDatabase database, String query) {
-        try (var connection = database.connect();
-                var statement = connection.createStatement();
-                var rows = statement.executeQuery(query)) {
-            rows.next();
-            return String.valueOf(rows.getString(1));
-        } catch (SQLException e) {
-            throw new AssertionError(query, e);
-        }
+        return database.queryText(query);
     }
 
     /** The only value of a query, as a number. */

@@ -60,13 +60,7 @@ record MediaLake(LakeUnderTest lake) {
     }
 
     long count(String table) {
-        try (var connection = lake.database().connect();
-                var rows = connection.createStatement().executeQuery("select count(*) from " + table)) {
-            rows.next();
-            return rows.getLong(1);
-        } catch (SQLException e) {
-            throw new AssertionError(e);
-        }
+        return DatabaseContent.number(lake.database(), "select count(*) from " + table);
     }
 
     /** A request without the local key. */
