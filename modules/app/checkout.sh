@@ -59,7 +59,7 @@ use_build_tools() { # installs them, and everything else that is wanted
   use_node
   mkdir -p "$home/target"
   # Without these options, Maven's own libraries print warnings on Java 25.
-  export MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS:-}"
+  export MAVEN_OPTS="-Djansi.noreset=true --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS:-}"
 }
 
 maven() {
