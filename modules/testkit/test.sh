@@ -119,7 +119,7 @@ share_postgres() { # among all test classes. If this run is killed, the next one
 }
 
 run_maven() { # shows a line for each test class; the rest is in the log
-  maven -T 3 --fail-at-end -Dmaven.test.failure.ignore=true -Dsurefire.failIfNoSpecifiedTests=false "$@" 2>&1 \
+  maven -T 2 --fail-at-end -Dmaven.test.failure.ignore=true -Dsurefire.failIfNoSpecifiedTests=false "$@" 2>&1 \
     | tee target/test.log \
     | sed -un -e 's/^\[INFO\] Tests run.* elapsed: \(.*\) s -- in datapunk\.lake\./  \1 s /p' \
       -e 's/^\[ERROR\] Tests run.* elapsed: \(.*\) s <<<.* in datapunk\.lake\./! \1 s /p' \
