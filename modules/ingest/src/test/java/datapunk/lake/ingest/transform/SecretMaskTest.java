@@ -33,12 +33,12 @@ class SecretMaskTest {
         assertText("пароль: •••", "пароль: секрет");
     }
 
-    /** Each of them would take minutes if every word were followed to the end. */
+    /** Each of them would take hours if every word were followed to the end. */
     @Test
     void aTextFullOfWordsForSecretsIsReadOnce() {
         for (String word :
                 List.of("pin=", "token=", "cookie://", "password://", "sk-", "-----BEGIN ", "sig='", "eyJ.")) {
-            String text = word.repeat(300_000 / word.length());
+            String text = word.repeat(1_000_000 / word.length());
             assertTimeoutPreemptively(Duration.ofSeconds(30), () -> SecretMask.text(text), word);
         }
     }

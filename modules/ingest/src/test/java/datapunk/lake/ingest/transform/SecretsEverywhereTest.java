@@ -184,7 +184,7 @@ class SecretsEverywhereTest {
                 "{\"cookies\":",
                 "{\"value\":\"a\",",
                 "<password>")) {
-            String text = part.repeat(300_000 / part.length());
+            String text = part.repeat(1_000_000 / part.length());
             assertTimeoutPreemptively(Duration.ofSeconds(30), () -> SecretMask.text(text), part);
         }
     }
