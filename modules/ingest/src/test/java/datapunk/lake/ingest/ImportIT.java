@@ -125,11 +125,9 @@ class ImportIT {
             assertEquals(Map.of("time-missing", 12L, "time-epoch-zero", 12L), line.rejects());
             assertEquals((long) LOCATIONS, line.elements().get("locations"));
             assertEquals(LOCATIONS - 24L, line.observations().get("fix"));
-            assertEquals(String.valueOf(LOCATIONS - 24), RealLake.queryText(database, "select count(*) from fix"));
-            assertEquals("0", RealLake.queryText(database, "select count(*) from pending"));
-            assertEquals(
-                    "-577382,7",
-                    RealLake.queryText(database, "select string_agg(label, ',' order by label) from device"));
+            assertEquals(String.valueOf(LOCATIONS - 24), database.queryText("select count(*) from fix"));
+            assertEquals("0", database.queryText("select count(*) from pending"));
+            assertEquals("-577382,7", database.queryText("select string_agg(label, ',' order by label) from device"));
             assertTrue(ledger.files().stream().allMatch(l -> l.status() == Status.DONE));
         }
     }
@@ -231,7 +229,7 @@ class ImportIT {
 
             assertEquals(Status.CANCELLED, lake.awaitEnd().status());
             lake.ask(IngestApi.UNDO, new IngestApi.UndoImport(RealLake.OWNER, id));
-            assertEquals("0", RealLake.queryText(database, "select count(*) from fix"));
+            assertEquals("0", database.queryText("select count(*) from fix"));
         }
     }
 
@@ -322,7 +320,7 @@ class ImportIT {
                     + " where datname = current_database() and pid <> pg_backend_pid()");
             statement.execute("select pg_advisory_unlock(1, " + index + ")");
         }
-        assertNotEquals("0", RealLake.queryText(database, "select count(*) from cell_month"));
+        assertNotEquals("0", database.queryText("select count(*) from cell_month"));
         try (var next = new RealLake(database)) {
             awaitQuery("select count(*) from pending", "0");
             awaitQuery("select count(*) from cell_month", "0");
@@ -332,7 +330,7 @@ class ImportIT {
 
     private void awaitQuery(String query, String expected) throws Exception {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(RealLake.GUARD_SECONDS);
-        while (!RealLake.queryText(database, query).equals(expected)) {
+        while (!database.queryText(query).equals(expected)) {
             assertTrue(System.nanoTime() < end, query);
             LockSupport.parkNanos(20_000_000);
         }
@@ -361,7 +359,7 @@ class ImportIT {
             FileLine notes = ledger.files().get(1);
             assertEquals(new Counts(500, 499, 0, 0, 1), notes.counts());
             assertEquals(Map.of("notes", 500L), notes.elements());
-            assertEquals("7.json", RealLake.queryText(database, "select split_part(fragment, ':', 1) from quarantine"));
+            assertEquals("7.json", database.queryText("select split_part(fragment, ':', 1) from quarantine"));
 
             assertEquals(499, lake.load(file).files().get(1).counts().duplicate());
         }
@@ -383,7 +381,7 @@ class ImportIT {
                     ledger.files().stream().map(FileLine::path).toList());
             assertEquals(
                     new Counts(300, 300, 0, 0, 0), ledger.files().getFirst().counts());
-            assertEquals("300", RealLake.queryText(database, "select count(*) from item where body like 'Number %'"));
+            assertEquals("300", database.queryText("select count(*) from item where body like 'Number %'"));
             assertEquals(
                     300,
                     lake.load(folder.resolve("Photos"))

@@ -144,7 +144,7 @@ class ImportProcessesIT {
             assertEquals(Status.CANCELLED, other.awaitEnd().status(), "also published in the other process");
             assertTrue(storedRecords(ledger) < 6 * RECORDS, "it ended before its end");
             other.ask(IngestApi.UNDO, undo);
-            assertEquals("0", RealLake.queryText(database, "select count(*) from fix"));
+            assertEquals("0", database.queryText("select count(*) from fix"));
         }
     }
 
@@ -157,10 +157,8 @@ class ImportProcessesIT {
                 var second = new RealLake(database)) {
             UUID id = first.startImport(file);
             for (int i = 0; i < 6; i++) {
-                RealLake.queryText(
-                        database,
-                        "select count(pg_terminate_backend(pid)) from pg_stat_activity"
-                                + " where application_name like 'lake-%' and datname = current_database()");
+                database.queryText("select count(pg_terminate_backend(pid)) from pg_stat_activity"
+                        + " where application_name like 'lake-%' and datname = current_database()");
                 LockSupport.parkNanos(150_000_000);
             }
             Ledger ledger = awaitFinished(second, id);

@@ -80,8 +80,8 @@ class LeftOutIT {
             assertEquals(Map.of("left-out-by-you", (long) VISITS), line.rejects());
             assertFalse(line.observations().containsKey("stay"));
             assertEquals(Set.of(KindGroup.PLACES), ledger.without());
-            assertEquals("0", RealLake.queryText(database, "select count(*) from item"));
-            assertEquals("0", RealLake.queryText(database, "select count(*) from quarantine"));
+            assertEquals("0", database.queryText("select count(*) from item"));
+            assertEquals("0", database.queryText("select count(*) from quarantine"));
 
             FileLine again = load(lake, diary("b.txt"), VISIT).files().getFirst();
             assertEquals(new Counts(LINES, 0, LINES - VISITS, 0, VISITS), again.counts());
@@ -134,7 +134,7 @@ class LeftOutIT {
             UUID second = load(lake, file, Set.of()).id();
 
             assertEquals(0, remove(lake, Optional.of(first)).removed());
-            assertEquals(String.valueOf(VISITS), RealLake.queryText(database, "select count(*) from item"));
+            assertEquals(String.valueOf(VISITS), database.queryText("select count(*) from item"));
 
             undo(lake, second);
             assertEquals(fresh(file, VISIT), RealLake.readingHashes(database));

@@ -121,8 +121,7 @@ abstract class LiveTestCase {
     }
 
     static String select(Device ofAccount, String what) throws Exception {
-        return RealLake.queryText(
-                database,
+        return database.queryText(
                 "select " + what + " where shard_key = " + ofAccount.owner().shard());
     }
 

@@ -73,7 +73,7 @@ class PathNamesIT {
             assertEquals(new Counts(6, 0, 6, 0, 0), again.files().getFirst().counts());
             assertEquals(items(fresh), items(database));
         }
-        assertEquals("t", RealLake.queryText(database, "select everything from change order by gen desc limit 1"));
+        assertEquals("t", database.queryText("select everything from change order by gen desc limit 1"));
     }
 
     @Test
@@ -87,7 +87,7 @@ class PathNamesIT {
             lake.ask(IngestApi.UNDO, new IngestApi.UndoImport(RealLake.OWNER, other.id()));
             assertEquals(before, items(database));
             lake.ask(IngestApi.UNDO, new IngestApi.UndoImport(RealLake.OWNER, OLD_IMPORT));
-            assertEquals("0", RealLake.queryText(database, "select count(*) from item"));
+            assertEquals("0", database.queryText("select count(*) from item"));
         }
     }
 }

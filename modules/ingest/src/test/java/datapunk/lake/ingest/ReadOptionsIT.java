@@ -74,7 +74,7 @@ class ReadOptionsIT {
     }
 
     private String query(String sql) throws Exception {
-        return RealLake.queryText(database, sql);
+        return database.queryText(sql);
     }
 
     @Test

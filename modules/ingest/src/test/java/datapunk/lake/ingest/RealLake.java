@@ -188,12 +188,7 @@ final class RealLake implements AutoCloseable {
         queries.forEach((name, query) -> lines.add(
                 "(select '" + name + " ' || count(*) || ' ' || coalesce(md5(string_agg(x, '' order by x)), '') from ("
                         + query + ") y(x))"));
-        return queryText(database, lines.toString()).lines().toList();
-    }
-
-    /** The only value of a query, as text. */
-    static String queryText(TestDatabase database, String query) throws SQLException {
-        return database.queryText(query);
+        return database.queryText(lines.toString()).lines().toList();
     }
 
     /** Ends the process as abruptly as a test can: the store closes under a running import. */

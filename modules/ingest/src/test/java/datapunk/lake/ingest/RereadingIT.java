@@ -159,7 +159,7 @@ class RereadingIT {
             for (Ledger one : List.of(first, second)) {
                 lake.ask(IngestApi.UNDO, new IngestApi.UndoImport(RealLake.OWNER, one.id()));
             }
-            assertEquals("0", RealLake.queryText(database, "select count(*) from reading"));
+            assertEquals("0", database.queryText("select count(*) from reading"));
             assertEquals(fresh(2), RealLake.readingHashes(database));
         }
     }
@@ -179,7 +179,7 @@ class RereadingIT {
         UUID id;
         try (var lake = new RealLake(database, DiaryReader.readersOfEverything(0), Clock.systemUTC())) {
             id = lake.load(file).id();
-            assertEquals(amongOthers ? "2" : "1", RealLake.queryText(database, "select count(*) from item"));
+            assertEquals(amongOthers ? "2" : "1", database.queryText("select count(*) from item"));
             assertEquals(List.of(), rereadable(lake));
         }
         try (var lake = new RealLake(database, DiaryReader.readersOfEverything(2), Clock.systemUTC())) {

@@ -87,14 +87,13 @@ class SmallFilesIT {
             Ledger ledger = lake.load(folder);
             assertEquals(expected, RealLake.tableHashes(database));
             assertEquals(expectedLines, lines(ledger));
-            String transactions = RealLake.queryText(database, "select count(distinct xmin::text) from import_file");
+            String transactions = database.queryText("select count(distinct xmin::text) from import_file");
             assertTrue(Integer.parseInt(transactions) < TRACKS / 2, transactions);
 
             lake.load(track(5));
             lake.ask(IngestApi.UNDO, new IngestApi.UndoImport(RealLake.OWNER, ledger.id()));
             assertEquals(
-                    "30 1",
-                    RealLake.queryText(database, "select (select sum(n) from block) || ' ' || count(*) from reading"));
+                    "30 1", database.queryText("select (select sum(n) from block) || ' ' || count(*) from reading"));
 
             aRepeatedGroupIsCountedOnce(lake);
         }
@@ -127,7 +126,7 @@ class SmallFilesIT {
         }));
         lake.startImport(folder);
         reached.get(RealLake.GUARD_SECONDS, TimeUnit.SECONDS);
-        assertEquals("0", RealLake.queryText(database, "select count(*) from import_file where path like '%19.gpx'"));
+        assertEquals("0", database.queryText("select count(*) from import_file where path like '%19.gpx'"));
         lake.kill();
         killed.complete(true);
 

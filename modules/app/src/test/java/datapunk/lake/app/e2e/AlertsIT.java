@@ -140,7 +140,7 @@ class AlertsIT {
 
                 Path unplugged = Files.move(lake.archive, folder.resolve("unplugged"));
                 api.device("Phone");
-                DatabaseContent.text(lake.database(), "select pg_switch_wal()");
+                lake.database().queryText("select pg_switch_wal()");
                 Await.until("it fires", () -> !states("archive-failing").isEmpty());
                 Files.move(unplugged, lake.archive);
                 Await.until(

@@ -154,8 +154,8 @@ class BackupIT {
             done(program.run("restore", name));
             assertEquals(before, DatabaseContent.of(second));
             assertNotEquals(
-                    DatabaseContent.text(first, "select id from lake"),
-                    DatabaseContent.text(second, "select id from lake"),
+                    first.queryText("select id from lake"),
+                    second.queryText("select id from lake"),
                     "answers in Redis must not be taken for those of the other lake");
         }
     }

@@ -166,7 +166,7 @@ class BadInputIT {
         assertEquals(3, ledger.getLong("rejected"));
         assertEquals(
                 "-122.0000000",
-                DatabaseContent.text(database, "select lon::numeric(10,7) from fix order by time limit 1"),
+                database.queryText("select lon::numeric(10,7) from fix order by time limit 1"),
                 "E7 overflow is mended");
         JsonObject quarantine = lake.client().rejects(ledger.getString("id"), 10);
         assertEquals(3, quarantine.getLong("total"));

@@ -29,18 +29,13 @@ final class DatabaseContent {
                         "select '" + table + " ' || count(*) || ' ' || coalesce(md5(string_agg(h, '' order by h)), '')"
                                 + " as line from (select md5(to_jsonb(whole)::text) as h from " + table + " whole) x")
                 .collect(Collectors.joining(" union all "));
-        return text(database, "select string_agg(line, chr(10) order by line) from (" + query + ") y")
+        return database.queryText("select string_agg(line, chr(10) order by line) from (" + query + ") y")
                 .lines()
                 .toList();
     }
 
-    /** The only value of a query, as text. */
-    static String text(TestDatabase database, String query) {
-        return database.queryText(query);
-    }
-
     /** The only value of a query, as a number. */
     static long number(TestDatabase database, String query) {
-        return Long.parseLong(text(database, query));
+        return Long.parseLong(database.queryText(query));
     }
 }

@@ -216,9 +216,8 @@ class EventsIT {
 
     @Test
     void anotherAccountLearnsNothingAndItsSubscriptionsEndWithItsToken(@TempDir Path folder) throws IOException {
-        DatabaseContent.text(
-                lake.database(),
-                "insert into account values (2, 'else', '"
+        lake.database()
+                .queryText("insert into account values (2, 'else', '"
                         + new Sha256().add(OTHER_TOKEN).hex() + "') returning 1");
         Inbox stream = Inbox.stream(with(OTHER_TOKEN, lake.request("/api/events?after=0")))
                 .greeted();
@@ -241,7 +240,7 @@ class EventsIT {
                 send(200, with(OTHER_TOKEN, lake.request("/api/webhooks"))).getJsonArray("webhooks"));
         send(204, lake.request(hook).DELETE());
 
-        DatabaseContent.text(lake.database(), "update account set token_hash = '' where shard_key = 2 returning 1");
+        lake.database().queryText("update account set token_hash = '' where shard_key = 2 returning 1");
         stream.next("closed");
         socket.next("closed");
     }

@@ -104,9 +104,8 @@ class ExternalServersIT {
             assertTrue(output.contains("The option \"fast\" in lake.database.url"), output);
             assertEquals(
                     "true",
-                    DatabaseContent.text(
-                            postgres.database("postgres"),
-                            "select (bool_and(ssl) and count(distinct application_name) >= 4)::text"
+                    postgres.database("postgres")
+                            .queryText("select (bool_and(ssl) and count(distinct application_name) >= 4)::text"
                                     + " from pg_stat_ssl join pg_stat_activity using (pid)"
                                     + " where application_name like 'lake%'"));
 
@@ -128,7 +127,7 @@ class ExternalServersIT {
         try (var program = new LakeProgram(data, databaseUrl("second", key))) {
             assertDone(program.run("restore", data.resolve("backups").toString()));
         }
-        assertEquals("50", DatabaseContent.text(postgres.database("second"), "select count(*) from fix"));
+        assertEquals("50", postgres.database("second").queryText("select count(*) from fix"));
     }
 
     @Test

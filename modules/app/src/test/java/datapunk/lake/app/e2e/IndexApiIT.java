@@ -53,9 +53,8 @@ class IndexApiIT {
             });
             assertEquals(404, http.send(lake.request(JOBS + "/nope")).statusCode());
 
-            DatabaseContent.text(
-                    lake.database(),
-                    "insert into account (shard_key, name, token_hash) values (2, 'other', '%s') returning 1"
+            lake.database()
+                    .queryText("insert into account (shard_key, name, token_hash) values (2, 'other', '%s') returning 1"
                             .formatted(new Sha256().add(OTHER).hex()));
             for (String route : List.of("GET /api/indexes", "POST " + JOBS, "GET " + job, "DELETE " + job)) {
                 String[] parts = route.split(" ", 2);

@@ -308,9 +308,8 @@ class MailIT {
 
     @Test
     void anotherAccountSeesNothing() {
-        DatabaseContent.text(
-                lake.database(),
-                "insert into account (shard_key, name, token_hash) values (2, 'other', '"
+        lake.database()
+                .queryText("insert into account (shard_key, name, token_hash) values (2, 'other', '"
                         + new Sha256().add(TwoAccounts.OTHER).hex() + "') returning name");
         for (String path : List.of("threads/%s", "messages/%s", "messages/%s/original", "messages/%s/parts/1")) {
             assertEquals(

@@ -98,7 +98,7 @@ class ReceiversIT {
 
     private String stored(String device) {
         counted(device, "read");
-        return DatabaseContent.text(lake.database(), """
+        return lake.database().queryText("""
                 select concat_ws(' ',
                   (select string_agg(concat_ws(' ',
                      case when time > '2025-01-01' then 'now' else to_char(time at time zone 'UTC', 'MM-DD HH24:MI:SS') end,
@@ -268,7 +268,7 @@ class ReceiversIT {
             Logger.getLogger("").removeHandler(handler);
             handler.close();
         }
-        String all = log.toString(StandardCharsets.UTF_8) + DatabaseContent.text(lake.database(), """
+        String all = log.toString(StandardCharsets.UTF_8) + lake.database().queryText("""
                 select string_agg(query_to_xml(format('select whole::text from %s whole', relid::regclass), false, true, '')::text, '')
                 from pg_stat_user_tables where relname <> 'spatial_ref_sys' and schemaname not like 'pg_temp%'
                 """);

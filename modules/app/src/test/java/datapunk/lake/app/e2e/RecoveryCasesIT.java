@@ -106,7 +106,7 @@ class RecoveryCasesIT {
             lake.stop();
             lake.program.withVariable("LAKE_RECOVERY_ARCHIVE", "");
             Instant off = lake.up().send(key, 2);
-            assertEquals("off", DatabaseContent.text(lake.database(), "show archive_mode"));
+            assertEquals("off", lake.database().queryText("show archive_mode"));
             lake.stop();
             refused(lake.tryRestore(before), "lake.recovery.archive is not set");
             lake.program.withVariable("LAKE_RECOVERY_ARCHIVE", lake.archive.toString());
@@ -233,7 +233,7 @@ class RecoveryCasesIT {
 
     /** Ends the current WAL segment and returns its name. */
     private static String switchWal(ArchivingLake lake) throws IOException {
-        return DatabaseContent.text(lake.database(), "select pg_walfile_name(pg_switch_wal())");
+        return lake.database().queryText("select pg_walfile_name(pg_switch_wal())");
     }
 
     private static List<String> files(Path folder) throws IOException {

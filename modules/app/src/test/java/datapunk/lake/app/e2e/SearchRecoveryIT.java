@@ -49,7 +49,7 @@ class SearchRecoveryIT {
             String backup =
                     new BackupFolder(data.resolve("backups")).list().getFirst().name();
             assertEquals(0, program.run("restore", backup).code());
-            assertEquals("1", DatabaseContent.text(second, "select count(*) from embedding"));
+            assertEquals("1", second.queryText("select count(*) from embedding"));
             assertOnlyTulips(program.up().client(), data, second, "quokka");
         }
     }
@@ -80,7 +80,7 @@ class SearchRecoveryIT {
         assertEquals("tulips", found.getJsonArray("results").getJsonObject(0).getString("title"));
         settle(client);
         assertFalse(isInFiles(data, gone));
-        assertEquals("1", DatabaseContent.text(database, "select count(*) from embedding"));
+        assertEquals("1", database.queryText("select count(*) from embedding"));
     }
 
     private static boolean isInFiles(Path data, String word) throws IOException {

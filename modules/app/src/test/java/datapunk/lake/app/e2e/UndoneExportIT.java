@@ -98,8 +98,7 @@ class UndoneExportIT {
     /** Where something of the export can be found. */
     private static List<String> traces(TestDatabase database, Path data) {
         var found = new ArrayList<String>();
-        String tables = DatabaseContent.text(
-                database,
+        String tables = database.queryText(
                 "select string_agg(table_name, ' ') from information_schema.tables where table_schema = 'public'"
                         + " and table_type = 'BASE TABLE' and table_name not in ('spatial_ref_sys', 'migration')");
         String rows = Stream.of(tables.split(" "))
@@ -108,7 +107,7 @@ class UndoneExportIT {
         for (String trace : TRACES) {
             String names =
                     "select coalesce(string_agg(distinct name, chr(10)), '') from (%s) r where content like '%%%s%%'";
-            DatabaseContent.text(database, names.formatted(rows, trace))
+            database.queryText(names.formatted(rows, trace))
                     .lines()
                     .forEach(table -> found.add(trace + " in table " + table));
         }
@@ -124,7 +123,7 @@ class UndoneExportIT {
     }
 
     private static List<String> answersInRedis(TestDatabase database) {
-        String lake = DatabaseContent.text(database, "select id from lake");
+        String lake = database.queryText("select id from lake");
         Vertx vertx = Vertx.vertx();
         try {
             var keys = Redis.createClient(vertx, TestServers.redisUrl())
