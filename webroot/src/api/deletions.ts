@@ -11,6 +11,10 @@ export interface AffectedFile {
   action: 'remove' | 'keep' | 'keep-folder' | 'external'
 }
 
+/** Whether the file is removed although some of its contents were not imported. */
+export const losesData = (file: AffectedFile): boolean =>
+  file.action === 'remove' && ['unread', 'skipped', 'rejected'].some((group) => group in file.contents)
+
 /** What a deletion did, or would do. */
 export interface Deletion {
   removed: Record<string, number>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { deletePeriod, previewDeletion, type Deletion, type DeletionRequest, type OriginalsPolicy } from '../api/deletions'
+  import { deletePeriod, losesData, previewDeletion, type Deletion, type DeletionRequest, type OriginalsPolicy } from '../api/deletions'
   import { bytes, clock, count, spanText } from '../logic/format'
   import { diary } from '../state/diary.svelte'
   import { lake } from '../state/lake.svelte'
@@ -30,7 +30,7 @@
   const request: DeletionRequest = $derived({ start: new Date(from).toISOString(), end: new Date(to).toISOString(), zone, originals })
   const sum = (counts: Record<string, number>): number => Object.values(counts).reduce((a, b) => a + b, 0)
   const contents = (groups: Record<string, number>): string =>
-    Object.entries(groups).map(([group, n]) => `${group === 'unread' ? s.unread : (w.add.kinds[group]?.name ?? group)}: ${count(n)}`).join(' · ')
+    Object.entries(groups).map(([group, n]) => `${s.notImported[group] ?? w.add.kinds[group]?.name ?? group}: ${count(n)}`).join(' · ')
 
   async function load(asked: DeletionRequest) {
     current = failed = false
@@ -74,7 +74,7 @@
         <li>
           <b>{file.name}</b> <span class="dim num">{bytes(file.bytes)}</span>
           <p class="dim">{contents(file.contents)}</p>
-          <p class:lost={file.action === 'remove' && !file.locationOnly}>{s.actions[file.action === 'remove' && !file.locationOnly ? 'remove-all' : file.action]}</p>
+          <p class:lost={file.action === 'remove' && !file.locationOnly}>{s.actions[file.action === 'remove' && !file.locationOnly ? 'remove-all' : file.action]} {losesData(file) ? s.lost : ''}</p>
         </li>
       {/each}
     </ul>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { losesData } from '../api/deletions'
   import { errorText } from '../api/http'
   import { deleteItems, type Outcome } from '../api/items'
   import { bytes, fileName } from '../logic/format'
@@ -50,7 +51,7 @@
     <div aria-live="polite">
       {#if error}<p class="wrong">{error}</p>{:else if !preview}<p class="dim">{w.items.checking}</p>{/if}
       {#each files as file, i (i)}
-        <p><b title={file.name}>{fileName(file.name.replace(/\/\*[^/]*$/, ''))}</b> <span class="dim num">{bytes(file.bytes)}</span><br />{w.items.files[file.action]}</p>
+        <p><b title={file.name}>{fileName(file.name.replace(/\/\*[^/]*$/, ''))}</b> <span class="dim num">{bytes(file.bytes)}</span><br />{w.items.files[file.action]} {losesData(file) ? w.settings.deletion.lost : ''}</p>
       {/each}
     </div>
     {#if drops || files.some((file) => file.action === 'keep')}

@@ -15,7 +15,8 @@ export const settings: typeof import('./en-settings').settings = {
     counts: (points, others) =>
       `Gelöscht ${points === 1 && !others ? 'wird' : 'werden'} ${count(points)} ${points === 1 ? 'Punkt' : 'Punkte'}${others ? ` und ${count(others)} ${others === 1 ? 'weiterer Datensatz' : 'weitere Datensätze'}` : ''}.`,
     redacted: (n) => `Bei ${plural(n, 'Foto oder anderen Datensatz', 'Fotos oder anderen Datensätzen')} wird der Standort entfernt.`,
-    unread: 'Nicht oder teilweise gelesene Dateien',
+    notImported: { unread: 'Nicht oder teilweise gelesene Dateien', skipped: 'Teilweise importierte Dateien', rejected: 'Abgelehnte Datensätze' },
+    lost: 'Was daraus nicht importiert wurde, geht verloren.',
     actions: {
       remove: 'Wird entfernt. Ihre übrigen Punkte bleiben im Lake.',
       'remove-all': 'Wird mit dem gesamten Inhalt entfernt. Importierte Daten bleiben erhalten; Fotos, Videos und E-Mails werden vorher gesichert.',

@@ -16,7 +16,8 @@ export const settings = {
     counts: (points: number, others: number) =>
       `${count(points)} ${points === 1 ? 'point' : 'points'}${others ? ` and ${count(others)} other ${others === 1 ? 'record' : 'records'}` : ''} will be deleted.`,
     redacted: (n: number) => `The location will be removed from ${plural(n, 'photo or other record', 'photos or other records')}.`,
-    unread: 'Unread or partly read files',
+    notImported: { unread: 'Unread or partly read files', skipped: 'Partly imported files', rejected: 'Rejected records' } as Record<string, string>,
+    lost: 'Whatever was not imported from it is lost.',
     actions: {
       remove: 'Will be removed. Its other points stay in the lake.',
       'remove-all': 'Will be removed with all its contents. Its imported data is kept, and its photos, videos and emails are saved first.',

@@ -4601,7 +4601,10 @@ components:
               bytes: {type: integer}
               contents:
                 type: object
-                description: Record counts by kind of data. `unread` counts contained files that were not read completely.
+                description: |
+                  Record counts by kind of data. `rejected` counts records that could not be imported. `unread` counts
+                  contained files that were not read completely, and `skipped` those with parts that the lake does not
+                  store. These three are lost if the file is removed.
                 additionalProperties: {type: integer}
               locationOnly: {type: boolean}
               action:

@@ -4,6 +4,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The preview and the result of a deletion as lines of text, from the JSON of the API. */
 public final class DeletionText {
@@ -52,11 +53,17 @@ public final class DeletionText {
                 (done ? "Removed" : "Will be removed")
                         + (locationOnly
                                 ? "; its other points stay in the lake." + (done ? "" : " To keep it: --keep-originals")
-                                : " with all its contents. Its imported records are kept, and its photos, videos and emails are saved first.");
+                                : " with all its contents. Its imported records are kept, and its photos, videos and emails are saved first."
+                                        + (losesData(file) ? " Whatever was not imported from it is lost." : ""));
             case "keep" -> "Kept; it still contains these points. To remove it: --drop-originals";
             case "keep-folder" -> "Kept; some of these files still contain the points, but it is not known which.";
             default -> "Your own file, which the lake never modifies; it still contains these points.";
         };
+    }
+
+    /** Whether a file has contents that were not imported, so that removing it loses them. */
+    public static boolean losesData(JsonObject file) {
+        return Stream.of("unread", "skipped", "rejected").anyMatch(file.getJsonObject("contents")::containsKey);
     }
 
     private static String records(JsonObject kinds) {
@@ -88,6 +95,7 @@ public final class DeletionText {
                             case "contacts" -> "contact";
                             case "devices" -> "device record";
                             case "unread" -> "unread or partly read file";
+                            case "skipped" -> "partly imported file";
                             default -> group + " record";
                         }))
                 .collect(Collectors.joining(", "));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.e2e.LakeHttp.Upload;
+import datapunk.lake.app.output.DeletionText;
 import datapunk.lake.model.hash.Sha256;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -255,6 +256,41 @@ class DeletionIT {
                 400,
                 http.send(lake.request("/api/deletions/preview?start=" + START + "&end=" + END + "&originals=all"))
                         .statusCode());
+    }
+
+    @Test
+    void aFileWithRejectedRecordsOrSkippedPartsIsKeptAndThePreviewCountsThem() throws IOException {
+        String csv =
+                "time,lat,lon\n" + START + ",35.3,139.55\n" + END + ",35.4,139.55\n" + "the day after,35.5,139.55\n";
+        String point = "{\"latitudeE7\": %d, \"longitudeE7\": 1395500000, \"timestamp\": \"%s\"%s}";
+        String first = "{\"locations\": [" + point.formatted(353000000, START, "") + ",";
+        String scan = ", \"activeWifiScan\": {\"accessPoints\": [{\"mac\": \"1\"}]}";
+        String id = http.upload(
+                        new Upload(file("a.csv", csv)),
+                        new Upload(file("b.gpx", gpx(START, 3, "").replace("35.3002", "135.3"))),
+                        new Upload(file("c.json", first + point.formatted(353000000, "never", "") + "]}")),
+                        new Upload(file("d.json", first + point.formatted(353000000, END, scan) + "]}")))
+                .getString("id");
+
+        JsonObject preview = lake.client.previewDeletion(deletion("auto"));
+        assertEquals(List.of("a.csv keep", "b.gpx keep", "c.json keep", "d.json keep"), actions(preview));
+        assertEquals(
+                List.of(
+                        JsonObject.of("places", 2, "rejected", 1),
+                        JsonObject.of("places", 2, "rejected", 1),
+                        JsonObject.of("places", 1, "rejected", 1),
+                        JsonObject.of("places", 2, "skipped", 1)),
+                preview.getJsonArray("files").stream()
+                        .map(file -> ((JsonObject) file).getJsonObject("contents"))
+                        .toList());
+        String dropping = String.join("\n", DeletionText.preview("", lake.client.previewDeletion(deletion("drop"))));
+        assertTrue(dropping.contains("2 location records, 1 rejected record"), dropping);
+        assertTrue(dropping.contains("Whatever was not imported from it is lost."), dropping);
+
+        assertEquals(preview, lake.client.delete(deletion("auto")));
+        assertEquals(
+                "done", lake.awaitEnd(lake.client.reread(id, false, List.of())).getString("status"));
+        assertEquals(List.of("a.csv", "b.gpx", "c.json", "d.json"), stored());
     }
 
     @Test

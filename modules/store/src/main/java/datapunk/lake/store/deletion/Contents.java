@@ -7,15 +7,19 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What a file contains according to its lines in the ledger.
  *
- * @param groups number of records by group of kinds, and of files that were not read whole
+ * @param groups number of records by group of kinds, of rejected records, and of files that were not read whole
+ *     or have parts that the lake does not store
  * @param locationOnly whether it has nothing but location data, all of which is in the lake
  */
 record Contents(Map<String, Long> groups, boolean locationOnly) {
     private static final String UNREAD = "unread";
+    private static final String REJECTED = "rejected";
+    private static final String SKIPPED = "skipped";
     private static final Set<String> ARCHIVES = Set.of("zip", "tgz", "tar", "gzip", "gz", "tar.gz");
 
     /** What a tracker records along with a position. Heart rate and the like are health data. */
@@ -26,10 +30,15 @@ record Contents(Map<String, Long> groups, boolean locationOnly) {
         Map<String, Long> groups = new TreeMap<>();
         boolean locationOnly = true;
         for (LedgerLine line : lines) {
-            boolean understood = !line.observations().isEmpty() || ARCHIVES.contains(line.format());
+            boolean understood =
+                    !line.observations().isEmpty() || line.rejected() > 0 || ARCHIVES.contains(line.format());
             if (!line.whole() || !understood) {
                 groups.merge(UNREAD, 1L, Long::sum);
-                locationOnly = false;
+            } else if (line.hasSkippedParts()) {
+                groups.merge(SKIPPED, 1L, Long::sum);
+            }
+            if (line.rejected() > 0) {
+                groups.merge(REJECTED, line.rejected(), Long::sum);
             }
             for (var counted : line.observations().entrySet()) {
                 var kind = ObservationKind.of(counted.getKey());
@@ -38,12 +47,16 @@ record Contents(Map<String, Long> groups, boolean locationOnly) {
                         kind.filter(k -> isLocationData(k, line.format())).isPresent();
             }
         }
-        return new Contents(groups, locationOnly);
+        return new Contents(groups, locationOnly && isAllImported(groups));
+    }
+
+    private static boolean isAllImported(Map<String, Long> groups) {
+        return Stream.of(UNREAD, REJECTED, SKIPPED).noneMatch(groups::containsKey);
     }
 
     /** Whether the file has one record and nothing that was not read. */
     boolean isOneRecord() {
-        return !groups.containsKey(UNREAD)
+        return isAllImported(groups)
                 && groups.values().stream().mapToLong(n -> n).sum() == 1;
     }
 

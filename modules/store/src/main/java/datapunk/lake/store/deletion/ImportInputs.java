@@ -69,7 +69,12 @@ final class ImportInputs {
                         rows.getString(4),
                         rows.getBoolean(5),
                         rows.getLong(6),
-                        observations));
+                        observations,
+                        rows.getLong(8),
+                        SkippedParts.exist(
+                                rows.getString(4),
+                                List.of((String[]) rows.getArray(9).getArray()),
+                                rows.getString(10))));
             }
         }
         return inputs;

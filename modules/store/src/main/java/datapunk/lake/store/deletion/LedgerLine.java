@@ -8,6 +8,8 @@ import java.util.UUID;
  *
  * @param whole whether it was read to its end and nothing was left out
  * @param observations number of its records by kind
+ * @param rejected number of its records that could not be imported
+ * @param hasSkippedParts whether its reader passed over data that the lake does not store
  */
 record LedgerLine(
         int ordinal,
@@ -16,4 +18,6 @@ record LedgerLine(
         String format,
         boolean whole,
         long bytes,
-        Map<String, Long> observations) {}
+        Map<String, Long> observations,
+        long rejected,
+        boolean hasSkippedParts) {}

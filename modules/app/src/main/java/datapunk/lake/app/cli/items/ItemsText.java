@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli.items;
 
+import datapunk.lake.app.output.DeletionText;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
@@ -52,7 +53,9 @@ final class ItemsText {
 
     private static String action(JsonObject file, boolean done) {
         return switch (file.getString("action")) {
-            case "remove" -> done ? "this upload is removed." : "this upload will be removed.";
+            case "remove" ->
+                (done ? "this upload is removed." : "this upload will be removed.")
+                        + (DeletionText.losesData(file) ? " Whatever was not imported from it is lost." : "");
             case "keep" -> "this upload is kept and still contains it. To remove it, add --drop-originals.";
             case "keep-folder" -> "this uploaded folder is kept and still contains it.";
             default -> "your own file still contains it. The lake never modifies it.";

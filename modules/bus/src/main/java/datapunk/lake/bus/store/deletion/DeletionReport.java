@@ -54,7 +54,8 @@ public record DeletionReport(
     /**
      * A file that contains deleted positions.
      *
-     * @param contents number of records by group of kinds; {@code unread} counts files in it that were not read whole
+     * @param contents number of records by group of kinds; {@code unread} counts files in it that were not read whole,
+     *     {@code skipped} those with parts that the lake does not store, and {@code rejected} its rejected records
      * @param locationOnly whether it has nothing but location data, all of which the lake has read
      */
     public record AffectedFile(

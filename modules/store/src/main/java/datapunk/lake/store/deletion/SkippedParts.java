@@ -1,0 +1,37 @@
+package datapunk.lake.store.deletion;
+
+import java.util.Collection;
+import java.util.Set;
+
+/**
+ * Tells from the ledger whether a reader passed over data without rejecting it. It uses what released readers have
+ * already recorded, so that it also protects the uploads of existing lakes.
+ */
+final class SkippedParts {
+    /** Their readers do not count what they pass over, such as sleep stages, water depths or ratings. */
+    private static final Set<String> UNCOUNTED_FORMATS =
+            Set.of("fit", "nmea", "swarm", "polarsteps", "google-settings");
+
+    /** The counts of shortened texts, of Wi-Fi scans, and of the settings and commands of OwnTracks. */
+    private static final Set<String> SKIPPED_ELEMENTS = Set.of(
+            "texts_cut",
+            "elements_left_out",
+            "locationMetadata",
+            "activeWifiScan",
+            "raw_wifiScan",
+            "wifiScans",
+            "type_configuration",
+            "type_cmd",
+            "type_dump");
+
+    private static final String SKIPPED_SHEETS = "Sheets without latitude and longitude columns were not read";
+
+    private SkippedParts() {}
+
+    /** Whether a line of the ledger with this format, these counted elements and this message has such parts. */
+    static boolean exist(String format, Collection<String> elements, String message) {
+        return UNCOUNTED_FORMATS.contains(format)
+                || elements.stream().anyMatch(SKIPPED_ELEMENTS::contains)
+                || message.contains(SKIPPED_SHEETS);
+    }
+}
