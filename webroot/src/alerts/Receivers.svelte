@@ -12,7 +12,11 @@
   const EXAMPLES = ['lake.alerts.ntfy.url=https://ntfy.sh/TOPIC', 'lake.alerts.email.server=smtp://HOST:587', 'lake.alerts.webhook.url=https://HOST/PATH']
   let testing = $state<string[]>([])
 
-  const outcome = ({ outcome, status }: Delivery) => (outcome === 'refused' ? s.refused(status) : outcome === 'login-failed' ? s.loginFailed : w.settings.webhooks.outcomes[outcome])
+  function outcome({ outcome, status }: Delivery) {
+    if (outcome === 'refused') return s.refused(status)
+    if (outcome === 'partly-delivered') return s.partlyDelivered(status)
+    return outcome === 'login-failed' ? s.loginFailed : w.settings.webhooks.outcomes[outcome]
+  }
 
   async function test({ name }: AlertReceiver) {
     if (testing.includes(name)) return

@@ -46,7 +46,7 @@ export interface AlertRule {
 
 export interface Delivery {
   at: string
-  outcome: 'delivered' | 'refused' | 'redirected' | 'login-failed' | 'timeout' | 'unreachable' | 'host-unknown' | 'tls-failed'
+  outcome: 'delivered' | 'partly-delivered' | 'refused' | 'redirected' | 'login-failed' | 'timeout' | 'unreachable' | 'host-unknown' | 'tls-failed'
   status: number
 }
 

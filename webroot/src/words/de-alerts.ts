@@ -145,6 +145,7 @@ export const alerts: typeof english = {
     unused: 'Seit dem Start des Servers wurde nichts gesendet.',
     counts: (delivered, waiting, dropped) => `${count(delivered)} zugestellt, ${count(waiting)} ausstehend, ${count(dropped)} verworfen`,
     refused: (status) => `Mit Status ${status} abgelehnt. Prüfe Adresse und Zugangsdaten.`,
+    partlyDelivered: (status) => `Nur an einen Teil der Empfänger zugestellt (Status ${status}). Prüfe lake.alerts.email.to.`,
     loginFailed: 'Anmeldung fehlgeschlagen. Prüfe Benutzername und Passwort.',
     test: 'Test senden',
     testing: 'Wird gesendet…',

@@ -156,6 +156,7 @@ export const alerts = {
     unused: 'Nothing sent since the server started.',
     counts: (delivered: number, waiting: number, dropped: number) => `${count(delivered)} delivered, ${count(waiting)} waiting, ${count(dropped)} dropped`,
     refused: (status: number) => `Refused with status ${status}. Check the address and credentials.`,
+    partlyDelivered: (status: number) => `Delivered to only some recipients (status ${status}). Check lake.alerts.email.to.`,
     loginFailed: 'Login failed. Check the user name and password.',
     test: 'Send a test',
     testing: 'Sending…',

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import datapunk.lake.alerts.notify.Authorities;
 import datapunk.lake.alerts.notify.EmailReceiver;
 import datapunk.lake.alerts.notify.EmailReceiver.Login;
+import datapunk.lake.alerts.notify.Outbox;
 import datapunk.lake.alerts.notify.Receiver;
 import datapunk.lake.servers.Shell;
 import datapunk.lake.testkit.FreePorts;
@@ -25,6 +26,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +46,7 @@ class EmailIT {
 
     private final Vertx vertx = Vertx.vertx();
     private final List<Integer> ports =
-            Stream.generate(FreePorts::one).distinct().limit(3).toList();
+            Stream.generate(FreePorts::one).distinct().limit(4).toList();
     private final String startTls = "smtp://127.0.0.1:" + ports.get(0);
     private final String tls = "smtps://127.0.0.1:" + ports.get(1);
     private final String plain = "://127.0.0.1:" + ports.get(2);
@@ -103,6 +105,66 @@ class EmailIT {
                     message.getString("body").matches("(?s).*devices revoke zoe\\s+https://lake.test/#/alerts\\s*"),
                     message::encode);
         }
+    }
+
+    private EmailReceiver.Config addressedTo(String names) {
+        return EmailReceiver.Config.parse(
+                "smtp+plain" + plain, Optional.empty(), Optional.empty(), names.replaceAll("\\w+", "$0@example.org"));
+    }
+
+    private Receiver create(EmailReceiver.Config config) {
+        return config.create(vertx, trust, Optional.empty());
+    }
+
+    private void assertNextEmailGoesTo(String name) throws IOException {
+        assertEquals(
+                JsonArray.of(name + "@example.org"), new JsonObject(messages.readLine()).getJsonArray("recipients"));
+    }
+
+    @Test
+    void aClosedMailboxDoesNotStopTheOthers() throws IOException {
+        Receiver.Attempt partial = create(addressedTo("closed,ann,closed2"))
+                .send(Samples.silentDevice())
+                .await();
+        assertEquals("partly-delivered", partial.result().outcome());
+        assertEquals(550, partial.result().status());
+        assertFalse(partial.retry());
+        assertNextEmailGoesTo("ann");
+        assertEquals("refused 550", Samples.send(create(addressedTo("closed,closed2"))));
+        assertEquals("refused 452", Samples.send(create(addressedTo("closed,full"))));
+        assertFalse(messages.ready());
+    }
+
+    @Test
+    void aTemporaryRefusalIsRetriedForThatRecipientAlone() throws IOException {
+        EmailReceiver.Config config = addressedTo("ann,grey");
+        var outbox = new Outbox(vertx, config, create(config), InstantSource.system());
+        outbox.add(Samples.silentDevice());
+        assertNextEmailGoesTo("ann");
+        assertNextEmailGoesTo("grey");
+        assertEquals(List.of(), outbox.close().await());
+        assertEquals(1, outbox.view().delivered());
+    }
+
+    @Test
+    void aFullMailboxDoesNotDelayLaterAlerts() throws IOException {
+        EmailReceiver.Config config = addressedTo("full,bo");
+        var outbox = new Outbox(vertx, config, create(config), InstantSource.system());
+        for (int i = 0; i < 3; i++) {
+            outbox.add(Samples.silentDevice());
+            assertNextEmailGoesTo("bo");
+        }
+        assertEquals(List.of(), outbox.close().await(), "the next process would send it to bo again");
+        assertEquals("partly-delivered", outbox.view().last().orElseThrow().outcome());
+        assertEquals(0, outbox.view().dropped());
+    }
+
+    @Test
+    void noLoginFailsBeforeTheOneThatWorks() throws IOException {
+        assertEquals("delivered 250", send(startTls, ANN, trust));
+        assertEquals(JsonArray.of("LOGIN"), new JsonObject(messages.readLine()).getJsonArray("logins"));
+        assertEquals("delivered 250", send("smtp://127.0.0.1:" + ports.get(3), ANN, trust));
+        assertEquals(JsonArray.of("CRAM-MD5"), new JsonObject(messages.readLine()).getJsonArray("logins"));
     }
 
     @Test

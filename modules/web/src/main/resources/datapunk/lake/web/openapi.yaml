@@ -3553,7 +3553,7 @@ components:
           required: [at, outcome, status]
           properties:
             at: {type: string, format: date-time}
-            outcome: {type: string, enum: [delivered, refused, redirected, login-failed, timeout, unreachable, host-unknown, tls-failed]}
+            outcome: {type: string, enum: [delivered, partly-delivered, refused, redirected, login-failed, timeout, unreachable, host-unknown, tls-failed]}
             status: {type: integer, description: 'The HTTP or SMTP status, or 0 without one.'}
     Index:
       type: object

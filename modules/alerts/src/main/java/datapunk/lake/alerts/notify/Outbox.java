@@ -31,12 +31,14 @@ public final class Outbox {
     private Future<?> sending = Future.succeededFuture();
     private Optional<PostResult> last = Optional.empty();
     private long pause = FIRST_PAUSE_MILLIS;
+    private long timer = -1;
     private long delivered;
     private long failed;
     private long dropped;
     private boolean closed;
 
-    private record Queued(Notification notification, Instant since) {}
+    /** If {@code partial}, some recipients have it, and {@code receiver} sends to the others. */
+    private record Queued(Notification notification, Instant since, Receiver receiver, boolean partial) {}
 
     /** An empty queue. */
     public Outbox(Vertx vertx, Receiver.Config config, Receiver receiver, InstantSource clock) {
@@ -57,8 +59,8 @@ public final class Outbox {
             dropped++;
             return;
         }
-        queue.add(new Queued(notification, clock.instant()));
-        if (queue.size() == 1) {
+        queue.add(new Queued(notification, clock.instant(), receiver, false));
+        if (queue.size() == 1 || (queue.element().partial() && vertx.cancelTimer(timer))) {
             sendNext();
         }
     }
@@ -68,6 +70,7 @@ public final class Outbox {
         return receiver.send(Notification.test()).map(attempt -> {
             synchronized (this) {
                 count(attempt.result());
+                delivered += attempt.result().isDelivered() || attempt.isPartial() ? 1 : 0;
                 return view();
             }
         });
@@ -81,47 +84,56 @@ public final class Outbox {
     /**
      * Stops sending, after a short wait for the current attempt.
      *
-     * @return what was not delivered
+     * @return what nobody has received
      */
     public synchronized Future<List<Notification>> close() {
         closed = true;
         return sending.timeout(CLOSE_SECONDS, TimeUnit.SECONDS).transform(_ -> {
             synchronized (this) {
-                return Future.succeededFuture(
-                        queue.stream().map(Queued::notification).toList());
+                return Future.succeededFuture(queue.stream()
+                        .filter(queued -> !queued.partial())
+                        .map(Queued::notification)
+                        .toList());
             }
         });
     }
 
     private synchronized void sendNext() {
         if (!closed && !queue.isEmpty()) {
-            sending = receiver.send(queue.element().notification()).andThen(attempt -> finish(attempt.result()));
+            Queued next = queue.element();
+            sending = next.receiver().send(next.notification()).andThen(attempt -> finish(attempt.result()));
         }
     }
 
+    /** A partial delivery is retried only while nothing else waits, so that one recipient cannot delay the others. */
     private synchronized void finish(Receiver.Attempt attempt) {
         count(attempt.result());
-        boolean failure = !attempt.result().isDelivered();
-        if (failure
+        Queued sent = queue.remove();
+        boolean partial = attempt.isPartial();
+        if (!attempt.result().isDelivered()
                 && attempt.retry()
-                && queue.element().since().plus(GIVE_UP_AFTER).isAfter(clock.instant())) {
+                && (!partial || queue.isEmpty())
+                && sent.since().plus(GIVE_UP_AFTER).isAfter(clock.instant())) {
+            queue.addFirst(
+                    new Queued(sent.notification(), sent.since(), attempt.rest().orElse(receiver), partial));
             if (!closed) {
-                vertx.setTimer(pause, _ -> sendNext());
+                timer = vertx.setTimer(pause, _ -> sendNext());
             }
             pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
             return;
         }
-        queue.remove();
-        dropped += failure ? 1 : 0;
+        if (partial || attempt.result().isDelivered()) {
+            delivered++;
+        } else {
+            dropped++;
+        }
         pause = FIRST_PAUSE_MILLIS;
         sendNext();
     }
 
     /** Logs only the first of a series of equal failures. */
     private void count(PostResult result) {
-        if (result.isDelivered()) {
-            delivered++;
-        } else {
+        if (!result.isDelivered()) {
             failed++;
             if (last.filter(before -> before.outcome().equals(result.outcome())).isEmpty()) {
                 LOG.warning(() -> "event=notification-failed receiver=" + name() + " outcome=" + result.outcome()

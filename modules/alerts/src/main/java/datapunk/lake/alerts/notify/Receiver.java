@@ -17,8 +17,20 @@ public interface Receiver {
      * How an attempt went.
      *
      * @param retry whether another one may succeed
+     * @param rest makes that attempt in place of the receiver, and leaves out the recipients that are settled
      */
-    record Attempt(PostResult result, boolean retry) {
+    record Attempt(PostResult result, boolean retry, Optional<Receiver> rest) {
+        /** The outcome if some recipients have the notification and others do not. */
+        static final String PARTIAL = "partly-delivered";
+
+        Attempt(PostResult result, boolean retry) {
+            this(result, retry, Optional.empty());
+        }
+
+        boolean isPartial() {
+            return result.outcome().equals(PARTIAL);
+        }
+
         static Attempt of(Poster.Posted posted) {
             int status = posted.result().status();
             return new Attempt(posted.result(), status == 0 || status == 408 || status == 429 || status >= 500);

@@ -98,6 +98,9 @@ final class AlertLines {
             case "delivered" -> "delivered at " + time(last, "at") + ".";
             case "refused" ->
                 "refused with status " + last.getInteger("status") + ". Check the address and credentials.";
+            case "partly-delivered" ->
+                "delivered to only some recipients (status " + last.getInteger("status")
+                        + "). Check lake.alerts.email.to.";
             case "redirected" -> "redirected, which is not followed. Use the final URL.";
             case "login-failed" -> "login failed. Check the user name and password.";
             case "host-unknown" -> "unknown host. Check its name.";
