@@ -15,9 +15,11 @@ import io.modelcontextprotocol.spec.McpSchema.JSONRPCResponse;
 import io.modelcontextprotocol.spec.McpStatelessServerTransport;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.logging.Level;
@@ -29,6 +31,9 @@ import reactor.core.publisher.Mono;
 final class Protocol {
     /** The SDK logs whole messages, and with them the user's queries. The field keeps the level from being collected. */
     private static final Logger SDK_LOG = Logger.getLogger("io.modelcontextprotocol");
+
+    private static final String BATCH_VERSION = "2025-03-26";
+    private static final int MAX_BATCH = 20;
 
     private static final String INSTRUCTIONS = """
             Datapunk Lake is the user's private archive of emails, notes, photos, appointments, browsing, health data \
@@ -65,8 +70,31 @@ final class Protocol {
         } catch (DecodeException e) {
             return error(400, null, ErrorCodes.PARSE_ERROR, "The body is not valid JSON.");
         }
+        return parsed instanceof JsonArray batch ? handleBatch(view, version, batch) : handleOne(view, version, parsed);
+    }
+
+    /** Only 2025-03-26 has batches. It is also the version of a request without the header. */
+    private Response handleBatch(LakeView view, Optional<String> version, JsonArray batch) {
+        if (!version.orElse(BATCH_VERSION).equals(BATCH_VERSION)) {
+            return error(
+                    400,
+                    null,
+                    ErrorCodes.INVALID_REQUEST,
+                    "Only protocol version " + BATCH_VERSION + " has batches. Send one message per request.");
+        }
+        if (batch.isEmpty() || batch.size() > MAX_BATCH) {
+            return error(400, null, ErrorCodes.INVALID_REQUEST, "A batch must have 1 to " + MAX_BATCH + " messages.");
+        }
+        List<String> responses = batch.stream()
+                .map(message -> handleOne(view, version, message).body())
+                .filter(response -> !response.isEmpty())
+                .toList();
+        return responses.isEmpty() ? new Response(202, "") : new Response(200, "[" + String.join(",", responses) + "]");
+    }
+
+    private Response handleOne(LakeView view, Optional<String> version, @Nullable Object parsed) {
         if (!(parsed instanceof JsonObject message) || !isWellFormed(message)) {
-            return error(400, null, ErrorCodes.INVALID_REQUEST, "Send one JSON-RPC 2.0 request or notification.");
+            return error(400, null, ErrorCodes.INVALID_REQUEST, "Send a JSON-RPC 2.0 request or notification.");
         }
         Object id = message.getValue("id");
         String method = message.getString("method");
@@ -80,7 +108,7 @@ final class Protocol {
                     "Unsupported MCP-Protocol-Version. Use one of: " + String.join(", ", transport.protocolVersions()));
         }
         // A stateless server has nothing to do for any notification.
-        return id == null ? new Response(202, "") : respond(view, id, body);
+        return id == null ? new Response(202, "") : respond(view, id, message.encode());
     }
 
     private static boolean isWellFormed(JsonObject message) {

@@ -12,8 +12,12 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.EncodeException;
 import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,11 +84,50 @@ class McpVerticleTest {
         assertEquals(413, post(PING + " ".repeat(1 << 20), Map.of()).status());
     }
 
+    @Test
+    void theDocumentedVersionsAreThoseThatTheServerAgreesTo() throws IOException {
+        String page = Files.readString(Path.of("../../docs/mcp.md")).replaceAll("\\s+", " ");
+        assertTrue(page.contains(
+                "versions 2025-03-26, 2025-06-18 and 2025-11-25. It does not support 2024-11-05 or 2026-07-28"));
+        for (String version : List.of("2024-11-05", "2025-03-26", "2025-06-18", "2025-11-25", "2026-07-28")) {
+            boolean supported = version.startsWith("2025");
+            String initialize = """
+                    {"jsonrpc":"2.0","id":1,"method":"initialize","params":{"protocolVersion":"%s",
+                     "capabilities":{},"clientInfo":{"name":"test","version":"1"}}}""".formatted(version);
+            assertEquals(
+                    supported ? version : "2025-11-25",
+                    post(initialize, Map.of()).json().getJsonObject("result").getString("protocolVersion"));
+            assertEquals(
+                    supported ? 200 : 400,
+                    post(PING, Map.of("MCP-Protocol-Version", version)).status());
+        }
+    }
+
+    @Test
+    void batchesAreAcceptedInTheVersionThatHasThem() {
+        String notification = "{\"jsonrpc\":\"2.0\",\"method\":\"notifications/initialized\"}";
+        String batch =
+                "[" + PING + "," + notification + ",7,{\"jsonrpc\":\"2.0\",\"id\":\"b\",\"method\":\"tools/list\"}]";
+        JsonArray responses = post(batch, Map.of()).body().toJsonArray();
+        assertEquals(3, responses.size());
+        assertEquals(post(PING, Map.of()).json(), responses.getJsonObject(0));
+        assertEquals(-32600, responses.getJsonObject(1).getJsonObject("error").getInteger("code"));
+        assertEquals("b", responses.getJsonObject(2).getString("id"));
+        assertTrue(responses.getJsonObject(2).getJsonObject("result").containsKey("tools"));
+        assertEquals(
+                200, post(batch, Map.of("MCP-Protocol-Version", "2025-03-26")).status());
+        assertEquals(
+                400, post(batch, Map.of("MCP-Protocol-Version", "2025-06-18")).status());
+        assertEquals(202, post("[" + notification + "]", Map.of()).status());
+        assertEquals(
+                400, post(Collections.nCopies(21, PING).toString(), Map.of()).status());
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             ''                                                                 | 400 | -32700
             {"jsonrpc":                                                        | 400 | -32700
-            [{"jsonrpc":"2.0","id":1,"method":"ping"}]                         | 400 | -32600
+            []                                                                 | 400 | -32600
             {"jsonrpc":"2.0","id":null,"method":"ping"}                        | 400 | -32600
             {"id":1,"method":"ping"}                                           | 400 | -32600
             {"jsonrpc":"2.0","id":1,"method":"resources/list"}                 | 200 | -32601
