@@ -14,6 +14,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** Requests to one provider. Failures become {@link StoreException}s. */
 final class BucketClient {
+    private static final int BAD_REQUEST = 400;
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
 
@@ -43,8 +44,8 @@ final class BucketClient {
                 }
                 return Optional.of(object(url.key(), head.contentLength(), head.lastModified()));
             } catch (S3Exception e) {
-                if (e.statusCode() == NOT_FOUND || e.statusCode() == FORBIDDEN) {
-                    // The response to HEAD has no body. A listing tells a missing bucket or wrong key apart.
+                if (e.statusCode() == NOT_FOUND || e.statusCode() == FORBIDDEN || e.statusCode() == BAD_REQUEST) {
+                    // The response to HEAD has no body. A listing names a missing bucket, wrong key or wrong region.
                     client.listObjectsV2(
                             list -> list.bucket(url.bucket()).prefix(url.key()).maxKeys(1));
                 }

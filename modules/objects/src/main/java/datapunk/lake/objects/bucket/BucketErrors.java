@@ -6,10 +6,20 @@ import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 
 /** Explains failed requests. Only the code of a server's error is used, because its text may repeat the credentials. */
 final class BucketErrors {
+    /** What servers answer to a signature for another region. A response to HEAD has only its status. */
+    private static final Set<String> WRONG_REGION = Set.of(
+            "AuthorizationHeaderMalformed",
+            "IllegalLocationConstraintException",
+            "InvalidRegion",
+            "PermanentRedirect",
+            "HTTP 301",
+            "HTTP 400");
+
     private final Provider provider;
     private final BucketAccess access;
 
@@ -33,6 +43,13 @@ final class BucketErrors {
                 .filter(text -> text.matches("[a-z0-9-]{1,40}"));
         if (region.isPresent() && (status == 301 || status == 400) && !region.equals(access.region())) {
             return refused("The bucket " + url.root() + " is in the region " + region.get() + ". Set lake.s3.region.");
+        }
+        if (provider == Provider.S3 && WRONG_REGION.contains(code)) {
+            return refused(
+                    server() + " refused the request for " + url + " (" + code + "), probably because of the region "
+                            + access.region().orElse(ClientSetup.S3_REGION)
+                            + ". Set lake.s3.region to the bucket's region, or check "
+                            + provider.setting("endpoint") + ".");
         }
         if (status >= 500 || status == 429 || status == 408 || code.equals("RequestTimeout")) {
             return new StoreException(

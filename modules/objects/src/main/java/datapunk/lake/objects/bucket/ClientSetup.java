@@ -37,6 +37,8 @@ import software.amazon.awssdk.services.s3.S3ClientBuilder;
  * because the library would otherwise ask the instance metadata service for them.
  */
 final class ClientSetup {
+    static final String S3_REGION = "us-east-1";
+
     private static final URI GOOGLE = URI.create("https://storage.googleapis.com");
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
@@ -62,7 +64,7 @@ final class ClientSetup {
         S3ClientBuilder builder = S3Client.builder()
                 .httpClientBuilder(http)
                 .credentialsProvider(StaticCredentialsProvider.create(credentials(access.keys())))
-                .region(Region.of(access.region().orElse(provider == Provider.GS ? "auto" : "us-east-1")))
+                .region(Region.of(access.region().orElse(provider == Provider.GS ? "auto" : S3_REGION)))
                 .defaultsMode(DefaultsMode.STANDARD)
                 .overrideConfiguration(
                         all -> all.defaultProfileFile(ProfileFile.aggregator().build())
