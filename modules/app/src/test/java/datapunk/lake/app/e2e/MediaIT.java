@@ -12,7 +12,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.drew.imaging.jpeg.JpegMetadataReader;
 import com.drew.metadata.exif.GpsDirectory;
 import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.testkit.OtherPrograms;
 import datapunk.lake.testkit.TestPhoto;
+import datapunk.lake.testkit.TestRawFile;
 import io.vertx.core.json.JsonObject;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
@@ -209,6 +211,33 @@ class MediaIT {
         assertArrayEquals(photo(1), media.bytes(url + "/original"));
     }
 
+    /** A recovery to before an undo leaves this state: the rows are there, and the file is not. */
+    @Test
+    void aDeletedUploadSaysToUploadItAgain() throws Exception {
+        Path file = write("1.jpg", photo(1));
+        upload(file, true);
+        String url = media.url("media", "1.jpg");
+        Files.delete(stored(photo(1)));
+        assertEquals("404 media-deleted", media.refusal(url + "/original"));
+        assertEquals("404 media-deleted", media.refusal(url + "/thumbnail?size=2048"));
+        assertTrue(media.http().text(url).contains("Upload it again."));
+        upload(file, true);
+        assertArrayEquals(photo(1), media.bytes(url + "/original"));
+    }
+
+    @Test
+    void failingBackgroundWorkShowsInTheHealth() throws Exception {
+        sql("alter table media_source add constraint broken check (false) not valid");
+        try {
+            imports.add(lake.load(write("1.jpg", photo(1))).getString("id"));
+            assertTrue(media.http().awaitHealth("media", "degraded").contains("cannot be prepared"));
+        } finally {
+            sql("alter table media_source drop constraint broken");
+        }
+        media.http().post("/api/media/scan", JsonObject.of());
+        media.http().awaitHealth("media", "up");
+    }
+
     @Test
     void linksNeedNoHeaderAndEndWithTheirSession() throws Exception {
         load(write("1.jpg", photo(1)), write("2.jpg", photo(2)));
@@ -308,6 +337,44 @@ class MediaIT {
         assertFalse(Files.exists(stored(photo(20))));
         assertTrue(hasGps(media.bytes(media.url("media", "22.jpg") + "/original")));
         assertEquals(mail("kept", "text"), media.text(media.url("mail", "kept") + "/original"));
+    }
+
+    private byte[] rawFile(TestRawFile.Preview preview) throws Exception {
+        write("raw.tif", TestRawFile.with(preview));
+        OtherPrograms.run(
+                folder,
+                "exiftool",
+                "-m",
+                "-overwrite_original",
+                "-DateTimeOriginal=2020:03:17 12:00:00",
+                "-GPSLatitude=52.5",
+                "-GPSLatitudeRef=N",
+                "-GPSLongitude=13.4",
+                "-GPSLongitudeRef=E",
+                "raw.tif");
+        return Files.readAllBytes(folder.resolve("raw.tif"));
+    }
+
+    @Test
+    void droppingAnUploadKeepsItsRawFilesWholeAndNeverServesAThumbnailAsTheOriginal() throws Exception {
+        byte[] large = rawFile(TestRawFile.Preview.JPEG_STRIP);
+        byte[] small = rawFile(TestRawFile.Preview.NONE);
+        byte[] upload = zip(ZipEntry.DEFLATED, Map.of("large.dng", large, "small.dng", small));
+        upload(write("raw.zip", upload), true);
+        assertEquals(200, media.width(media.url("media", "large.dng"), 2048));
+
+        delete("2020-03-17", "drop");
+        Await.until("the upload is deleted", () -> !Files.exists(stored(upload)));
+        assertTrue(Files.exists(stored(large)) && Files.exists(stored(small)));
+        assertTrue(media.http()
+                .json("/api/imports/" + imports.getFirst())
+                .getString("message")
+                .matches("Saved unchanged, because their location cannot be removed .*: large.dng, small.dng."));
+        byte[] served = media.bytes(media.url("media", "large.dng") + "/original");
+        assertFalse(hasGps(served));
+        assertEquals(400, ImageIO.read(new ByteArrayInputStream(served)).getHeight());
+        assertTrue(media.refusal(media.url("media", "small.dng") + "/original").endsWith(" media-position-kept"));
+        assertEquals(2, media.count("media_file where settled"), "they are not copied again in every round");
     }
 
     @Test

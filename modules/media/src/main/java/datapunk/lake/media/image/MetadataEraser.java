@@ -38,6 +38,12 @@ public final class MetadataEraser {
         return resultType(type).equals(type) ? name : name + ".jpg";
     }
 
+    /** Whether the result can stand in for the file. A JPEG cannot hold sensor data, further pages or an animation. */
+    public static boolean keepsContent(Path file, String type) throws IOException {
+        return resultType(type).equals(type)
+                || (type.equals(TiffFile.TYPE) && TiffFile.read(file).isOnePicture());
+    }
+
     /**
      * Replaces a temporary file, which must be alone in its folder, by one without metadata. Blocks.
      *
@@ -57,6 +63,8 @@ public final class MetadataEraser {
                 try (var out = new BufferedOutputStream(Files.newOutputStream(result))) {
                     ImageFile.filter(file, type, out);
                 }
+            } else if (Renderer.hasOnlyThumbnail(input)) {
+                throw MediaFaults.NOT_ERASED.exception();
             } else if (type.startsWith("image/")) {
                 result = renderer.render(input, FULL_SIZE);
             } else if (!renderer.remux(input, result, REMUX_TIME)) {

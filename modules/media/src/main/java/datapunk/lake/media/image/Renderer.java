@@ -66,7 +66,7 @@ public final class Renderer {
     }
 
     /** libvips 8.14 shifts the colours of a picture that it converts without a profile, and refuses to assume one for grey. */
-    private record Photo(Input input, int orientation, boolean convert) {}
+    private record Photo(Input input, String name, int orientation, boolean convert) {}
 
     private final Tools tools;
 
@@ -78,6 +78,11 @@ public final class Renderer {
     /** The programs. */
     public Tools tools() {
         return tools;
+    }
+
+    /** Whether all that can be rendered of a file is a thumbnail, as in a raw file without a large preview. */
+    public static boolean hasOnlyThumbnail(Input input) throws IOException {
+        return input.type().equals(TiffFile.TYPE) && TiffFile.read(input.file()).hasOnlyThumbnail();
     }
 
     /** Renders one file, or throws the fault that says why it cannot be. */
@@ -127,7 +132,7 @@ public final class Renderer {
     private void renderAlone(Photo photo, Target target) throws IOException {
         Decoder.Exit exit = run(thumbnails(List.of(photo), target), photo.input(), target, 1);
         if (photo.convert() && exit.errors().contains("icc_") && !isRendered(photo.input())) {
-            renderAlone(new Photo(photo.input(), photo.orientation(), false), target);
+            renderAlone(new Photo(photo.input(), photo.name(), photo.orientation(), false), target);
         } else {
             check(photo.input(), exit);
         }
@@ -138,9 +143,16 @@ public final class Renderer {
         if (tools.vips().isEmpty() && !List.of("image/jpeg", "image/png").contains(input.type())) {
             throw MediaFaults.TOOL_MISSING.exception();
         }
+        // libvips drops the extension, so the output has the same name either way.
+        String preview = input.name() + ".preview";
+        if (input.type().equals(TiffFile.TYPE)
+                && TiffFile.read(input.file()).extractPreview(input.folder().resolve(preview))) {
+            return new Photo(input, preview, 1, false);
+        }
         if (!ImageFile.knows(input.type())) {
             return new Photo(
                     input,
+                    input.name(),
                     1,
                     input.type().startsWith("image/hei") || input.type().equals("image/avif"));
         }
@@ -154,7 +166,7 @@ public final class Renderer {
         if (!image.complete() && !endsWith(input.file(), "SEFT")) {
             throw MediaFaults.DAMAGED.exception();
         }
-        return new Photo(input, image.orientation(), image.hasProfile());
+        return new Photo(input, input.name(), image.orientation(), image.hasProfile());
     }
 
     private Decoder.Exit run(List<String> command, Input input, Target target, int limits) throws IOException {
@@ -191,7 +203,7 @@ public final class Renderer {
             if (photos.getFirst().convert()) {
                 command.addAll(List.of("--import-profile=srgb", "--export-profile=srgb"));
             }
-            photos.forEach(photo -> command.add("./" + photo.input().name()));
+            photos.forEach(photo -> command.add("./" + photo.name()));
             return command;
         }
         command.addAll(List.of(

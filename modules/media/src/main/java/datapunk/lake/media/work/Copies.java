@@ -23,6 +23,12 @@ public final class Copies {
     private static final long RESERVE = 512L << 20;
     private static final int MAX_NAMES = 5;
 
+    private static final String NO_PREVIEW = "No preview could be made before the upload was deleted: ";
+    private static final String THUMBNAIL_ONLY = "Only a small thumbnail could be kept of: ";
+    private static final String NOT_SAVED = "Not saved before the upload was deleted, because they are damaged: ";
+    private static final String NOT_ERASED =
+            "Saved unchanged, because their location cannot be removed without loss. The lake never serves it: ";
+
     private record Packed(Source source, boolean confirmed, long files, long bytes) {}
 
     private record Unsaved(Source source, boolean previews, boolean reachable) {}
@@ -155,21 +161,19 @@ public final class Copies {
                 var result =
                         new SourceCopy(workspace, owner, source, upload.previews() ? Mode.PREVIEWS : Mode.SAVE).run();
                 report(result);
-                notice(owner, upload, result.failed());
+                notice(owner, source, upload.previews() ? NO_PREVIEW : NOT_SAVED, result.failed());
+                notice(owner, source, upload.previews() ? THUMBNAIL_ONLY : NOT_ERASED, result.imperfect());
             }
             cleanup.removeLocations(owner, List.of(source.id()));
         }
         return !uploads.isEmpty();
     }
 
-    private void notice(Owner owner, Unsaved upload, List<String> failed) {
+    private void notice(Owner owner, Source upload, String opening, List<String> failed) {
         if (!failed.isEmpty()) {
-            String opening = upload.previews()
-                    ? "No preview could be made before the upload was deleted: "
-                    : "Not saved before the upload was deleted, because they are damaged or their location could not be removed: ";
             String more = failed.size() > MAX_NAMES ? " and " + (failed.size() - MAX_NAMES) + " more." : ".";
             String sentence = failed.stream().limit(MAX_NAMES).collect(Collectors.joining(", ", opening, more));
-            catalogue.write("copy_notice", owner.shard(), upload.source().key(), sentence);
+            catalogue.write("copy_notice", owner.shard(), upload.key(), sentence);
         }
     }
 

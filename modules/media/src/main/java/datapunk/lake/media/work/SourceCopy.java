@@ -44,8 +44,14 @@ final class SourceCopy {
         REWRITE
     }
 
-    /** The names of the files that could not be copied, and whether the copy is the source itself. */
-    record Result(List<String> failed, boolean unchanged) {}
+    /**
+     * The outcome of a walk.
+     *
+     * @param failed the names of the files that could not be copied
+     * @param imperfect the names of those that were copied with a deleted position, or whose preview is a thumbnail
+     * @param unchanged whether the copy is the source itself
+     */
+    record Result(List<String> failed, List<String> imperfect, boolean unchanged) {}
 
     private final Workspace workspace;
     private final Owner owner;
@@ -53,6 +59,8 @@ final class SourceCopy {
     private final Mode mode;
     private final Deque<Location> page = new ArrayDeque<>();
     private final List<String> failed = new ArrayList<>();
+    private final List<String> imperfect = new ArrayList<>();
+    private final List<UUID> unerased = new ArrayList<>();
     private final byte[] buffer = new byte[BUFFER];
     private Set<UUID> redacted = Set.of();
     private @Nullable Location last;
@@ -67,7 +75,7 @@ final class SourceCopy {
 
     Result run() throws IOException {
         if (peek() == null) {
-            return new Result(List.of(), false);
+            return new Result(List.of(), List.of(), false);
         }
         redacted = workspace.redactedInCopies(owner);
         try (var writer = new CopyWriter(workspace, owner);
@@ -77,7 +85,10 @@ final class SourceCopy {
                     local.path(), (entry, content) -> copyEntry(entry.number(), content, scratch.path(), writer));
             skipBefore(Long.MAX_VALUE);
             writer.flush();
-            return new Result(failed, writer.hasWritten(source));
+            if (!unerased.isEmpty()) {
+                workspace.catalogue().write("copy_unerased", owner.shard(), unerased.toArray(UUID[]::new));
+            }
+            return new Result(failed, imperfect, writer.hasWritten(source));
         } catch (UncheckedIOException e) {
             throw Objects.requireNonNull(e.getCause());
         }
@@ -174,6 +185,11 @@ final class SourceCopy {
                 writer.addCopy(location, file, location.erased());
             } else if (erase(location, file)) {
                 writer.addCopy(location, file, true);
+            } else {
+                // This may be the only copy. It is erased, or refused, each time that it is served.
+                imperfect.add(location.name());
+                unerased.add(location.item());
+                writer.addCopy(location, file, false);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -187,19 +203,25 @@ final class SourceCopy {
                 .renderer()
                 .render(List.of(input), Renderer.Target.of(PREVIEW_SIZE, true))
                 .isEmpty()) {
+            if (Renderer.hasOnlyThumbnail(input)) {
+                imperfect.add(location.name());
+            }
             return Optional.of(input.output());
         }
         fail(location);
         return Optional.empty();
     }
 
+    /** Removes the metadata of a file, unless that would lose some of its content. */
     private boolean erase(Location location, Path file) throws IOException {
+        if (!MetadataEraser.keepsContent(file, location.type())) {
+            return false;
+        }
         try {
             Files.deleteIfExists(new Renderer.Input(file, location.type()).output());
             new MetadataEraser(workspace.renderer()).erase(file, location.type());
             return true;
         } catch (FaultException _) {
-            fail(location);
             return false;
         }
     }

@@ -2,4 +2,5 @@
 select s.origin, s.place, s.path as source_path, s.key, s.name, s.bytes, s.modified
 from media_source s
 where s.shard_key = $1 and s.origin = 'copy' and (s.dirty or s.id in (
-    select f.source from media_file f where f.shard_key = $1 and f.item = any ($2::uuid[]) and not f.erased))
+    select f.source from media_file f
+    where f.shard_key = $1 and f.item = any ($2::uuid[]) and not f.erased and not f.settled))

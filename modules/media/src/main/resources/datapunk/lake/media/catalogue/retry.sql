@@ -8,5 +8,8 @@ with scans as (
     where f.shard_key = $1 and f.packing = 'packed' and f.settled and $2 and not exists (
         select from media_file o join media_source c on c.shard_key = o.shard_key and c.id = o.source
         where o.shard_key = $1 and o.item = f.item and c.origin = 'copy')
+), unerased as (
+    update media_file set settled = false where shard_key = $1 and $2 and packing <> 'packed' and settled and source in (
+        select id from media_source where shard_key = $1 and origin = 'copy')
 )
 delete from thumbnail where shard_key = $1 and image is null

@@ -9,6 +9,7 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.media.catalogue.MediaFaults;
 import datapunk.lake.testkit.OtherPrograms;
 import datapunk.lake.testkit.TestPhoto;
+import datapunk.lake.testkit.TestRawFile;
 import java.awt.Color;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Other programs write the positions, and ExifTool looks for them. */
 class MetadataEraserTest {
@@ -105,6 +107,33 @@ class MetadataEraserTest {
         var input = new Renderer.Input(Files.copy(file, folder.resolve(name)), type);
         return ImageIO.read(
                 renderer.render(input, Renderer.Target.of(256, false)).toFile());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+    void aRawFileBecomesItsLargestPreviewTurnedUpright(TestRawFile.Preview preview) throws IOException {
+        Path file = Files.write(folder.resolve("file"), TestRawFile.with(preview));
+        assertFalse(MetadataEraser.keepsContent(file, "image/tiff"));
+        assertEquals(316, picture(file, "image/tiff", "small").getHeight());
+        new MetadataEraser(renderer).erase(file, "image/tiff");
+        BufferedImage result = ImageIO.read(file.toFile());
+        assertEquals(List.of(200, 400), List.of(result.getWidth(), result.getHeight()));
+    }
+
+    @Test
+    void aThumbnailIsShownButNeverPassedOffAsTheOriginal() throws IOException {
+        Path file = Files.write(folder.resolve("file"), TestRawFile.with(TestRawFile.Preview.NONE));
+        assertEquals(64, picture(file, "image/tiff", "small").getHeight());
+        var refused = assertThrows(FaultException.class, () -> new MetadataEraser(renderer).erase(file, "image/tiff"));
+        assertEquals(MediaFaults.NOT_ERASED, refused.fault());
+    }
+
+    @Test
+    void aJpegStandsInOnlyForATiffWithOnePage() throws Exception {
+        OtherPrograms.run(folder, "vips", "black", "one.tif", "64", "64");
+        OtherPrograms.run(folder, "vips", "black", "two.tif[page-height=32]", "64", "64");
+        assertTrue(MetadataEraser.keepsContent(folder.resolve("one.tif"), "image/tiff"));
+        assertFalse(MetadataEraser.keepsContent(folder.resolve("two.tif"), "image/tiff"));
     }
 
     @Test
