@@ -26,6 +26,7 @@ import datapunk.lake.web.diagnostics.RequestTracing;
 import datapunk.lake.web.events.EventRoute;
 import datapunk.lake.web.events.WebhookClient;
 import datapunk.lake.web.events.WebhookRoutes;
+import datapunk.lake.web.export.FormatCheck;
 import datapunk.lake.web.gallery.GalleryRoutes;
 import datapunk.lake.web.indexes.IndexRoutes;
 import datapunk.lake.web.live.LiveRoute;
@@ -123,6 +124,7 @@ final class WebRoutes {
         var media = new MediaRoutes(bus, authenticator, InstantSource.system());
         media.addPublic(router);
         guard(router, signInHandler);
+        router.route("/api/*").handler(new FormatCheck());
         media.add(router);
         session.add(router);
         health.add(router);

@@ -11,9 +11,11 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.monitor.MonitorApi;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Area;
+import datapunk.lake.bus.store.LifePart;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.web.WebRig.Reply;
+import datapunk.lake.web.receive.ReceiverPath;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -81,6 +83,33 @@ class QuestionVerticleTest {
             all.put(headers[i], headers[i + 1]);
         }
         return rig.send(HttpMethod.GET, path, all, Buffer.buffer());
+    }
+
+    @Test
+    void everyRouteDeliversAFormatOrRefusesIt() {
+        int exports = 0;
+        for (RoutesTest.Route route : RoutesTest.routes()) {
+            if (route.method() != HttpMethod.GET
+                    || !route.path().startsWith("/api/")
+                    || ReceiverPath.ALL.stream()
+                            .anyMatch(path -> path.template().equals(route.path()))
+                    || RoutesTest.PUBLIC.contains(route)) {
+                continue;
+            }
+            String list = route.path().substring("/api/".length());
+            cacheAnswers(WebRig.json("{\"" + list + "\":[{\"id\":1}],\"next\":null}", 3));
+            Reply reply = rig.get(route.filledIn().replaceAll("\\{\\w+}", "1") + "?format=CSV");
+            if (String.valueOf(OpenApiDocument.paths().get(route.path())).contains("parameters/Format")) {
+                assertEquals("id\r\n1\r\n", reply.body().toString(), route::path);
+                exports++;
+            } else {
+                assertEquals(400, reply.status(), route::path);
+                assertTrue(reply.json().getString("detail").contains("format is not supported"), route::path);
+            }
+        }
+        assertEquals(LifePart.values().length, exports);
+        assertEquals(200, rig.get("/api/points?format=json").status());
+        assertEquals(400, rig.get("/api/stays?format=json&format=csv").status());
     }
 
     @Test
