@@ -3,16 +3,34 @@ package datapunk.lake.app.config;
 import java.io.File;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads values as people write them: in quotes, and paths with a tilde. */
+/** Reads values as people write them: in quotes, in any case, and paths with a tilde. */
 final class SettingValues {
     private static final Pattern QUOTED = Pattern.compile("\"(.*)\"|'(.*)'|[“„](.*)[”“]|‘(.*)’");
     private static final Pattern HOME = Pattern.compile("(?:~|\\$HOME|\\$\\{HOME})(?:/+(.*))?");
     private static final Pattern WINDOWS = Pattern.compile("([A-Za-z]:[\\\\/]|[~.]{0,2}\\\\|%\\w+%).*");
 
+    /** The settings, besides flags, whose value is one of a few words. */
+    private static final Pattern ENUMERATED =
+            Pattern.compile("lake\\.(log\\.format|cache\\.(log|warming|\\w+\\.(policy|level|redis|warming)))");
+
     private SettingValues() {}
+
+    /** A flag or keyword in the case that its reader expects. Any other value is unchanged. */
+    static String canonical(String key, String value) {
+        if (key.equals(Setting.LOG_LEVEL.key())) {
+            return value.toUpperCase(Locale.ROOT);
+        }
+        boolean isKeyword = ENUMERATED.matcher(key).matches()
+                || Setting.of(key)
+                        .filter(setting -> setting.defaultValue().matches("true|false"))
+                        .isPresent()
+                || (key.startsWith("lake.limit.") && value.equalsIgnoreCase("off"));
+        return isKeyword ? value.toLowerCase(Locale.ROOT) : value;
+    }
 
     /** The value without the quotes around it. */
     static String unquoted(String name, String value) {

@@ -43,7 +43,7 @@ public final class Settings {
             String key = variable.toLowerCase(Locale.ROOT).replace('_', '.');
             boolean unset = value.isBlank() && key.equals(Setting.DATA.key());
             if (variable.matches("[A-Z0-9_]+") && isKnown(key) && !unset) {
-                values.put(key, SettingValues.unquoted(variable, value));
+                values.put(key, SettingValues.canonical(key, SettingValues.unquoted(variable, value)));
             }
         });
         IgnoredSettings.variables(environment).forEach(notices);
@@ -69,7 +69,7 @@ public final class Settings {
                 throw new ConfigException("Unknown setting " + key + " in " + file + ". Valid settings: "
                         + String.join(", ", Setting.keys()) + ".");
             }
-            values.put(key, SettingValues.unquoted(key + " (in " + file + ")", value));
+            values.put(key, SettingValues.canonical(key, SettingValues.unquoted(key + " (in " + file + ")", value)));
         });
         values.forEach((key, value) -> sourceOf(key)
                 .filter(first -> !key.equals(Setting.DATA.key())

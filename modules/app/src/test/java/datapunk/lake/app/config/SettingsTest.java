@@ -15,9 +15,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -187,6 +190,32 @@ class SettingsTest {
         variables.put("LAKE_DATA", "data");
         read(bundled.replaceAll("(?m)^#(lake\\.)", "$1"));
         assertEquals(List.of(), notices);
+    }
+
+    /** Takes the settings from the documented file, so that a new flag or keyword is covered too. */
+    @Test
+    void flagsAndKeywordsAreReadInAnyCase() throws IOException {
+        String words = Pattern.compile("(?m)^#(lake\\.(?!data=)[\\w.]+=[A-Za-z]+)$")
+                        .matcher(Files.readString(Path.of("../../config/lake.properties")))
+                        .results()
+                        .map(line -> line.group(1).replace("=true", "=false").replace("=text", "=json"))
+                        .collect(Collectors.joining("\n"))
+                + "\nlake.limit.key=off\n";
+        assertTrue(words.contains("lake.secrets.mask=false") && words.contains("lake.cache.tiles.policy="), words);
+        LakeConfig expected = read(words);
+        variables.put("LAKE_SECRETS_MASK", "False");
+        for (UnaryOperator<String> spelling : List.<UnaryOperator<String>>of(
+                text -> text.toUpperCase(Locale.ROOT), text -> text.toLowerCase(Locale.ROOT))) {
+            LakeConfig found =
+                    read(Pattern.compile("=.*").matcher(words).replaceAll(value -> spelling.apply(value.group())));
+            assertFalse(found.maskSecrets());
+            assertEquals(expected.cache(), found.cache());
+            assertEquals(expected.edge().limits(), found.edge().limits());
+            assertEquals(expected.monitoring(), found.monitoring());
+        }
+        assertEquals(List.of(), notices);
+        assertEquals("TRUE", read("lake.search.model=TRUE").search().model(), "other values keep their case");
+        assertThrows(ConfigException.class, () -> read("lake.traces=Maybe"));
     }
 
     /** Runs the real launcher in a copy of the project whose jar only points at the classes under test. */
