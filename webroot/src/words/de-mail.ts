@@ -58,6 +58,7 @@ export const mail: typeof en = {
     'media-pending': 'Das Original wird noch gesucht.',
     'media-not-copied': 'Das Original liegt in einem komprimierten Archiv und wurde noch nicht kopiert.',
     'media-moved': 'Die Originaldatei wurde verschoben oder geändert, oder ihr Laufwerk ist nicht verbunden.',
+    'media-deleted': 'Die hochgeladene Datei wurde gelöscht oder liegt auf einem anderen Host. Lade sie erneut hoch.',
     'media-dropped': 'Die hochgeladene Datei wurde nicht aufbewahrt.',
     'media-damaged': 'Das Original ist beschädigt.',
   },

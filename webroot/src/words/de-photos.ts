@@ -49,6 +49,7 @@ export const photos: typeof en = {
     'media-pending': 'Die Datei wird noch gesucht …',
     'media-not-copied': 'Wartet auf das Kopieren aus dem Archiv.',
     'media-moved': 'Das Original wurde verschoben, oder sein Laufwerk ist getrennt.',
+    'media-deleted': 'Die hochgeladene Datei wurde gelöscht oder liegt auf einem anderen Host. Lade sie erneut hoch.',
     'media-dropped': 'Das hochgeladene Original wurde nicht aufbewahrt.',
     'media-damaged': 'Die Datei ist beschädigt.',
     'media-too-large': 'Das Bild ist zu groß, um es sicher zu dekodieren.',

@@ -58,6 +58,7 @@ export const mail = {
     'media-pending': 'The original is still being located.',
     'media-not-copied': 'The original is in a compressed archive and has not been copied yet.',
     'media-moved': 'The original file was moved or changed, or its drive is not connected.',
+    'media-deleted': 'The uploaded file was deleted, or is on another host. Upload it again.',
     'media-dropped': 'The uploaded file was not kept.',
     'media-damaged': 'The original is damaged.',
   } as Record<string, string>,

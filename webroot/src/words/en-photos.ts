@@ -48,6 +48,7 @@ export const photos = {
     'media-pending': 'Still locating the file…',
     'media-not-copied': 'Waiting to be copied from its archive.',
     'media-moved': 'The original was moved, or its drive is disconnected.',
+    'media-deleted': 'The uploaded file was deleted, or is on another host. Upload it again.',
     'media-dropped': 'The uploaded original was not kept.',
     'media-damaged': 'The file is damaged.',
     'media-too-large': 'The image is too large to decode safely.',

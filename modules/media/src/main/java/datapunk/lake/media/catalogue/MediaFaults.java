@@ -27,6 +27,12 @@ public final class MediaFaults {
             "The original has been moved or changed, or its disk is not connected. Put it back, or import it from its"
                     + " new location.");
 
+    /** The lake's own copy is gone. A recovery brings back the items of an undone import, but not its files. */
+    public static final Fault DELETED = Fault.missing(
+            "media-deleted",
+            "The uploaded file was deleted, for example before a recovery, or it is on another host. Upload it again."
+                    + " If it was copied from an archive, import that archive again.");
+
     /** Only a preview was kept. */
     public static final Fault DROPPED =
             Fault.missing("media-dropped", "The upload was not kept, so there is only a preview of this file.");

@@ -10,6 +10,7 @@ import datapunk.lake.bus.store.photos.PhotoFilesApi;
 import datapunk.lake.media.catalogue.Catalogue;
 import datapunk.lake.media.catalogue.Location;
 import datapunk.lake.media.catalogue.MediaFaults;
+import datapunk.lake.media.catalogue.Source;
 import datapunk.lake.media.image.MetadataEraser;
 import datapunk.lake.media.source.FileCache;
 import datapunk.lake.media.source.Sources;
@@ -87,7 +88,8 @@ public final class MediaFiles {
                 throw MediaFaults.NOT_COPIED.exception();
             }
         }
-        throw MediaFaults.MOVED.exception();
+        boolean isOutside = locations.stream().anyMatch(one -> one.source().origin() == Source.Origin.PATH);
+        throw (isOutside ? MediaFaults.MOVED : MediaFaults.DELETED).exception();
     }
 
     private Location original(List<Location> locations) throws IOException {
