@@ -66,6 +66,11 @@ final class Servers {
                 .map(List::getFirst);
     }
 
+    /** Why the last sync of each connected server failed, or an empty text. Failures come first. */
+    Future<List<String>> problems() {
+        return reads.list("problems", row -> row.getString(0));
+    }
+
     Future<List<Due>> due() {
         return reads.list(
                 "due",

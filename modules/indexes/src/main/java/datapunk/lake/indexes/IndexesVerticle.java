@@ -3,6 +3,7 @@ package datapunk.lake.indexes;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.indexes.IndexesApi;
+import datapunk.lake.bus.monitor.HealthReporter;
 import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.indexes.job.Jobs;
 import datapunk.lake.pg.Database;
@@ -15,11 +16,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Answers the calls of {@link IndexesApi}. It does nothing on its own. */
+/** Answers the calls of {@link IndexesApi}, and reports the health of the indexes. */
 final class IndexesVerticle extends VerticleBase {
+    private static final long CHECK_MILLIS = 15_000;
+
     private final Bus bus;
     private final Database database;
     private final Jobs jobs;
+    private final HealthReporter health;
 
     /** Not worker threads, because these calls wait for other modules. */
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -31,7 +35,8 @@ final class IndexesVerticle extends VerticleBase {
     IndexesVerticle(Bus bus, Database database, InstantSource clock) {
         this.bus = bus;
         this.database = database;
-        this.jobs = new Jobs(bus, database.writers(1), clock);
+        this.health = new HealthReporter(bus, "indexes");
+        this.jobs = new Jobs(bus, database.writers(1), clock, health);
     }
 
     @Override
@@ -40,7 +45,12 @@ final class IndexesVerticle extends VerticleBase {
         bus.answer(IndexesApi.START, request -> submit(() -> jobs.start(request)));
         bus.answer(IndexesApi.READ_JOB, job -> submit(() -> jobs.read(job.id())));
         bus.answer(IndexesApi.CANCEL, job -> submit(() -> jobs.cancel(job.id())));
-        return Future.succeededFuture();
+        vertx.setPeriodic(1, CHECK_MILLIS, _ -> {
+            if (!threads.isShutdown()) {
+                threads.execute(jobs::checkHealth);
+            }
+        });
+        return health.start(vertx);
     }
 
     private <T> Future<T> submit(Task<T> task) {

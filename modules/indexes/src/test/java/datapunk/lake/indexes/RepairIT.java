@@ -10,7 +10,9 @@ import datapunk.lake.bus.indexes.IndexInfo.Status;
 import datapunk.lake.bus.indexes.IndexJob;
 import datapunk.lake.bus.indexes.IndexJob.Action;
 import datapunk.lake.bus.indexes.IndexJob.State;
+import datapunk.lake.bus.monitor.MonitorApi;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -27,12 +29,23 @@ class RepairIT {
         lake.removeFiller();
     }
 
+    private void awaitHealth(Predicate<MonitorApi.PartHealth> condition) {
+        lake.until(
+                () -> lake.ask(MonitorApi.HEALTH, new MonitorApi.ReadHealth()).parts(),
+                parts -> parts.stream()
+                        .filter(part -> part.name().equals("indexes"))
+                        .anyMatch(condition));
+    }
+
     private void assertFoundAndRepaired(String code, String... indexes) {
         List<Finding> findings = lake.run(Action.CHECK, indexes).findings();
         assertEquals(Stream.of(indexes).map(index -> code + " " + index).toList(), IndexLake.names(findings));
         assertEquals(code, lake.index(indexes[0]).status().name());
+        awaitHealth(part -> part.status() == MonitorApi.Status.DEGRADED
+                && Stream.of(indexes).anyMatch(part.detail()::contains));
         findings.forEach(lake::fix);
         assertEquals(Status.VALID, lake.index(indexes[0]).status());
+        awaitHealth(part -> part.status() == MonitorApi.Status.UP);
         assertEquals(List.of(), lake.check(indexes));
     }
 

@@ -4,6 +4,7 @@ import datapunk.lake.bus.Body;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.mail.MailApi;
+import datapunk.lake.bus.monitor.HealthReporter;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.mail.index.MailIndex;
 import datapunk.lake.mail.query.People;
@@ -49,8 +50,13 @@ final class MailVerticle extends VerticleBase {
     @Override
     public Future<?> start() {
         Pool pool = database.pool(vertx, Purpose.MAIL, CONNECTIONS);
+        var health = new HealthReporter(bus, "mail");
         var index = new MailIndex(
-                vertx, pool, database.writers(1), vertx.createSharedWorkerExecutor("mail-index", 1, 1, TimeUnit.HOURS));
+                vertx,
+                pool,
+                database.writers(1),
+                vertx.createSharedWorkerExecutor("mail-index", 1, 1, TimeUnit.HOURS),
+                health);
         var people = new People(pool);
         var threads = new Threads(pool, people);
         var reader = new MessageReader(bus, threads, secrets, parsers);
@@ -76,7 +82,7 @@ final class MailVerticle extends VerticleBase {
         // If this fails, the first request or change starts the update instead.
         bus.ask(StoreApi.LIST_ACCOUNTS, new StoreApi.ListAccounts())
                 .onSuccess(all -> all.accounts().forEach(account -> index.changed(account.owner())));
-        return Future.succeededFuture();
+        return health.start(vertx);
     }
 
     private Future<MailApi.Json> indexed(MailIndex index, Owner owner, Supplier<JsonObject> query) {

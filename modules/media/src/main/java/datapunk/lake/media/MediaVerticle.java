@@ -8,6 +8,8 @@ import datapunk.lake.bus.immich.ImmichApi;
 import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.media.MediaStatus;
+import datapunk.lake.bus.monitor.HealthReporter;
+import datapunk.lake.bus.monitor.MonitorApi.Status;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.trace.TraceSpan;
@@ -70,12 +72,15 @@ final class MediaVerticle extends VerticleBase {
     private final Copies copies;
     private final Job maintenance;
     private final Job rendering;
+    private final HealthReporter health;
     private final ExecutorService readers = threads(READERS, "media-read");
     private final ExecutorService downloads = threads(DOWNLOADS, "media-download");
     private final ExecutorService decoders = threads(DECODERS, "media-decode");
+    private volatile boolean lacksSpace;
 
     MediaVerticle(Vertx vertx, Bus bus, MediaConfig config) {
         this.bus = bus;
+        health = new HealthReporter(bus, "media");
         database = Database.at(config.databaseUrl());
         workspace = new Workspace(
                 bus,
@@ -90,8 +95,12 @@ final class MediaVerticle extends VerticleBase {
         thumbnails = new Thumbnails(workspace, files);
         backlog = new ThumbnailBacklog(workspace, thumbnails, DECODERS);
         copies = new Copies(workspace, config.confirmAbove());
-        rendering = new Job("media-thumbnails", database, backlog);
-        maintenance = new Job("media-maintenance", database, new Maintenance(workspace, copies, rendering::request));
+        rendering = new Job("media-thumbnails", database, backlog, this::checkHealth);
+        maintenance = new Job(
+                "media-maintenance",
+                database,
+                new Maintenance(workspace, copies, rendering::request),
+                this::checkHealth);
     }
 
     private static ExecutorService threads(int count, String name) {
@@ -140,12 +149,36 @@ final class MediaVerticle extends VerticleBase {
         bus.subscribe(StoreApi.CHANGED, this::changed);
         vertx.setPeriodic(EVICT_MILLIS, _ -> evict());
         vertx.setPeriodic(SPACE_MILLIS, _ -> {
-            if (copies.hasLackedSpace()) {
+            lacksSpace = copies.hasLackedSpace();
+            if (lacksSpace) {
                 wake();
             }
+            checkHealth();
         });
         wake();
-        return Future.succeededFuture();
+        return health.start(vertx);
+    }
+
+    /** The decoders are optional, so a missing one is only mentioned. */
+    private synchronized void checkHealth() {
+        Optional<String> problem = maintenance
+                .ownProblem()
+                .or(rendering::ownProblem)
+                .or(() -> lacksSpace
+                        ? Optional.of("The disk has no room to copy them out of their archive.")
+                        : Optional.empty());
+        if (problem.isPresent()) {
+            health.update(Status.DEGRADED, "Media files cannot be prepared. " + problem.get());
+            return;
+        }
+        Tools tools = workspace.renderer().tools();
+        health.update(
+                Status.UP,
+                "Previews are made of "
+                        + (tools.vips().isPresent() ? "photos" : "JPEG and PNG photos (libvips is not installed)")
+                        + (tools.ffmpeg().isPresent()
+                                ? " and videos."
+                                : ", but not of videos (ffmpeg is not installed)."));
     }
 
     private Done wake() {

@@ -61,6 +61,7 @@ class ImmichIT {
     void disconnectingRemovesEverything() {
         requests.disconnect(true);
         assertEquals(JsonObject.of("state", "disconnected", "assets", 0), settled(requests));
+        media.http().awaitHealth("immich", "up");
         immich.close();
     }
 
@@ -246,6 +247,7 @@ class ImmichIT {
                 assertEquals(1, status.getInteger("assets"));
             });
             assertEquals(List.of(), other.exchanges);
+            assertTrue(media.http().awaitHealth("immich", "degraded").startsWith("The last sync failed. "));
         }
     }
 

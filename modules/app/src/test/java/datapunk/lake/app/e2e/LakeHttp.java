@@ -53,6 +53,17 @@ record LakeHttp(LakeUnderTest lake) {
                 .POST(BodyPublishers.ofString(body.encode())));
     }
 
+    /** Waits until a health component has this status, and returns its detail. */
+    String awaitHealth(String name, String status) {
+        return Await.value(
+                name + " is " + status,
+                () -> json("/api/health").getJsonArray("parts").stream()
+                        .map(JsonObject.class::cast)
+                        .filter(part -> name.equals(part.getString("name")) && status.equals(part.getString("status")))
+                        .map(part -> part.getString("detail"))
+                        .findFirst());
+    }
+
     /** Uploads files as one import, and returns its ledger when it has ended. */
     JsonObject upload(Upload... files) throws IOException {
         return lake.awaitEnd(

@@ -210,6 +210,22 @@ class MailIT {
     }
 
     @Test
+    void aFailingUpdateShowsInTheHealth() throws IOException, SQLException {
+        try (var connection = lake.database().connect();
+                var statement = connection.createStatement()) {
+            statement.execute("alter table mail_message add constraint broken check (false) not valid");
+            try {
+                load(mail("delayed", "1 May 1995", ""));
+                assertTrue(http.awaitHealth("mail", "degraded").startsWith("Email threads cannot be updated. "));
+            } finally {
+                statement.execute("alter table mail_message drop constraint broken");
+            }
+        }
+        assertEquals(List.of("delayed 1"), threads(year(1995)));
+        http.awaitHealth("mail", "up");
+    }
+
+    @Test
     void aLongThreadIsPaged() throws IOException {
         load(IntStream.range(0, 130)
                 .mapToObj(i -> mail("long" + i, "1 May 2014", "References: <lost@example.org>\n"))

@@ -12,6 +12,7 @@ import datapunk.lake.bus.indexes.IndexJob;
 import datapunk.lake.bus.indexes.IndexJob.Progress;
 import datapunk.lake.bus.indexes.IndexesApi.Overview;
 import datapunk.lake.bus.indexes.IndexesApi.StartJob;
+import datapunk.lake.bus.monitor.HealthReporter;
 import datapunk.lake.indexes.catalogue.Entry;
 import datapunk.lake.indexes.catalogue.Session;
 import datapunk.lake.indexes.derived.Structure;
@@ -39,14 +40,21 @@ public final class Jobs {
     private final Bus bus;
     private final WriteConnections connections;
     private final InstantSource clock;
+    private final IndexHealth health;
     private final OpenFindings findings = new OpenFindings();
     private final Deque<Job> recent = new ConcurrentLinkedDeque<>();
 
     /** Jobs on the database of these connections. */
-    public Jobs(Bus bus, WriteConnections connections, InstantSource clock) {
+    public Jobs(Bus bus, WriteConnections connections, InstantSource clock, HealthReporter reporter) {
         this.bus = bus;
         this.connections = connections;
         this.clock = clock;
+        this.health = new IndexHealth(connections, findings, reporter);
+    }
+
+    /** Updates the health report. */
+    public void checkHealth() {
+        health.poll();
     }
 
     /** All indexes, with what is known about them. */
@@ -128,6 +136,7 @@ public final class Jobs {
             job.end(isCancelled);
             log(job.snapshot(Optional.empty()));
         }
+        health.check();
     }
 
     private static void close(Connection connection) {

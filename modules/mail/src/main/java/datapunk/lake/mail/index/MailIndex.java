@@ -1,6 +1,8 @@
 package datapunk.lake.mail.index;
 
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.monitor.HealthReporter;
+import datapunk.lake.bus.monitor.MonitorApi.Status;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Queries;
 import datapunk.lake.pg.SqlFaults;
@@ -36,6 +38,8 @@ public final class MailIndex {
     private final Queries queries;
     private final WriteConnections connections;
     private final WorkerExecutor worker;
+    private final HealthReporter health;
+    private final Map<Owner, String> problems = new HashMap<>();
     private final Map<Owner, Long> timers = new HashMap<>();
     private final Map<Owner, Future<Boolean>> running = new HashMap<>();
     private boolean isStopped;
@@ -43,11 +47,14 @@ public final class MailIndex {
     private record Backlog(boolean isBehind, boolean isImporting) {}
 
     /** An index that writes on this worker. */
-    public MailIndex(Vertx vertx, Pool pool, WriteConnections connections, WorkerExecutor worker) {
+    public MailIndex(
+            Vertx vertx, Pool pool, WriteConnections connections, WorkerExecutor worker, HealthReporter health) {
         this.vertx = vertx;
         this.queries = new Queries(pool, MailIndex.class);
         this.connections = connections;
         this.worker = worker;
+        this.health = health;
+        reportHealth();
     }
 
     /** Updates the tables soon. */
@@ -92,7 +99,34 @@ public final class MailIndex {
 
     private Future<Backlog> backlog(Owner owner) {
         return queries.list("backlog", row -> new Backlog(row.getBoolean(0), row.getBoolean(1)), owner.shard())
-                .map(List::getFirst);
+                .map(List::getFirst)
+                .onSuccess(backlog -> {
+                    if (!backlog.isBehind()) {
+                        problems.remove(owner);
+                    }
+                    reportHealth();
+                })
+                .onFailure(error -> recordFailure(owner, error));
+    }
+
+    /** An unavailable database has a health report of its own. */
+    private void recordFailure(Owner owner, Throwable error) {
+        if (!isAway(error)) {
+            problems.put(owner, error instanceof FaultException e ? e.fault().detail() : "See the server log.");
+            reportHealth();
+        }
+    }
+
+    private static boolean isAway(Throwable error) {
+        return error instanceof FaultException e && e.fault().code().equals(SqlFaults.AWAY);
+    }
+
+    private void reportHealth() {
+        problems.values().stream()
+                .findFirst()
+                .ifPresentOrElse(
+                        problem -> health.update(Status.DEGRADED, "Email threads cannot be updated. " + problem),
+                        () -> health.update(Status.UP, "Email threads are updated as emails arrive."));
     }
 
     /** Joins the update that is running, or starts one. */
@@ -107,9 +141,8 @@ public final class MailIndex {
         return done.future().andThen(result -> {
             running.remove(owner);
             if (result.failed() && !isStopped) {
-                boolean isAway = result.cause() instanceof FaultException e
-                        && e.fault().code().equals(SqlFaults.AWAY);
-                LOG.log(isAway ? Level.FINE : Level.WARNING, "event=mail-index-failed", result.cause());
+                recordFailure(owner, result.cause());
+                LOG.log(isAway(result.cause()) ? Level.FINE : Level.WARNING, "event=mail-index-failed", result.cause());
                 schedule(owner, AFTER_FAILURE);
             }
         });

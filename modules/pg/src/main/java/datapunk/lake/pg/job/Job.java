@@ -37,14 +37,17 @@ public final class Job {
     private final String name;
     private final Database database;
     private final Work work;
+    private final Runnable afterRun;
     private final ScheduledThreadPoolExecutor executor;
     private @Nullable ScheduledFuture<?> next;
     private volatile boolean requested;
     private volatile boolean running;
+    private volatile boolean lacksDatabase;
     private volatile Optional<String> problem = Optional.empty();
 
-    /** A job whose name also names its advisory lock. */
-    public Job(String name, Database database, Work work) {
+    /** A job whose name also names its advisory lock. It calls {@code afterRun} on its thread after each attempt. */
+    public Job(String name, Database database, Work work, Runnable afterRun) {
+        this.afterRun = afterRun;
         this.name = name;
         this.database = database;
         this.work = work;
@@ -80,6 +83,11 @@ public final class Job {
         return problem;
     }
 
+    /** The same, unless it could not reach the database, which has a health report of its own. */
+    public Optional<String> ownProblem() {
+        return problem.filter(_ -> !lacksDatabase);
+    }
+
     private void run() {
         synchronized (this) {
             next = null;
@@ -106,6 +114,9 @@ public final class Job {
         } finally {
             running = false;
         }
+        if (!executor.isShutdown()) {
+            afterRun.run();
+        }
     }
 
     private void failed(Exception error) {
@@ -121,6 +132,7 @@ public final class Job {
                     "event=" + name + "-failed detail=\"" + why + "\"",
                     isBug ? error : null);
         }
+        lacksDatabase = isDatabase;
         problem = Optional.of(why);
         schedule(AFTER_FAILURE);
     }
