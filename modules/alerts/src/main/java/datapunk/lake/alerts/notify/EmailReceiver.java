@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -185,7 +186,7 @@ public final class EmailReceiver implements Receiver {
 
     private Attempt summarize(Map<String, Attempt> attempts) {
         List<Attempt> failures = config.to().stream()
-                .map(attempts::get)
+                .map(to -> Objects.requireNonNull(attempts.get(to)))
                 .filter(attempt -> !attempt.result().isDelivered())
                 .toList();
         if (failures.isEmpty()) {
