@@ -4,6 +4,7 @@ import datapunk.lake.cluster.setup.Secrets.Password;
 import datapunk.lake.cluster.spec.ClusterException;
 import datapunk.lake.cluster.spec.ClusterSpec;
 import datapunk.lake.cluster.spec.Host;
+import datapunk.lake.cluster.spec.Role;
 import datapunk.lake.recovery.archive.ArchiveConfig;
 import datapunk.lake.recovery.archive.Repository;
 import java.net.URI;
@@ -34,6 +35,29 @@ public final class ClusterArchive {
                                 : bucket(location, settings),
                         Optional.of(secrets.password(Password.ARCHIVE)),
                         Integer.parseInt(days)));
+    }
+
+    /** Refuses an archive that pgBackRest could never write to, because the WAL would fill the primary's disk. */
+    static void check(ClusterSpec spec) {
+        String url = spec.archive().orElse("");
+        if (!url.startsWith("s3://")) {
+            return;
+        }
+        String name = url.split("/", -1)[2];
+        if (name.contains(".")) {
+            throw new ClusterException("The archive's bucket \"" + name + "\" has a dot in its name. pgBackRest"
+                    + " rejects such names, because TLS certificates do not cover them, so nothing would be archived."
+                    + " Use a bucket without dots.");
+        }
+        if (!name.matches("[a-z0-9-]{2,62}[a-z0-9]")) {
+            throw new ClusterException("Invalid bucket name \"" + name + "\" in the archive. Use 3 to 63 lower-case"
+                    + " letters, digits and hyphens, ending in a letter or digit.");
+        }
+        try {
+            spec.hosts(Role.DATABASE).forEach(host -> bucket(url, spec.settings(host)));
+        } catch (IllegalArgumentException e) {
+            throw new ClusterException(String.valueOf(e.getMessage()), e);
+        }
     }
 
     private static Repository bucket(String url, Map<String, String> settings) {

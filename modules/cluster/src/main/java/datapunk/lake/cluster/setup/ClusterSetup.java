@@ -70,6 +70,7 @@ public final class ClusterSetup {
 
     /** Writes the files of all hosts. The first run generates the secrets, and later runs keep them. */
     public void init() throws IOException {
+        ClusterArchive.check(spec);
         Secrets secrets = Secrets.in(folder);
         if (!Files.exists(secrets.folder()) && !Files.exists(folder.resolve("hosts"))) {
             var unfinished = new Secrets(Files.createTempDirectory(folder, "secrets-"));

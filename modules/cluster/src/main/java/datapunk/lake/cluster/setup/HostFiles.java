@@ -79,6 +79,7 @@ public record HostFiles(ClusterSpec spec, Host host, Layout layout, Secrets secr
         values.put("configuration", layout.configuration().toString());
         values.put("state", layout.state().toString());
         values.put("postgres_bin", layout.postgresBin().toString());
+        values.put("postgresql", Integer.toString(spec.software().postgresql()));
         values.put("lake_home", spec.software().lakeHome());
         values.put("lake", layout.lake().stream().map(HostFiles::quoted).collect(joining(" ")));
         values.put("authority", layout.secrets().authority().toString());

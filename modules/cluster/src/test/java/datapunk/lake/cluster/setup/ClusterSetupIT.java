@@ -14,11 +14,14 @@ import datapunk.lake.servers.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The files that {@code cluster init} writes from its own example. */
 class ClusterSetupIT {
@@ -91,6 +94,40 @@ class ClusterSetupIT {
         assertTrue(refusal().contains("add-node d"), refusal());
         edit("#first-port: 7400", "first-port: 7500");
         assertTrue(refusal().contains("cannot change"), refusal());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "s3://lake.example.org/x, '', has a dot",
+        "s3://lake.archive, 'lake.s3.endpoint: https://s3.example.org', has a dot",
+        "s3://lake-/x, '', Invalid bucket name",
+        "s3://ab, '', Invalid bucket name",
+        "s3://lake/x, 'lake.s3.endpoint: http://s3.example.org', requires TLS"
+    })
+    void anUnusableBucketIsRefusedBeforeAnythingIsWritten(String url, String setting, String why) throws IOException {
+        String before = read("hosts/a/cluster.yml");
+        useBucket(url, setting);
+        assertTrue(refusal().contains(why), refusal());
+        assertEquals(before, read("hosts/a/cluster.yml"));
+        Path fresh = Files.createDirectory(folder.resolve("fresh"));
+        file = Files.copy(file, fresh.resolve("cluster.yml"));
+        assertTrue(refusal().contains(why), refusal());
+        assertFalse(Files.exists(fresh.resolve("secrets")));
+    }
+
+    @Test
+    void aClusterThatHasABucketWithDotsCanMoveToAnother() throws IOException {
+        useBucket("s3://lake.example.org/v1.2", "");
+        Files.copy(file, folder.resolve("hosts/a/cluster.yml"), StandardCopyOption.REPLACE_EXISTING);
+        edit("lake.example.org", "lake-example");
+        new ClusterSetup(file).init();
+        assertTrue(read("hosts/a/pgbackrest.conf").contains("repo1-path=/v1.2\nrepo1-s3-bucket=lake-example\n"));
+    }
+
+    private void useBucket(String url, String setting) throws IOException {
+        edit(
+                "#archive: /mnt/shared/archive",
+                "archive: " + url + "\nsettings:\n  lake.s3.access.key: a\n  lake.s3.secret.key: b\n  " + setting);
     }
 
     @Test
