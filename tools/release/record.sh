@@ -38,7 +38,8 @@ for command in status imports devices "day 2019-10-12" year; do
   { echo "$command" && lake $command --json; } >"$out/responses/command-${command%% *}.txt"
 done
 api /api/openapi.yaml >"$out/openapi.yaml"
-api /metrics >"$LAKE_DATA/metrics"
+api /metrics >"$LAKE_DATA/all-metrics"
+grep -Ev 'jvm_gc_(pause|concurrent_phase)' "$LAKE_DATA/all-metrics" >"$LAKE_DATA/metrics"
 printf 'token=%s\nkey=%s\n' "$token" "$key" >"$out/credentials.properties"
 lake backup "$out/backup"
 rm -f "$out/backup/lock"

@@ -9,6 +9,7 @@ import datapunk.lake.backup.Backup;
 import datapunk.lake.backup.BackupException;
 import datapunk.lake.backup.BackupFolder;
 import datapunk.lake.backup.Manifest;
+import datapunk.lake.backup.dump.PostgresClient;
 import datapunk.lake.pg.Migrations;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.store.schema.Schema;
@@ -27,13 +28,13 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A lake that an old version has filled, after its update to this one. */
 class UpgradeIT {
     private static final int OLD_MIGRATIONS = 3;
+    private static final Path LATEST = Path.of("src/test/resources/releases/cc5c1bc4");
     private static final List<String> QUESTIONS = List.of(
             "/api/summary",
             "/api/days",
@@ -50,8 +51,7 @@ class UpgradeIT {
 
     private final TestDatabase old = TestServers.database();
 
-    @BeforeEach
-    void storeAsTheOldVersionDid() throws SQLException {
+    private void storeAsTheOldVersionDid() throws SQLException {
         try (var connection = old.connect();
                 var statement = connection.createStatement()) {
             new Migrations(Schema.class, Schema.MIGRATIONS.subList(0, OLD_MIGRATIONS)).apply(connection);
@@ -65,6 +65,7 @@ class UpgradeIT {
 
     @Test
     void itIsBackedUpFirstAndThenAnswersLikeALakeThatImportsTheSameFilesToday() throws Exception {
+        storeAsTheOldVersionDid();
         Path data = folder.resolve("old");
         Path records = Takeout.file(folder.resolve("records.json"), Takeout.records(0, 200));
         Path semantic = Takeout.file(folder.resolve("semantic.json"), Takeout.semantic(0, 6));
@@ -134,8 +135,38 @@ class UpgradeIT {
         return answers;
     }
 
+    /** Unlike a restore, a start in place backs up the release's schema before it migrates. */
     @Test
-    void withoutRoomForABackupItStaysAsItWasUntilThePersonDecides() throws IOException, InterruptedException {
+    void theLatestReleaseIsUpgradedInPlace() throws Exception {
+        Backup recorded = new BackupFolder(LATEST.resolve("backup")).list().getFirst();
+        old.execute("drop schema public cascade");
+        Path restore = PostgresClient.find(recorded.manifest().postgres()).bin().resolve("pg_restore");
+        String dump = recorded.folder().resolve("database").toString();
+        assertTrue(run(restore.toString(), "--no-owner", "--exit-on-error", "--dbname=" + old.url(), dump));
+        Path data = Files.createDirectory(folder.resolve("latest"));
+        assertTrue(run("cp", "-R", LATEST + "/backup/originals", data + "/uploads"));
+
+        try (var lake = LakeUnderTest.over(old, data)) {
+            assertEquals(Schema.MIGRATIONS.size(), migrations());
+            assertEquals(
+                    recorded.manifest().contents().fixes(),
+                    lake.client.summary().getLong("fixes"));
+            String upload = lake.client.imports().getJsonObject(0).getString("id");
+            JsonObject reread = LakeUnderTest.awaitEnd(lake.client, lake.client.reread(upload, false, List.of()));
+            assertEquals("done", reread.getString("status"), reread::encodePrettily);
+        }
+        List<String> released = recorded.manifest().contents().migrations();
+        assertEquals(
+                released.equals(Schema.MIGRATIONS) ? List.of() : List.of(released),
+                new BackupFolder(data.resolve("backups"))
+                        .list().stream()
+                                .map(backup -> backup.manifest().contents().migrations())
+                                .toList());
+    }
+
+    @Test
+    void withoutRoomForABackupItStaysAsItWasUntilThePersonDecides() throws Exception {
+        storeAsTheOldVersionDid();
         Path data = folder.resolve("full");
         Path disk = Files.createDirectories(data.resolve("backups"));
         assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=1m", "lake-test", disk.toString()), "no right to mount");
