@@ -3,7 +3,6 @@ package datapunk.lake.recovery;
 import datapunk.lake.pg.DatabaseAddress;
 import datapunk.lake.recovery.archive.ArchiveConfig;
 import datapunk.lake.recovery.archive.PgBackRest;
-import datapunk.lake.recovery.archive.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,10 +19,9 @@ public record ArchivedServer(PgBackRest archive, String stanza, DatabaseAddress 
         connection = List.copyOf(connection);
     }
 
-    /** The server of a cluster host, which runs under the account of this process. */
+    /** The server of a cluster host. */
     public static ArchivedServer inCluster(Path config, DatabaseAddress database) throws IOException {
-        return new ArchivedServer(
-                new PgBackRest(config, Programs.DIRECT), ArchiveConfig.CLUSTER_STANZA, database, List.of());
+        return new ArchivedServer(PgBackRest.inCluster(config), ArchiveConfig.CLUSTER_STANZA, database, List.of());
     }
 
     /** Whether it runs as the primary, where base backups are made. */

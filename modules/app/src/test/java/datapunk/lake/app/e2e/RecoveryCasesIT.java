@@ -9,17 +9,27 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import datapunk.lake.app.e2e.LakeProgram.CommandResult;
 import datapunk.lake.backup.DurableFiles;
+import datapunk.lake.pg.DatabaseAddress;
+import datapunk.lake.recovery.ArchivedServer;
+import datapunk.lake.recovery.ManagedArchive;
+import datapunk.lake.recovery.RecoveryConfig;
+import datapunk.lake.servers.PrivatePostgres;
+import datapunk.lake.servers.ServerSettings;
 import datapunk.lake.servers.Shell;
 import io.vertx.core.json.JsonArray;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Point-in-time recovery of the managed PostgreSQL after earlier restores, crashes and losses. */
 @Tag("slow")
@@ -215,6 +225,85 @@ class RecoveryCasesIT {
                 refused(full, "Not enough space");
             }
             assertRecovers(lake, time, 1);
+        }
+    }
+
+    @Test
+    void aBaseBackupOnAnAbandonedTimelineIsSkipped() throws Exception {
+        try (var lake = ArchivingLake.in(folder)) {
+            RecoveryProbe api = lake.up().awaitRecoverable();
+            String key = api.device("Phone");
+            api.send(key, 1);
+            lake.stop();
+            Path data = lake.server().resolve("data");
+            Path standby = folder.resolve("standby");
+            assertTrue(
+                    Shell.run("cp", "-a", data.toString(), standby.toString()).ok());
+
+            lake.up().send(key, 2);
+            switchWal(lake);
+            ArchivedServer server = new ManagedArchive(lake.data, new RecoveryConfig(Optional.of(lake.archive), 14))
+                    .running(DatabaseAddress.parse(lake.database().url()))
+                    .orElseThrow();
+            var backup = new ArrayList<>(server.connection());
+            backup.addAll(List.of("--stanza=" + server.stanza(), "--type=diff", "backup"));
+            server.archive().run(backup);
+            lake.stop();
+            assertTrue(lake.dryRun("latest").getString("baseBackup").endsWith("D"));
+
+            DurableFiles.delete(data);
+            Files.move(standby, data);
+            promote(lake);
+            assertTrue(lake.restore("latest").getString("baseBackup").endsWith("F"));
+            assertEquals(List.of(1), lake.points());
+        }
+    }
+
+    /** Starts a new timeline, as a failover does. The lake stays off, because it would make a base backup. */
+    private static void promote(ArchivingLake lake) throws IOException {
+        Files.createFile(lake.server().resolve("data/recovery.signal"));
+        Files.writeString(
+                lake.server().resolve("data/postgresql.auto.conf"), "restore_command = 'false'\nhot_standby = off\n");
+        try (var _ = PrivatePostgres.startIn(lake.server(), ServerSettings.forLake())) {
+            assertTrue(switchWal(lake).startsWith("00000002"));
+        }
+    }
+
+    /** pgBackRest 2.59 refuses root. A script before the installed one records who runs it. */
+    @ParameterizedTest
+    @ValueSource(strings = {"root", "postgres"})
+    void rootReadsTheArchiveUnderItsOwnersAccount(String owner) throws Exception {
+        assumeTrue("root".equals(System.getProperty("user.name")), "not running as root");
+        try (var lake = ArchivingLake.in(folder)) {
+            RecoveryProbe api = lake.up().awaitRecoverable();
+            api.send(api.device("Phone"), 1);
+            lake.stop();
+            DurableFiles.delete(lake.data);
+            Path bin = Files.createDirectory(folder.resolve("bin"));
+            Path calls = Files.createFile(bin.resolve("calls"));
+            Files.writeString(bin.resolve("pgbackrest"), """
+                    #!/bin/sh
+                    echo "$(id -u) $*" >>'%s'
+                    PATH=${PATH#*:} exec pgbackrest "$@"
+                    """.formatted(calls));
+            assertTrue(Shell.run(
+                            "sh",
+                            "-c",
+                            "cd \"$0\" && chmod 755 . && chmod -R 777 bin && chown -R $1: archive",
+                            folder.toString(),
+                            owner)
+                    .ok());
+            lake.program.withVariable("PATH", bin + ":" + System.getenv("PATH"));
+
+            succeeded(lake.program.runProcess("restore", "--list"));
+            succeeded(lake.program.runProcess("restore", "--to", "latest"));
+            List<String> commands = Files.readAllLines(calls);
+            assertTrue(commands.stream().anyMatch(line -> line.contains(" repo-ls ")), commands::toString);
+            assertEquals(
+                    List.of(),
+                    commands.stream()
+                            .filter(line -> line.startsWith("0 ") && !line.equals("0 version"))
+                            .toList());
         }
     }
 

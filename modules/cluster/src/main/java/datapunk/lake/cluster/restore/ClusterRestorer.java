@@ -11,7 +11,6 @@ import datapunk.lake.model.program.CommandName;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.DatabaseAddress;
 import datapunk.lake.recovery.archive.PgBackRest;
-import datapunk.lake.recovery.archive.Programs;
 import datapunk.lake.recovery.restore.RecoverableRange;
 import datapunk.lake.recovery.restore.Recovered;
 import datapunk.lake.recovery.restore.RecoveryTarget;
@@ -77,7 +76,7 @@ public final class ClusterRestorer implements Restorer {
 
     private RecoverableRange range(Optional<String> systemId) throws IOException {
         return RecoverableRange.read(
-                new PgBackRest(config, Programs.DIRECT), history -> systemId.equals(Optional.of(history.systemId())));
+                PgBackRest.inCluster(config), history -> systemId.equals(Optional.of(history.systemId())));
     }
 
     @Override

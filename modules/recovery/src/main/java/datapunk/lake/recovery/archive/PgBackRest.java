@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -20,6 +21,9 @@ import java.util.stream.Collectors;
 public final class PgBackRest {
     /** The status of a stanza whose information files cannot be read. */
     private static final int UNREADABLE = 99;
+
+    /** The exit status for a backup that does not fit the database. */
+    private static final int MISMATCH = 58;
 
     /** Room for a few WAL segments. */
     private static final long NEARLY_FULL = 64L << 20;
@@ -38,6 +42,14 @@ public final class PgBackRest {
                 options.put(parts[0], parts[1]);
             }
         }
+    }
+
+    /** For a cluster host, whose configuration folder belongs to the account of its services. */
+    public static PgBackRest inCluster(Path config) throws IOException {
+        return new PgBackRest(
+                config,
+                Programs.asOwnerOf(
+                        Objects.requireNonNull(config.toAbsolutePath().getParent())));
     }
 
     /** Fails with the command that installs pgBackRest if it is absent. */
@@ -157,15 +169,29 @@ public final class PgBackRest {
         Shell.Result result = programs.run(words);
         if (!result.ok()) {
             int error = result.output().indexOf("ERROR: ");
-            throw new BackupException("pgBackRest failed: "
-                    + sentence(result.output().substring(error < 0 ? 0 : error + "ERROR: ".length())));
+            String message = "pgBackRest failed: "
+                    + sentence(result.output().substring(error < 0 ? 0 : error + "ERROR: ".length()));
+            throw result.status() == MISMATCH ? new MismatchException(message) : new BackupException(message);
         }
         return result.output();
     }
 
-    /** An error of pgBackRest on one line. Its hints are about commands that users of the lake do not run. */
+    /** From version 2.55 on, {@code restore} fails with this for a backup on an abandoned timeline. */
+    public static final class MismatchException extends BackupException {
+        private static final long serialVersionUID = 1L;
+
+        private MismatchException(String sentence) {
+            super(sentence);
+        }
+    }
+
+    /**
+     * An error of pgBackRest on one line. Its hints are about commands that users of the lake do not run, except those
+     * for an invalid value (error 32), which say what is wrong with it.
+     */
     private static String sentence(String error) {
-        String text = error.lines()
+        String text = (error.startsWith("[032]") ? error.replaceAll("\\s+HINT:", " Hint:") : error)
+                .lines()
                 .map(String::strip)
                 .filter(line -> !line.startsWith("HINT:") && !line.startsWith("[RETRY"))
                 .distinct()

@@ -1,6 +1,7 @@
 package datapunk.lake.recovery.archive;
 
 import datapunk.lake.backup.BackupException;
+import datapunk.lake.servers.OsAccount;
 import datapunk.lake.servers.Shell;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -24,15 +25,26 @@ import java.util.function.Predicate;
  * @param pidFile records the running program, so that it can be stopped after this process was killed
  */
 public record Programs(List<String> prefix, Map<String, String> environment, Optional<Path> pidFile) {
-    /** Runs programs under the account of this process. */
-    public static final Programs DIRECT = new Programs(List.of(), Map.of(), Optional.empty());
-
     private static final long POLL_MILLIS = 100;
     private static final long STOP_SECONDS = 10;
 
     public Programs {
         prefix = List.copyOf(prefix);
         environment = Map.copyOf(environment);
+    }
+
+    /** Runs programs under this process's account or, because pgBackRest refuses root, as the owner of a folder. */
+    public static Programs asOwnerOf(Path folder) throws IOException {
+        return new Programs(OsAccount.of(folder, folder).prefix(), Map.of(), Optional.empty());
+    }
+
+    /** If a folder is root's, gives it to the account that owns another file. */
+    public static void handOver(Path folder, Path owned) throws IOException {
+        if (Files.getAttribute(folder, "unix:uid").equals(0)) {
+            for (String attribute : List.of("unix:uid", "unix:gid")) {
+                Files.setAttribute(folder, attribute, Files.getAttribute(owned, attribute));
+            }
+        }
     }
 
     /** Runs a command to its end. */

@@ -41,8 +41,12 @@ public final class ManagedRestorer implements Restorer {
         Path temporary = Files.createTempDirectory("lake-archive-");
         try {
             Path config = managed.writeConfig(new PostgresFolder(temporary), archive, "none");
+            Path backups = archive.resolve("backup");
+            if (Files.exists(archive)) {
+                Programs.handOver(temporary, Files.exists(backups) ? backups : archive);
+            }
             return RecoverableRange.read(
-                    new PgBackRest(config, Programs.DIRECT),
+                    new PgBackRest(config, Programs.asOwnerOf(temporary)),
                     history -> local(history)
                             .filter(wal -> wal.checkpoint().isPresent())
                             .isPresent());

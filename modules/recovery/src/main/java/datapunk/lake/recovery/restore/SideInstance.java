@@ -36,12 +36,8 @@ final class SideInstance {
         this.folder = folder;
         this.progress = progress;
         Files.createDirectories(folder.data());
-        if (Files.getAttribute(folder.data(), "unix:uid").equals(0)) {
-            for (String attribute : List.of("unix:uid", "unix:gid")) {
-                Files.setAttribute(folder.path(), attribute, Files.getAttribute(owned, attribute));
-                Files.setAttribute(folder.data(), attribute, Files.getAttribute(owned, attribute));
-            }
-        }
+        Programs.handOver(folder.path(), owned);
+        Programs.handOver(folder.data(), owned);
         this.programs =
                 new Programs(folder.accountPrefix(), Map.of("LC_ALL", "C"), Optional.of(folder.programPidFile()));
         this.archive = new PgBackRest(config, programs);

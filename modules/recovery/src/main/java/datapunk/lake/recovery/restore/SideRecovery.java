@@ -7,6 +7,7 @@ import datapunk.lake.pg.Database;
 import datapunk.lake.recovery.ManagedStanza;
 import datapunk.lake.recovery.archive.BaseBackup;
 import datapunk.lake.recovery.archive.History;
+import datapunk.lake.recovery.archive.PgBackRest;
 import datapunk.lake.servers.PostgresFolder;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.ServerSettings;
@@ -54,9 +55,7 @@ public final class SideRecovery {
         BaseBackup backup;
         ReplayLog log;
         do {
-            backup = backups.next();
-            lake.requireSpace(folder.path(), backup.bytes());
-            side.copy(history, backup);
+            backup = copyNext(side, folder, backups);
             log = side.replay(history, target.time(), local);
         } while (log.backupIsOffTimeline() && backups.hasNext());
         Optional<Instant> lastCommit = log.lastCommit();
@@ -72,6 +71,23 @@ public final class SideRecovery {
         side.verifyPages();
         side.resetPassword();
         return new Recovered(backup.label(), lastCommit, prepare(folder), Optional.empty());
+    }
+
+    /** Skips the backups that pgBackRest itself finds to be on an abandoned timeline. */
+    private BaseBackup copyNext(SideInstance side, PostgresFolder folder, Iterator<BaseBackup> backups)
+            throws IOException {
+        while (true) {
+            BaseBackup backup = backups.next();
+            lake.requireSpace(folder.path(), backup.bytes());
+            try {
+                side.copy(history, backup);
+                return backup;
+            } catch (PgBackRest.MismatchException e) {
+                if (!backups.hasNext()) {
+                    throw e;
+                }
+            }
+        }
     }
 
     /** Without a commit after the target, the result is exact only if it is known that no WAL is missing. */
