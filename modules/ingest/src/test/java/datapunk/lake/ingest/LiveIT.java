@@ -110,7 +110,7 @@ class LiveIT extends LiveTestCase {
         Device phone = phone();
         send(lake, phone, TUESDAY, points(0, 630));
         journals(phone);
-        String versions = "string_agg(xmin::text, ' ' order by part) filter (where part <= 10) from block";
+        String versions = "string_agg(xmin::text, ' ' order by part) filter (where part <= 10000) from block";
         String before = select(phone, versions);
         send(lake, phone, TUESDAY, points(630, 631));
         journals(phone);

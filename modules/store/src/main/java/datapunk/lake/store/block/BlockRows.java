@@ -8,21 +8,26 @@ import datapunk.lake.model.table.MeasurementTable;
 import datapunk.lake.pg.CopyWriter;
 import datapunk.lake.pg.RowBytes;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Maps the days of one shape to rows of its table: one row, or one per UTC hour when the day is very dense. */
+/** Maps the days of one shape to rows of its table: one row, or at least one per UTC hour when the day is very dense. */
 public abstract class BlockRows<T extends DayTable<T>> {
     /** Days of fixes. */
     public static final BlockRows<FixTable> FIXES = new FixRows();
     /** Days of measurements. */
     public static final BlockRows<MeasurementTable> MEASUREMENTS = new MeasurementRows();
 
-    /** Observations of a day above which it is split by hour, so that a row stays under about 1 MB. */
+    /** The {@linkplain DaySlice#weight() weight} of a full row, which keeps it under about 2 MB. */
     public static final int MAX_UNSPLIT = 20_000;
 
-    private static final int HOUR = 3_600_000;
+    /** Hours of a day. */
+    public static final int HOURS = 24;
+
+    private static final int PARTS_PER_HOUR = 1000;
 
     BlockRows() {}
 
@@ -34,6 +39,14 @@ public abstract class BlockRows<T extends DayTable<T>> {
 
     /** The columns of a block's content in the form that {@link #read} takes. */
     public abstract String content();
+
+    /** The statement that takes what {@link #write} writes. */
+    public final String copyStatement() {
+        return "copy " + table() + "(" + columns() + ") from stdin (format binary)";
+    }
+
+    /** The SQL expression for the weight of a row. */
+    public abstract String weight();
 
     /** An empty table of this shape. */
     public abstract T empty();
@@ -59,25 +72,49 @@ public abstract class BlockRows<T extends DayTable<T>> {
         }
     }
 
-    /** The rows of a day: number 0 for all of it, or 1 to 24 for its hours. The same set always gives the same rows. */
+    /**
+     * The rows of a day: number 0 for all of it, or else those of each hour, numbered from {@link #firstPart}. The same set
+     * always gives the same rows.
+     */
     public static <T extends DayTable<T>> Map<Integer, DaySlice<T>> parts(DaySlice<T> day, int maxUnsplit) {
         Map<Integer, DaySlice<T>> parts = new TreeMap<>();
-        if (day.size() <= maxUnsplit) {
+        if (day.size() <= maxUnsplit && day.weight() <= MAX_UNSPLIT) {
             parts.put(0, day);
             return parts;
         }
-        int[] times = day.table().ints(0);
-        int from = day.from();
-        while (from < day.to()) {
-            int hour = times[from] / HOUR;
-            int to = from + 1;
-            while (to < day.to() && times[to] / HOUR == hour) {
-                to++;
+        for (int hour = 0; hour < HOURS; hour++) {
+            int part = firstPart(hour);
+            for (DaySlice<T> slice : split(day.hour(hour))) {
+                parts.put(part++, slice);
             }
-            parts.put(hour + 1, new DaySlice<>(day.table(), from, to));
-            from = to;
         }
         return parts;
+    }
+
+    /** Cuts observations of one hour into rows. A row ends when it is full, but never between payloads of one key. */
+    public static <T extends DayTable<T>> List<DaySlice<T>> split(DaySlice<T> hour) {
+        List<DaySlice<T>> rows = new ArrayList<>();
+        int from = hour.from();
+        long weight = 0;
+        for (int row = from; row < hour.to(); row++) {
+            weight += hour.weight(row);
+            if (row + 1 == hour.to() || (weight >= MAX_UNSPLIT && !hour.repeatsKey(row + 1))) {
+                rows.add(new DaySlice<>(hour.table(), from, row + 1));
+                from = row + 1;
+                weight = 0;
+            }
+        }
+        return rows;
+    }
+
+    /** The number of the first row of a UTC hour. */
+    public static int firstPart(int hour) {
+        return 1 + hour * PARTS_PER_HOUR;
+    }
+
+    /** The UTC hour of a row of a split day. */
+    public static int hourOf(int part) {
+        return (part - 1) / PARTS_PER_HOUR;
     }
 
     /** The activity samples of a block of fixes: one for each, or none at all. @param size number of fixes */

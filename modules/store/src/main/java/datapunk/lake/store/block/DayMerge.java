@@ -8,7 +8,7 @@ import java.util.function.IntPredicate;
  * The union of the stored observations of a day and those that a file states. Because importing is this set union,
  * repeating it, changing the order or doing it in parallel gives the same day.
  */
-public final class DayMerge<T extends DayTable<T>> {
+public final class DayMerge<T extends DayTable<T>> implements DayPositions {
     private final DaySlice<T> merged;
     private final int[] oldPositions;
     private final int[] newPositions;
@@ -136,9 +136,9 @@ public final class DayMerge<T extends DayTable<T>> {
         return merged;
     }
 
-    /** Whether the day changed. */
-    public boolean changed() {
-        return stored + superseded > 0;
+    @Override
+    public int size() {
+        return merged.size();
     }
 
     /** Whether some rows of the merged day hold an observation that was not stored before. */
@@ -151,12 +151,12 @@ public final class DayMerge<T extends DayTable<T>> {
         return at < 0 ? -at - 1 : at;
     }
 
-    /** New position of each observation that was stored before. */
+    @Override
     public int[] oldPositions() {
         return oldPositions;
     }
 
-    /** New position of each incoming observation. */
+    @Override
     public int[] newPositions() {
         return newPositions;
     }
@@ -171,17 +171,17 @@ public final class DayMerge<T extends DayTable<T>> {
         return onlyNewKeys;
     }
 
-    /** Number of new keys. */
+    @Override
     public int stored() {
         return stored;
     }
 
-    /** Number of incoming observations that were stored before. */
+    @Override
     public int duplicate() {
         return duplicate;
     }
 
-    /** Number of incoming observations whose key was stored with another payload. */
+    @Override
     public int superseded() {
         return superseded;
     }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Days of fixes in the table {@code block}. */
 final class FixRows extends BlockRows<FixTable> {
-    private static final int COUNT = 20;
+    private static final int COUNT = 21;
     private static final int TIME = Column.TIME.ordinal();
     private static final int LAT = Column.LAT.ordinal();
 
@@ -28,7 +28,12 @@ final class FixRows extends BlockRows<FixTable> {
     @Override
     public String columns() {
         return "shard_key,stream,day,part,n,hash,t,lon,lat,fraction,accuracy,vertical_accuracy,altitude,speed,course,"
-                + "method,flags,device,samples,attributes";
+                + "method,flags,device,samples,attributes,text_weight";
+    }
+
+    @Override
+    public String weight() {
+        return "n + text_weight";
     }
 
     @Override
@@ -62,6 +67,7 @@ final class FixRows extends BlockRows<FixTable> {
             out.bytes(samples, samples.length);
         }
         writeAttributes(out, s);
+        out.int4(Math.toIntExact(s.weight() - s.size()));
     }
 
     private static void writeAttributes(CopyWriter out, DaySlice<FixTable> s) throws SQLException {

@@ -28,6 +28,11 @@ final class MeasurementRows extends BlockRows<MeasurementTable> {
     }
 
     @Override
+    public String weight() {
+        return "n";
+    }
+
+    @Override
     public String content() {
         return "day,t,value,interval,device";
     }

@@ -32,6 +32,16 @@ public final class SupportBitmap {
         return new SupportBitmap(n, bits);
     }
 
+    /** Support of the positions that are set, among {@code n}. */
+    public static SupportBitmap of(int n, BitSet positions) {
+        return new SupportBitmap(n, (BitSet) positions.clone());
+    }
+
+    /** The support of {@code size} observations from a position on, counted from there. */
+    public SupportBitmap range(int from, int size) {
+        return new SupportBitmap(size, bits.get(from, from + size));
+    }
+
     /** Reads what {@link #bytes} wrote. @param bytes empty for the whole day */
     public static SupportBitmap ofBytes(int n, byte[] bytes) {
         return bytes.length == 0 ? all(n) : new SupportBitmap(n, BitSet.valueOf(bytes));

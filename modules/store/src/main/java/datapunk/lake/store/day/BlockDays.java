@@ -6,19 +6,25 @@ import datapunk.lake.pg.CopyReader;
 import datapunk.lake.pg.CopyWriter;
 import datapunk.lake.store.block.BlockRows;
 import datapunk.lake.store.block.DayMerge;
+import datapunk.lake.store.block.DayPieces;
+import datapunk.lake.store.block.DayPositions;
 import datapunk.lake.store.block.DaySlice;
 import datapunk.lake.store.block.SupportBitmap;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Days that are stored as blocks: a day that changes is written anew, of a live stream only its changed hours. */
+/** Days that are stored as blocks: a day that changes is written anew, of a live stream or a {@link SplitDay} only its changed hours. */
 public class BlockDays<T extends DayTable<T>> implements StoredDays<T> {
     private final Connection connection;
     private final int shard;
@@ -52,10 +58,17 @@ public class BlockDays<T extends DayTable<T>> implements StoredDays<T> {
         if (days.isEmpty()) {
             return known;
         }
-        CopyReader.read(connection, "select day, n, hash from " + rows.table() + " where " + where(days), row -> {
+        String columns = "day, n, hash, " + rows.weight() + ", part > 0";
+        CopyReader.read(connection, "select " + columns + " from " + rows.table() + " where " + where(days), row -> {
             int day = row.int4();
-            int n = row.int4() + known.getOrDefault(day, Known.NOTHING).n();
-            known.put(day, new Known(n, row.bytes()));
+            Known before = known.getOrDefault(day, Known.NOTHING);
+            known.put(
+                    day,
+                    new Known(
+                            before.n() + row.int4(),
+                            row.bytes(),
+                            before.weight() + row.int4(),
+                            row.bool() && !stream.live()));
         });
         return known;
     }
@@ -79,9 +92,36 @@ public class BlockDays<T extends DayTable<T>> implements StoredDays<T> {
         return slices;
     }
 
+    /** Visits the observations of some days in order. A day is cut after each row at which {@code enough} are read. */
+    public void forEachPiece(Collection<Integer> days, int enough, Consumer<DaySlice<T>> visitor) throws SQLException {
+        if (days.isEmpty()) {
+            return;
+        }
+        var pieces = new DayPieces<>(rows, enough, (Integer _, DaySlice<T> piece) -> visitor.accept(piece));
+        CopyReader.read(
+                connection,
+                "select day, " + rows.content() + " from " + rows.table() + " where " + where(days)
+                        + " order by day, part",
+                row -> pieces.add(row.int4(), row));
+        pieces.flush();
+    }
+
+    @Override
+    public DayPositions addToSplitDay(DaySlice<T> incoming, IntPredicate counts) throws SQLException {
+        DayPositions merged = splitDay(incoming.day()).add(incoming, counts, this::onAdded);
+        if (merged.changed()) {
+            changeBuilder.day(stream, incoming.day());
+        }
+        return merged;
+    }
+
+    private SplitDay<T> splitDay(int day) throws SQLException {
+        return new SplitDay<>(connection, rows, shard, stream.id(), day);
+    }
+
     @Override
     public byte[] hash(DaySlice<T> day) {
-        return stream.live() ? Known.NOTHING.hash() : rows.hash(day);
+        return stream.live() || day.weight() > BlockRows.MAX_UNSPLIT ? Known.NOTHING.hash() : rows.hash(day);
     }
 
     private Map<Integer, DaySlice<T>> parts(DaySlice<T> day) {
@@ -99,11 +139,15 @@ public class BlockDays<T extends DayTable<T>> implements StoredDays<T> {
                 LiveDay.requireRoom(merged.merge().merged());
             }
             if (stream.live() && merged.merge().oldPositions().length > LiveDay.MAX_UNSPLIT) {
-                parts.values().removeIf(hour -> !merged.merge().addsTo(hour));
+                DaySlice<T> all = merged.merge().merged();
+                parts.keySet().removeIf(part -> !merged.merge().addsTo(all.hour(BlockRows.hourOf(part))));
                 delete(where(List.of(day.getKey()))
                         + parts.keySet().stream()
-                                .map(String::valueOf)
-                                .collect(Collectors.joining(",", " and part in (", ")")));
+                                .map(BlockRows::hourOf)
+                                .distinct()
+                                .map(hour -> "part between " + BlockRows.firstPart(hour) + " and "
+                                        + (BlockRows.firstPart(hour + 1) - 1))
+                                .collect(Collectors.joining(" or ", " and (", ")")));
             } else if (merged.existed()) {
                 replaced.add(day.getKey());
             }
@@ -124,18 +168,28 @@ public class BlockDays<T extends DayTable<T>> implements StoredDays<T> {
 
     @Override
     public void reduce(Map<Integer, SupportBitmap> remaining) throws SQLException {
+        Map<Integer, SupportBitmap> small = new HashMap<>(remaining);
+        for (var known : known(remaining.keySet()).entrySet()) {
+            int day = known.getKey();
+            changeBuilder.day(stream, day);
+            if (known.getValue().isSplit()) {
+                splitDay(day).reduce(Objects.requireNonNull(small.remove(day)), this::onReduced);
+                Known left = known(List.of(day)).getOrDefault(day, Known.NOTHING);
+                if (left.weight() <= BlockRows.MAX_UNSPLIT) {
+                    rewrite(Map.of(day, SupportBitmap.all(left.n())));
+                }
+            }
+        }
+        rewrite(small);
+    }
+
+    /** Writes days again that fit into the memory, with only some of their observations. */
+    private void rewrite(Map<Integer, SupportBitmap> remaining) throws SQLException {
         List<Written<T>> written = new ArrayList<>();
         for (DaySlice<T> slice : contents(remaining.keySet()).values()) {
             SupportBitmap staying = remaining.getOrDefault(slice.day(), SupportBitmap.all(slice.size()));
-            changeBuilder.day(stream, slice.day());
             onReduced(slice, staying);
-            T rest = rows.empty();
-            for (int i = 0; i < slice.size(); i++) {
-                if (staying.contains(i)) {
-                    rest.add(slice.table(), slice.from() + i);
-                }
-            }
-            DaySlice<T> left = DaySlice.whole(rest);
+            DaySlice<T> left = slice.only(staying);
             written.add(new Written<>(parts(left), hash(left)));
         }
         delete(remaining.keySet());
@@ -144,17 +198,25 @@ public class BlockDays<T extends DayTable<T>> implements StoredDays<T> {
 
     @Override
     public Map<Integer, SupportBitmap> without(DeletedTime time) throws SQLException {
-        Map<Integer, SupportBitmap> remaining = new HashMap<>();
         int first = (int) Math.floorDiv(time.start(), Fix.DAY);
         int last = (int) Math.floorDiv(time.end() - 1, Fix.DAY);
-        contents(IntStream.rangeClosed(first, last).boxed().toList()).forEach((day, slice) -> {
-            int[] staying = IntStream.range(0, slice.size())
-                    .filter(i -> !time.contains(slice.table().time(slice.from() + i)))
-                    .toArray();
-            if (staying.length < slice.size()) {
-                remaining.put(day, SupportBitmap.of(slice.size(), staying));
-            }
-        });
+        Map<Integer, BitSet> staying = new HashMap<>();
+        Map<Integer, Integer> sizes = new HashMap<>();
+        String days = where(IntStream.rangeClosed(first, last).boxed().toList());
+        CopyReader.read(
+                connection, "select day, t from " + rows.table() + " where " + days + " order by day, part", row -> {
+                    int day = row.int4();
+                    int[] times = row.int4s(DayTable.NONE);
+                    int offset = sizes.merge(day, times.length, Integer::sum) - times.length;
+                    BitSet positions = staying.computeIfAbsent(day, _ -> new BitSet());
+                    for (int i = 0; i < times.length; i++) {
+                        positions.set(offset + i, !time.contains(day * Fix.DAY + times[i]));
+                    }
+                });
+        Map<Integer, SupportBitmap> remaining = new HashMap<>();
+        staying.forEach(
+                (day, positions) -> remaining.put(day, SupportBitmap.of(sizes.getOrDefault(day, 0), positions)));
+        remaining.values().removeIf(SupportBitmap::isAll);
         return remaining;
     }
 
@@ -174,8 +236,7 @@ public class BlockDays<T extends DayTable<T>> implements StoredDays<T> {
         if (days.isEmpty()) {
             return;
         }
-        var copy = new CopyWriter(
-                connection, "copy " + rows.table() + "(" + rows.columns() + ") from stdin (format binary)");
+        var copy = new CopyWriter(connection, rows.copyStatement());
         for (Written<T> day : days) {
             for (var part : day.parts().entrySet()) {
                 rows.write(copy, shard, stream.id(), part.getKey(), part.getValue(), day.hash());

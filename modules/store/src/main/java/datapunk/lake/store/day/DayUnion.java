@@ -3,6 +3,7 @@ package datapunk.lake.store.day;
 import datapunk.lake.bus.store.Ledger.Counts;
 import datapunk.lake.model.table.DayTable;
 import datapunk.lake.store.block.DayMerge;
+import datapunk.lake.store.block.DayPositions;
 import datapunk.lake.store.block.DaySlice;
 import datapunk.lake.store.block.SupportBitmap;
 import datapunk.lake.store.day.StoredDays.Known;
@@ -27,9 +28,6 @@ public final class DayUnion<T extends DayTable<T>> {
     /** Number of observations, old and new, that are merged at a time, about; limits the memory. */
     private static final int OBSERVATIONS_AT_ONCE = 1 << 18;
 
-    /** A stored observation of a live day counts for so many, because it may have kilobytes of attributes. */
-    private static final int LIVE_WEIGHT = 64;
-
     private final StoredDays<T> stored;
     private final Supports supports;
 
@@ -50,12 +48,12 @@ public final class DayUnion<T extends DayTable<T>> {
         }
 
         boolean differs() {
-            return existed() && (hash.length == 0 || !Arrays.equals(known.hash(), hash));
+            return existed() && !known.isSplit() && (hash.length == 0 || !Arrays.equals(known.hash(), hash));
         }
 
-        /** Number of observations to be processed. Only live days have no hash. */
-        int weight() {
-            return slice.size() + (differs() ? known.n() * (hash.length == 0 ? LIVE_WEIGHT : 1) : 0);
+        /** Number of observations to be processed. */
+        long weight() {
+            return slice.size() + (differs() || known.isSplit() ? known.weight() : 0);
         }
 
         /** The union with what is stored. @param content null when that is the same, or nothing */
@@ -166,13 +164,18 @@ public final class DayUnion<T extends DayTable<T>> {
             int day = incoming.slice().day();
             Map<UUID, Support> old = before.getOrDefault(day, Map.of());
             SupportBitmap others = union(incoming.known().n(), old, contribution.earlier());
-            Merged<T> merged = incoming.merge(contents.get(day), others, stored);
-            DayMerge<T> merge = merged.merge();
+            DayPositions merge;
+            if (incoming.known().isSplit()) {
+                merge = stored.addToSplitDay(incoming.slice(), others::contains);
+            } else {
+                Merged<T> merged = incoming.merge(contents.get(day), others, stored);
+                merge = merged.merge();
+                if (merge.changed()) {
+                    changed.put(day, merged);
+                }
+            }
             var added = new Counts(0, merge.stored(), merge.duplicate(), merge.superseded(), 0);
             counts.set(incoming.index(), counts.get(incoming.index()).plus(added));
-            if (merge.changed()) {
-                changed.put(day, merged);
-            }
             Map<UUID, Support> now = supports(merge, incoming.offsets(), old, contribution.reading());
             if (!now.equals(old)) {
                 supported.put(day, now);
@@ -205,9 +208,9 @@ public final class DayUnion<T extends DayTable<T>> {
     }
 
     /** Who states a day after the union. */
-    private static <T extends DayTable<T>> Map<UUID, Support> supports(
-            DayMerge<T> merge, Offsets offsets, Map<UUID, Support> old, UUID reading) {
-        int size = merge.merged().size();
+    private static Map<UUID, Support> supports(
+            DayPositions merge, Offsets offsets, Map<UUID, Support> old, UUID reading) {
+        int size = merge.size();
         Map<UUID, Support> now = new TreeMap<>();
         old.forEach(
                 (id, support) -> now.put(id, merge.changed() ? support.moved(size, merge.oldPositions()) : support));

@@ -46,9 +46,7 @@ public final class FixDays extends BlockDays<FixTable> {
 
     @Override
     void beforeRemoval(Collection<Integer> days) throws SQLException {
-        for (DaySlice<FixTable> slice : contents(days).values()) {
-            onReduced(slice, SupportBitmap.of(slice.size()));
-        }
+        forEachPiece(days, 1, slice -> onReduced(slice, SupportBitmap.of(slice.size())));
     }
 
     @Override

@@ -13,9 +13,6 @@ final class LiveDay {
     /** Observations above which it is split by hour, so that a new one writes a few kilobytes. */
     static final int MAX_UNSPLIT = 500;
 
-    /** So many are read together, because each may be full. */
-    static final int AT_ONCE = 3;
-
     /** Of the memory: about four positions a second, all day long. */
     private static final long MAX_BYTES = 32L << 20;
 

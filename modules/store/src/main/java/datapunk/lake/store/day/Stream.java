@@ -28,9 +28,4 @@ public record Stream(long id, ObservationKind kind, boolean live) {
         byte[] name = (feed.name() + "/" + kind.code()).getBytes(StandardCharsets.UTF_8);
         return new Stream(ByteBuffer.wrap(new Sha256().add(name).bytes()).getInt(), kind, Feed.isLive(feed.name()));
     }
-
-    /** Number of its days that fit into the memory together. @param usual that of a stream from files */
-    public int daysAtOnce(int usual) {
-        return live() ? LiveDay.AT_ONCE : usual;
-    }
 }

@@ -35,7 +35,7 @@ public final class IndexRebuild {
         new IndexRebuild(connection, shard).run();
     }
 
-    private record Day(long stream, int day, int n) {}
+    private record Day(long stream, int day, int part, int n) {}
 
     private void run() throws SQLException {
         CopyReader.read(connection, sql("cell_localities"), row -> {
@@ -44,7 +44,7 @@ public final class IndexRebuild {
         });
         List<Day> days = new ArrayList<>();
         CopyReader.read(
-                connection, sql("fix_days"), row -> days.add(new Day(row.int8(), row.int4(), (int) row.int8())));
+                connection, sql("fix_days"), row -> days.add(new Day(row.int8(), row.int4(), row.int4(), row.int4())));
         try (var s = connection.createStatement()) {
             s.execute(sql("index_remove"));
         }
@@ -76,7 +76,7 @@ public final class IndexRebuild {
             CopyReader.read(
                     connection,
                     "select " + BlockRows.FIXES.content() + " from block where shard_key = " + shard + " and stream = "
-                            + day.stream() + " and day = " + day.day() + " order by part",
+                            + day.stream() + " and day = " + day.day() + " and part = " + day.part(),
                     row -> BlockRows.FIXES.read(row, table));
             LongList fixes = codes.computeIfAbsent(day.stream(), s -> new TreeMap<>())
                     .computeIfAbsent(day.day(), d -> new LongList());

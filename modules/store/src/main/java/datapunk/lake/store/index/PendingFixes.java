@@ -2,10 +2,13 @@ package datapunk.lake.store.index;
 
 import datapunk.lake.model.Locality;
 import datapunk.lake.store.block.Varint;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Fixes that were committed (or removed) and are not in the index yet, as stored in the table {@code pending}.
@@ -15,6 +18,10 @@ import java.util.TreeMap;
  * codes, and the ascending 52-bit z-order codes as gaps (varints; the first from 0).
  */
 public final class PendingFixes {
+    /** Fixes after which a removal begins another row, because an index update takes whole rows into memory. */
+    private static final int FIXES_PER_ROW = 200_000;
+
+    private final List<PendingFixes> earlier = new ArrayList<>();
     private byte[] bytes = new byte[4096];
     private int at;
     private int codes;
@@ -73,6 +80,9 @@ public final class PendingFixes {
         if (fixes.size() == 0) {
             return;
         }
+        if (removed && codes >= FIXES_PER_ROW) {
+            beginRow();
+        }
         fixes.sort();
         fixed(stream);
         varint((long) day << 1 ^ (day >> 31));
@@ -87,7 +97,23 @@ public final class PendingFixes {
         codes += fixes.size();
     }
 
-    /** Number of fixes added. */
+    private void beginRow() {
+        var full = new PendingFixes(Map.of());
+        full.bytes = bytes();
+        full.at = at;
+        full.codes = codes;
+        earlier.add(full);
+        at = 0;
+        codes = 0;
+        varint(0);
+    }
+
+    /** The rows for the table, in order. This object is the last, and the only one unless many fixes were removed. */
+    public List<PendingFixes> rows() {
+        return Stream.concat(earlier.stream(), Stream.of(this)).toList();
+    }
+
+    /** Number of fixes in this row. */
     public int codes() {
         return codes;
     }

@@ -92,7 +92,7 @@ final class DaysAnswer {
 
     private void countFixes() {
         uncertain.forEach(key -> counts.put(key, 0L));
-        BlockScan.keys(snapshot, List.copyOf(uncertain), (of, time, lon, lat, fraction) -> {
+        BlockScan.keys(snapshot, List.copyOf(uncertain), period, (of, time, lon, lat, fraction) -> {
             if (period.contains(time) && areaFilter.has(lon / 1e7, lat / 1e7)) {
                 counts.merge(of, 1L, Long::sum);
             }

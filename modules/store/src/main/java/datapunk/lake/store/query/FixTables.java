@@ -1,6 +1,7 @@
 package datapunk.lake.store.query;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.StoreApi.FixesByFeed;
 import datapunk.lake.bus.store.StoreApi.ReadFixes;
 import datapunk.lake.model.table.FixTable;
@@ -8,13 +9,20 @@ import datapunk.lake.store.query.scan.BlockScan;
 import datapunk.lake.store.query.scan.DayFixes;
 import datapunk.lake.store.query.scan.DayKey;
 import datapunk.lake.store.query.scan.LakeSnapshot;
+import datapunk.lake.store.query.scan.StoredPart;
+import datapunk.lake.store.query.scan.TimeOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Reads all fixes of whole days as tables, which other modules compute with. */
 public final class FixTables {
     private static final int MAX_DAYS = 31;
+
+    /** A fix takes 72 bytes, so the tables may fill a little over a quarter of the heap. */
+    private static final int HEAP_PER_FIX = 256;
 
     private FixTables() {}
 
@@ -40,6 +48,24 @@ public final class FixTables {
                 keys.add(new DayKey(day, stream));
             }
         }
-        return BlockScan.shown(snapshot, keys);
+        List<StoredPart> parts = BlockScan.parts(snapshot, keys, Period.ALWAYS);
+        Map<DayKey, Integer> sizes = new TreeMap<>();
+        parts.forEach(part -> sizes.merge(part.key(), part.size(), Integer::sum));
+        if (sizes.values().stream().mapToLong(n -> n).sum()
+                > Runtime.getRuntime().maxMemory() / HEAP_PER_FIX) {
+            throw Fault.user(
+                            "too-many-days",
+                            "These days have too many points for the memory. Request fewer days, or pages of points.")
+                    .exception();
+        }
+        Map<DayKey, FixTable> days = new TreeMap<>();
+        TimeOrder.each(snapshot, parts, Optional.empty(), (of, row) -> {
+            days.computeIfAbsent(of.key(), key -> new FixTable(sizes.getOrDefault(key, 0)))
+                    .add(of.table(), row);
+            return true;
+        });
+        return days.entrySet().stream()
+                .map(day -> new DayFixes(day.getKey(), day.getValue()))
+                .toList();
     }
 }

@@ -12,16 +12,20 @@ import datapunk.lake.store.query.row.Cursor;
 import datapunk.lake.store.query.row.FixRowWriter;
 import datapunk.lake.store.query.scan.BlockScan;
 import datapunk.lake.store.query.scan.CandidateBlocks;
-import datapunk.lake.store.query.scan.DayFixes;
 import datapunk.lake.store.query.scan.DayKey;
 import datapunk.lake.store.query.scan.LakeSnapshot;
+import datapunk.lake.store.query.scan.StoredPart;
+import datapunk.lake.store.query.scan.TimeOrder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -59,18 +63,7 @@ final class NearestAnswer {
 
     private Answer answer() {
         List<Found> nearest = search();
-        var keys = new TreeSet<DayKey>();
-        nearest.forEach(f -> keys.add(f.key()));
-        var tables = new HashMap<DayKey, FixTable>();
-        for (List<DayKey> some : BlockScan.portions(snapshot, List.copyOf(keys))) {
-            for (DayFixes day : BlockScan.shown(snapshot, some)) {
-                Set<Long> times = nearest.stream()
-                        .filter(f -> f.key().equals(day.key()))
-                        .map(f -> f.at().time())
-                        .collect(Collectors.toSet());
-                tables.put(day.key(), day.at(times::contains).table());
-            }
-        }
+        Map<DayKey, FixTable> tables = readRows(nearest);
         return JsonAnswer.of(snapshot, 1 << 12, out -> {
             var rows = new FixRowWriter(out);
             rows.begin("distance");
@@ -84,6 +77,26 @@ final class NearestAnswer {
             }
             rows.end();
         });
+    }
+
+    /** All columns of these fixes, by day. */
+    private Map<DayKey, FixTable> readRows(List<Found> nearest) {
+        Map<DayKey, Set<Long>> times = new TreeMap<>();
+        nearest.forEach(
+                f -> times.computeIfAbsent(f.key(), _ -> new HashSet<>()).add(f.at().time()));
+        Set<Cursor> wanted = nearest.stream().map(Found::at).collect(Collectors.toSet());
+        List<StoredPart> parts = BlockScan.parts(snapshot, List.copyOf(times.keySet()), question.period()).stream()
+                .filter(part ->
+                        times.getOrDefault(part.key(), Set.of()).stream().anyMatch(part::mayHave))
+                .toList();
+        Map<DayKey, FixTable> tables = new HashMap<>();
+        TimeOrder.each(snapshot, parts, Optional.empty(), (of, row) -> {
+            if (wanted.remove(Cursor.of(of.key().stream(), of.table(), row))) {
+                tables.computeIfAbsent(of.key(), _ -> new FixTable(0)).add(of.table(), row);
+            }
+            return !wanted.isEmpty();
+        });
+        return tables;
     }
 
     private static int row(FixTable table, Found found) {
@@ -118,7 +131,7 @@ final class NearestAnswer {
 
     private List<Found> read(CandidateBlocks candidates, double reach) {
         var nearest = new Nearest(reach);
-        BlockScan.keys(snapshot, candidates.all(), nearest);
+        BlockScan.keys(snapshot, candidates.all(), question.period(), nearest);
         return nearest.sorted();
     }
 

@@ -10,11 +10,12 @@ import datapunk.lake.store.query.area.AreaFilter;
 import datapunk.lake.store.query.json.JsonAnswer;
 import datapunk.lake.store.query.row.Cursor;
 import datapunk.lake.store.query.row.FixRowWriter;
-import datapunk.lake.store.query.scan.BlockWindow;
+import datapunk.lake.store.query.scan.BlockScan;
 import datapunk.lake.store.query.scan.CandidateBlocks;
 import datapunk.lake.store.query.scan.DayFixes;
 import datapunk.lake.store.query.scan.DayKey;
 import datapunk.lake.store.query.scan.LakeSnapshot;
+import datapunk.lake.store.query.scan.StoredPart;
 import datapunk.lake.store.query.scan.TimeOrder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -98,17 +99,16 @@ final class PointsAnswer {
             if (keys.isEmpty()) {
                 return false;
             }
-            for (BlockWindow window : BlockWindow.of(
+            List<StoredPart> parts = BlockScan.parts(
                     snapshot,
                     keys.stream().filter(key -> !without.contains(key.stream())).toList(),
-                    period)) {
-                for (List<DayFixes> day : TimeOrder.byDay(window.read(snapshot, asOf))) {
-                    if (!TimeOrder.each(
-                            day,
-                            (of, row) -> !window.period().contains(of.table().time(row)) || fix(rows, of, row))) {
-                        return true;
-                    }
-                }
+                    period);
+            if (!TimeOrder.each(
+                    snapshot,
+                    parts,
+                    asOf,
+                    (of, row) -> !period.contains(of.table().time(row)) || fix(rows, of, row))) {
+                return true;
             }
         }
     }

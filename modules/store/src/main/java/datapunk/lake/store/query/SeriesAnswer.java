@@ -6,6 +6,7 @@ import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.Question.Series.Step;
+import datapunk.lake.model.Feed;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.table.MeasurementTable;
 import datapunk.lake.store.block.DaySlice;
@@ -13,10 +14,12 @@ import datapunk.lake.store.query.json.JsonAnswer;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.store.query.scan.SeriesScan;
 import datapunk.lake.store.query.scan.SeriesScan.SourceDay;
+import datapunk.lake.store.query.scan.StoredPart;
 import datapunk.lake.store.rollup.CountedOnce;
 import datapunk.lake.store.rollup.Rollup;
 import datapunk.lake.store.rollup.RollupConsumer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -27,6 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Answers {@link Question.Series}. Days and hours are those of the time zone: they are summed up from quarters of an hour,
@@ -39,6 +44,9 @@ final class SeriesAnswer {
 
     /** Each device has days of its own, so their number alone does not limit the memory. */
     private static final int MAX_LIVE_VALUES = 500_000;
+
+    /** Each takes about 25 bytes in the answer. */
+    private static final long MAX_VALUES = Runtime.getRuntime().maxMemory() / 256;
 
     private static final int FIRST_DAY = -800_000;
     private static final int LAST_DAY = 3_000_000;
@@ -66,11 +74,14 @@ final class SeriesAnswer {
                             "Request at most 31 days at a time, or aggregate by quarter, hour or day.")
                     .exception();
         }
-        if ((step == Step.NONE || step == Step.MINUTE)
-                && SeriesScan.liveValues(snapshot, question.kind(), from, to) > MAX_LIVE_VALUES) {
+        List<SourceDay<StoredPart>> parts = step == Step.NONE || step == Step.MINUTE
+                ? SeriesScan.parts(snapshot, question.kind(), from, to, period)
+                : List.of();
+        if (count(parts, Feed::isLive) > MAX_LIVE_VALUES
+                || (step == Step.NONE && count(parts, _ -> true) > MAX_VALUES)) {
             throw Fault.user(
                             "period-too-long",
-                            "Too many measurements for one response. Request fewer days, or aggregate by quarter, hour"
+                            "Too many measurements for one response. Request a shorter period, or aggregate by quarter, hour"
                                     + " or day.")
                     .exception();
         }
@@ -79,7 +90,7 @@ final class SeriesAnswer {
             out.writeStringField("unit", question.kind().unit());
             if (step == Step.NONE) {
                 columns(out, "time", "value", "seconds");
-                values(out, SeriesScan.values(snapshot, question.kind(), from, to));
+                values(out, snapshot, parts);
             } else {
                 columns(out, "time", "n", "sum", "min", "max");
                 int minutes = step == Step.MINUTE ? 1 : RollupConsumer.QUARTER;
@@ -124,12 +135,28 @@ final class SeriesAnswer {
         out.writeEndObject();
     }
 
-    private void values(JsonGenerator out, List<SourceDay<MeasurementTable>> days) throws IOException {
-        String source = "";
-        for (SourceDay<MeasurementTable> day : days) {
-            source = source(out, source, day.feed());
-            MeasurementTable table = day.content();
-            DaySlice<MeasurementTable> slice = DaySlice.whole(table);
+    private static long count(List<SourceDay<StoredPart>> parts, Predicate<String> feeds) {
+        return parts.stream()
+                .filter(part -> feeds.test(part.feed()))
+                .mapToLong(part -> part.content().size())
+                .sum();
+    }
+
+    private void values(JsonGenerator out, LakeSnapshot snapshot, List<SourceDay<StoredPart>> parts)
+            throws IOException {
+        Map<String, List<SourceDay<StoredPart>>> sources =
+                parts.stream().collect(Collectors.groupingBy(SourceDay::feed, LinkedHashMap::new, Collectors.toList()));
+        for (var source : sources.entrySet()) {
+            source(out, "", source.getKey());
+            SeriesScan.visit(snapshot, source.getValue(), piece -> values(out, piece.content()));
+            endSource(out);
+        }
+        out.writeEndArray();
+    }
+
+    private void values(JsonGenerator out, MeasurementTable table) {
+        DaySlice<MeasurementTable> slice = DaySlice.whole(table);
+        try {
             for (int row = 0; row < table.size(); row++) {
                 if (!slice.repeatsKey(row) && question.period().contains(table.time(row))) {
                     out.writeStartArray();
@@ -139,11 +166,9 @@ final class SeriesAnswer {
                     out.writeEndArray();
                 }
             }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        if (!source.isEmpty()) {
-            endSource(out);
-        }
-        out.writeEndArray();
     }
 
     private void sums(JsonGenerator out, List<SourceDay<Rollup>> days) throws IOException {

@@ -109,7 +109,7 @@ final class TileAnswer {
     }
 
     private void read(Grid grid, List<DayKey> keys, Period period) {
-        BlockScan.keys(snapshot, keys, (of, time, lon, lat, fraction) -> {
+        BlockScan.keys(snapshot, keys, period, (of, time, lon, lat, fraction) -> {
             if (period.contains(time)) {
                 grid.addFix(ZOrder.codeOf(lon, lat), time);
             }

@@ -14,6 +14,9 @@ import java.util.Arrays;
  * @param n number of measurements of each of them
  */
 public record Rollup(int minutes, short[] at, int[] n, double[] sum, double[] min, double[] max) {
+    /** A day with more measurements is summed up in pieces, which do not see each other's overlapping counters. */
+    public static final int MEASUREMENTS_AT_ONCE = 200_000;
+
     private static final int MINUTE = 60_000;
 
     /** Sums up a day of measurements of a kind. What several devices {@linkplain CountedOnce counted} counts once. */
@@ -46,6 +49,19 @@ public record Rollup(int minutes, short[] at, int[] n, double[] sum, double[] mi
         sum[index] += value;
         min[index] = Math.min(min[index], value);
         max[index] = Math.max(max[index], value);
+    }
+
+    /** This one, continued by that of later measurements of the same day. */
+    public Rollup followedBy(Rollup later) {
+        Rollup both = filledWith(later);
+        int last = size() - 1;
+        if (last >= 0 && later.size() > 0 && at[last] == later.at[0]) {
+            both.n[last] += later.n[0];
+            both.sum[last] += later.sum[0];
+            both.min[last] = Math.min(min[last], later.min[0]);
+            both.max[last] = Math.max(max[last], later.max[0]);
+        }
+        return both;
     }
 
     /** This one, with the steps of another one in which nothing was measured here. */

@@ -11,12 +11,10 @@ import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.day.Stream;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Gatherers;
 
 /** Keeps the rollups of measurements: by the quarter of an hour, and by the minute where that is much less than all. */
 public final class RollupConsumer extends DayConsumer {
@@ -54,24 +52,28 @@ public final class RollupConsumer extends DayConsumer {
             var stored =
                     new BlockDays<>(connection, shard, stream.getKey(), BlockRows.MEASUREMENTS, new ChangeBuilder());
             Map<Integer, List<Rollup>> rollups = new TreeMap<>();
-            for (List<Integer> some : stream.getValue().stream()
-                    .gather(Gatherers.windowFixed(stream.getKey().daysAtOnce(DAYS_AT_ONCE)))
-                    .toList()) {
-                stored.contents(some)
-                        .forEach((day, slice) ->
-                                rollups.put(day, rollups(slice, stream.getKey().kind())));
-            }
+            stored.forEachPiece(
+                    stream.getValue(),
+                    Rollup.MEASUREMENTS_AT_ONCE,
+                    piece -> rollups.put(
+                            piece.day(),
+                            rollups(
+                                    rollups.getOrDefault(piece.day(), List.of()),
+                                    piece,
+                                    stream.getKey().kind())));
             write(connection, shard, stream.getKey().id(), rollups);
         }
     }
 
-    private static List<Rollup> rollups(DaySlice<MeasurementTable> day, ObservationKind kind) {
-        List<Rollup> rollups = new ArrayList<>();
-        rollups.add(Rollup.of(day, kind, QUARTER));
-        if (day.size() >= MIN_SIZE_FOR_MINUTES) {
-            rollups.add(Rollup.of(day, kind, 1));
+    /** The rollups of a day, continued by its next piece. */
+    private static List<Rollup> rollups(List<Rollup> before, DaySlice<MeasurementTable> piece, ObservationKind kind) {
+        if (!before.isEmpty()) {
+            return before.stream()
+                    .map(rollup -> rollup.followedBy(Rollup.of(piece, kind, rollup.minutes())))
+                    .toList();
         }
-        return rollups;
+        Rollup quarters = Rollup.of(piece, kind, QUARTER);
+        return piece.size() >= MIN_SIZE_FOR_MINUTES ? List.of(quarters, Rollup.of(piece, kind, 1)) : List.of(quarters);
     }
 
     private static void write(Connection connection, int shard, long stream, Map<Integer, List<Rollup>> days)

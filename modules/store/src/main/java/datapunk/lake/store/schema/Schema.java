@@ -46,7 +46,8 @@ public final class Schema {
             "V031_mail",
             "V032_gallery",
             "V033_removed_items",
-            "V034_immich");
+            "V034_immich",
+            "V035_dense_days");
 
     private Schema() {}
 

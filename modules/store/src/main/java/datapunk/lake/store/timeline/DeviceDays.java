@@ -28,6 +28,7 @@ import java.util.TreeSet;
 /** What each device recorded on each day, and which of them the person had with them. */
 final class DeviceDays {
     private static final int DAYS_AT_ONCE = 100;
+    private static final int FIXES_AT_ONCE = 250_000;
     /** More new fixes than this are an upload, not a phone that reports as it goes. */
     private static final int FEW_FIXES = 60;
 
@@ -66,10 +67,7 @@ final class DeviceDays {
         TreeSet<Integer> touched = new TreeSet<>();
         for (var days : fixDays(changed).entrySet()) {
             long stream = days.getKey().id();
-            List<Integer> all = List.copyOf(days.getValue());
-            int atOnce = days.getKey().daysAtOnce(DAYS_AT_ONCE);
-            for (int from = 0; from < all.size(); from += atOnce) {
-                List<Integer> some = all.subList(from, Math.min(from + atOnce, all.size()));
+            for (List<Integer> some : portions(stream, days.getValue())) {
                 touched.addAll(delete(stream, some));
                 if (!ofOthers.contains(stream)) {
                     insert(stream, some);
@@ -78,6 +76,31 @@ final class DeviceDays {
         }
         touched.addAll(new DeviceChoice(connection, shard).update(read("true")));
         return touched;
+    }
+
+    /** Divides days of a stream into portions that fit into the memory. */
+    private List<List<Integer>> portions(long stream, TreeSet<Integer> days) throws SQLException {
+        Map<Integer, Integer> sizes = new HashMap<>();
+        if (days.size() > 1) {
+            CopyReader.read(
+                    connection,
+                    "select day, n from block where shard_key = " + shard + " and stream = " + stream
+                            + " and day between " + days.first() + " and " + days.last(),
+                    row -> sizes.merge(row.int4(), row.int4(), Integer::sum));
+        }
+        List<List<Integer>> portions = new ArrayList<>();
+        long fixes = 0;
+        for (int day : days) {
+            if (portions.isEmpty()
+                    || fixes >= FIXES_AT_ONCE
+                    || portions.getLast().size() == DAYS_AT_ONCE) {
+                portions.add(new ArrayList<>());
+                fixes = 0;
+            }
+            portions.getLast().add(day);
+            fixes += sizes.getOrDefault(day, 0);
+        }
+        return portions;
     }
 
     /** The changed days of fixes, and the days whose fixes a changed workout may reveal as virtual. */

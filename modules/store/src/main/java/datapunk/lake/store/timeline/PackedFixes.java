@@ -18,8 +18,18 @@ import java.util.Map;
 /** The fixes of one device in one block, reduced to what a track needs: about 12 bytes each. */
 final class PackedFixes {
     /** The columns of a block {@code b} that {@link #read} needs, followed by its samples or null. */
-    static final String COLUMNS = "b.day,b.part::int,b.t,b.lon,b.lat,b.accuracy,b.speed,b.method,b.device";
+    static final String COLUMNS = "case when b.part = 0 then b.n else (select sum(o.n)::int from block o"
+            + " where o.shard_key = b.shard_key and o.stream = b.stream and o.day = b.day) end,"
+            + "b.day,b.part::int,b.t,b.lon,b.lat,b.accuracy,b.speed,b.method,b.device";
 
+    /** Of a day of one stream with more fixes, a track gets only some, because it must fit into the memory. */
+    static final int MAX_UNTHINNED = 150_000;
+
+    /** Thinning leaves about so many fixes of a day, apart from those after a pause. */
+    private static final int THINNED = 100_000;
+
+    private static final int THINNED_GAP_MILLIS = 1000;
+    private static final int PAUSE_MILLIS = 30_000;
     private static final double PER_METRE = 1000;
     private static final int MOST_BYTES_PER_FIX = 32;
     private static final List<Motion> MOTIONS = List.of(Motion.values());
@@ -31,12 +41,20 @@ final class PackedFixes {
     private byte[] bytes = new byte[2 * MOST_BYTES_PER_FIX];
     private int size;
 
-    private PackedFixes(int day) {
+    /** Thinning keeps at most one of so many fixes; 1 if the day is not thinned. */
+    private final int stride;
+
+    private int passed;
+
+    private PackedFixes(int day, int stride) {
         this.day = day;
+        this.stride = stride;
     }
 
     /** Reads a block, by device. Its columns have one value for each fix, one for all, or none. */
     static Map<Long, PackedFixes> read(RowBytes row, long stream, HiddenFixes hidden) {
+        int fixesOfDay = row.int4();
+        int stride = fixesOfDay > MAX_UNTHINNED ? Math.ceilDiv(fixesOfDay, THINNED) : 1;
         int day = row.int4();
         int part = row.int4();
         int[][] keys = {row.int4s(DayTable.NONE), row.int4s(DayTable.NONE), row.int4s(DayTable.NONE)};
@@ -51,7 +69,7 @@ final class PackedFixes {
             long device = devices.length == 0 ? Fix.NO_DEVICE : devices[devices.length == 1 ? 0 : i];
             Motion motion = samples.length == 0 ? Motion.UNKNOWN : Motion.of(samples[i]);
             boolean isCell = value(methods, i) == PositioningMethod.CELL.code();
-            byDevice.computeIfAbsent(device, _ -> new PackedFixes(day))
+            byDevice.computeIfAbsent(device, _ -> new PackedFixes(day, stride))
                     .add(
                             keys,
                             i,
@@ -72,6 +90,11 @@ final class PackedFixes {
         if (size > 0 && last[0] == keys[0][fix] && last[1] == keys[1][fix] && last[2] == keys[2][fix]) {
             return;
         }
+        int gap = keys[0][fix] - last[0];
+        if (stride > 1 && size > 0 && gap < PAUSE_MILLIS && (++passed < stride || gap < THINNED_GAP_MILLIS)) {
+            return;
+        }
+        passed = 0;
         if (size + MOST_BYTES_PER_FIX > bytes.length) {
             bytes = Arrays.copyOf(bytes, 2 * bytes.length);
         }

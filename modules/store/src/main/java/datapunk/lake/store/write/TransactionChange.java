@@ -43,8 +43,10 @@ public final class TransactionChange {
 
     /** Stores fixes that the index does not count yet, or still counts. */
     public void add(PendingFixes pending) throws SQLException {
-        if (pending.codes() > 0) {
-            statements.update("pending_insert", owner.shard(), generation(), parts++, pending.codes(), pending.bytes());
+        for (PendingFixes row : pending.rows()) {
+            if (row.codes() > 0) {
+                statements.update("pending_insert", owner.shard(), generation(), parts++, row.codes(), row.bytes());
+            }
         }
     }
 

@@ -1,1 +1,1 @@
-select stream, day, sum(n) from block where shard_key = %d group by stream, day order by stream, day
+select stream, day, part::int, n from block where shard_key = %d order by stream, day, part

@@ -1,13 +1,19 @@
 package datapunk.lake.store.write;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.store.StoreApi.Correct;
+import datapunk.lake.bus.store.StoreWriteApi.UpdateIndex;
 import datapunk.lake.model.ActivitySamples;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.Observation;
+import datapunk.lake.model.correction.Correction.Delete;
 import datapunk.lake.store.block.BlockRows;
+import datapunk.lake.store.block.CrowdedDay;
 import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.write.TestLake.TestFile;
 import java.sql.SQLException;
@@ -17,6 +23,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The laws of importing where days are dense, many, before 1970 or at the edges of the map. */
 class DenseDaysIT {
@@ -67,6 +75,52 @@ class DenseDaysIT {
             lake.load(all, 3001);
             fresh.load(all, 100_000);
             assertEquals(fresh.content(), lake.content());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void anHourOfSeveralRowsIsTheSameHoweverItWasWritten(int seed) throws SQLException {
+        var random = new Random(seed);
+        var first = new TestFile("first", new ArrayList<>(CrowdedDay.fixes(random, "test.dense", 240)));
+        List<Observation> more = new ArrayList<>(CrowdedDay.fixes(random, "test.dense", 60));
+        more.addAll(first.observations().subList(0, 30));
+        var second = new TestFile("second", more);
+        try (var lake = new TestLake();
+                var fresh = new TestLake()) {
+            UUID undone = lake.load(second, 50);
+            lake.load(first, 70);
+            assertTrue(Integer.parseInt(parts(lake)) > 6);
+            IndexCheck.assertIndexMatches(lake);
+            lake.undo(undone);
+            fresh.load(first, 1000);
+            assertEquals(fresh.content(), lake.content());
+
+            var period = new Delete(CrowdedDay.START + 1_000_000, CrowdedDay.START + seed * 4_300_000L);
+            lake.writer.correct(new Correct(lake.owner, List.of(period)));
+            lake.writer.updateIndex(new UpdateIndex(lake.owner, true));
+            IndexCheck.assertIndexMatches(lake);
+            try (var deletedBefore = new TestLake()) {
+                deletedBefore.writer.correct(new Correct(deletedBefore.owner, List.of(period)));
+                deletedBefore.load(first, 1000);
+                assertEquals(
+                        deletedBefore.content().subList(0, 4), lake.content().subList(0, 4));
+            }
+        }
+    }
+
+    @Test
+    void tooManyVersionsOfOnePointAreRefusedWithAReason() throws SQLException {
+        String text = "x".repeat(990_000);
+        List<Observation> versions = new ArrayList<>();
+        for (int i = 0; i < 22; i++) {
+            var measurements = fix(0, 0, 0, i).measurements();
+            versions.add(new Fix(FEED, 1, 1, 1, 0, measurements, 0, 0, ActivitySamples.NONE, '"' + text + '"', 0, 0));
+        }
+        try (var lake = new TestLake()) {
+            var refused = assertThrows(FaultException.class, () -> lake.load(new TestFile("same", versions), 11));
+            assertEquals("day-too-dense", refused.fault().code());
+            assertEquals("11", lake.text("select sum(n) from block where shard_key = " + lake.owner.shard()));
         }
     }
 

@@ -1,7 +1,6 @@
 package datapunk.lake.store.query.scan;
 
 import datapunk.lake.bus.store.Period;
-import datapunk.lake.model.Feed;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.table.FixTable;
 import datapunk.lake.model.table.FixTable.Column;
@@ -9,13 +8,13 @@ import datapunk.lake.pg.RowBytes;
 import datapunk.lake.store.block.BlockRows;
 import datapunk.lake.store.query.row.PayloadSelection;
 import io.vertx.sqlclient.Row;
-import io.vertx.sqlclient.RowSet;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 
 /** Reads fixes from the table {@code block}, only the columns that an answer needs. */
 public final class BlockScan {
@@ -23,10 +22,9 @@ public final class BlockScan {
     private static final int CONTENT = Column.values().length + 3;
 
     private static final int FIRST = 2;
-    private static final int DAYS_AT_ONCE = 128;
+    private static final int DAYS_AT_ONCE = 512;
+    private static final int KEYS_AT_ONCE = 60_000;
 
-    /** A phone sends ten times as many fixes a day as an export has. */
-    private static final int LIVE_DAYS_AT_ONCE = 8;
     /** Bytes before the elements of a binary array. Each element is preceded by its length. */
     private static final int ARRAY_HEAD = 20;
 
@@ -45,38 +43,27 @@ public final class BlockScan {
         void fix(DayKey of, long time, int lon, int lat, int fraction);
     }
 
-    /** Visits the natural keys of these days, each once, in the order of day, stream and key. */
-    public static void keys(LakeSnapshot snapshot, List<DayKey> wanted, Visitor visitor) {
-        if (wanted.isEmpty()) {
-            return;
-        }
-        List<List<DayKey>> portions = portions(snapshot, wanted);
-        Supplier<RowSet<Row>> coming = startRead(snapshot, portions.getFirst());
-        for (int next = 1; next <= portions.size(); next++) {
-            RowSet<Row> rows = coming.get();
-            if (next < portions.size()) {
-                coming = startRead(snapshot, portions.get(next));
+    /**
+     * Visits the natural keys of these days, each once, in the order of day, stream and key. Those outside of the period
+     * may be missing.
+     */
+    public static void keys(LakeSnapshot snapshot, List<DayKey> wanted, Period period, Visitor visitor) {
+        for (List<DayKey> days :
+                wanted.stream().gather(Gatherers.windowFixed(DAYS_AT_ONCE)).toList()) {
+            Supplier<? extends Iterable<Row>> coming = List::of;
+            for (var portion : StoredPart.portions(parts(snapshot, days, period), KEYS_AT_ONCE)) {
+                // The database reads the next portion while this one is processed.
+                Iterable<Row> rows = coming.get();
+                coming = StoredPart.startReading(snapshot, "block_keys", portion);
+                rows.forEach(row -> keys(row, visitor));
             }
-            for (Row row : rows) {
-                keys(row, visitor);
-            }
+            coming.get().forEach(row -> keys(row, visitor));
         }
     }
 
-    /** Days in portions that fit into the memory. */
-    public static List<List<DayKey>> portions(LakeSnapshot snapshot, List<DayKey> wanted) {
-        return wanted.stream()
-                .gather(Gatherers.windowFixed(hasLive(snapshot, wanted) ? LIVE_DAYS_AT_ONCE : DAYS_AT_ONCE))
-                .toList();
-    }
-
-    static boolean hasLive(LakeSnapshot snapshot, List<DayKey> keys) {
-        return keys.stream().anyMatch(key -> Feed.isLive(snapshot.feeds().getOrDefault(key.stream(), "")));
-    }
-
-    /** Starts to read some days, so that the database works while earlier days are processed. */
-    private static Supplier<RowSet<Row>> startRead(LakeSnapshot snapshot, List<DayKey> some) {
-        return snapshot.begin("block_keys", streams(some), days(some));
+    /** The blocks of these days that may have fixes of a period, in the order of day, stream and time. */
+    public static List<StoredPart> parts(LakeSnapshot snapshot, List<DayKey> days, Period period) {
+        return StoredPart.list(snapshot, BlockRows.FIXES, days, period);
     }
 
     private static void keys(Row row, Visitor visitor) {
@@ -105,53 +92,48 @@ public final class BlockScan {
         }
     }
 
-    /** The fixes of these days that files state which were imported by a moment (UTC milliseconds), one row per key. */
-    public static List<DayFixes> shownAsOf(LakeSnapshot snapshot, List<DayKey> wanted, long moment) {
-        if (wanted.isEmpty()) {
-            return List.of();
+    /**
+     * The fixes of each of these blocks, one row per key, with all columns that an answer shows.
+     *
+     * @param asOf only fixes of files that were imported by this moment, UTC milliseconds
+     */
+    public static List<DayFixes> shown(LakeSnapshot snapshot, List<StoredPart> parts, Optional<Long> asOf) {
+        if (asOf.isPresent()) {
+            return shownAsOf(snapshot, parts, asOf.get());
         }
-        Exports exports = new Exports(snapshot, wanted, moment);
+        List<DayFixes> shown = read(snapshot, "block_values", parts);
+        int[] contested = IntStream.range(0, parts.size())
+                .filter(i -> PayloadSelection.hasConflicts(shown.get(i).table()))
+                .toArray();
+        if (contested.length == 0) {
+            return shown;
+        }
         Preferences preferences = new Preferences(snapshot);
-        return whole(snapshot, wanted).stream()
-                .map(exports::stated)
-                .filter(stated -> stated.day().table().size() > 0)
-                .map(stated -> preferences.select(stated.day(), stated::newest))
-                .toList();
-    }
-
-    /** The fixes of these days, one row per key, with all columns that an answer shows. */
-    public static List<DayFixes> shown(LakeSnapshot snapshot, List<DayKey> wanted) {
-        return shown(snapshot, wanted, Period.ALWAYS);
-    }
-
-    /** The same, but fixes outside of a period may be missing. */
-    public static List<DayFixes> shown(LakeSnapshot snapshot, List<DayKey> wanted, Period period) {
-        if (wanted.isEmpty()) {
-            return List.of();
-        }
-        List<DayFixes> days = tables(snapshot.rows(
-                "block_values",
-                streams(wanted),
-                days(wanted),
-                Math.floorDiv(period.from(), BlockWindow.HOUR),
-                Math.ceilDiv(period.to(), BlockWindow.HOUR)));
-        List<DayKey> contested = days.stream()
-                .filter(day -> PayloadSelection.hasConflicts(day.table()))
-                .map(DayFixes::key)
-                .toList();
-        if (contested.isEmpty()) {
-            return days;
-        }
-        var settled = new TreeMap<DayKey, DayFixes>();
-        days.forEach(day -> settled.put(day.key(), day));
-        Preferences preferences = new Preferences(snapshot);
-        for (DayFixes day : whole(snapshot, contested)) {
-            settled.put(
-                    day.key(),
+        List<DayFixes> whole = read(
+                snapshot,
+                "block_all",
+                IntStream.of(contested).mapToObj(parts::get).toList());
+        for (int i = 0; i < contested.length; i++) {
+            StoredPart part = parts.get(contested[i]);
+            shown.set(
+                    contested[i],
                     preferences.select(
-                            day, () -> new Exports(snapshot, List.of(day.key()), Long.MAX_VALUE).newest(day)));
+                            whole.get(i),
+                            () -> new Exports(snapshot, List.of(part.key()), Long.MAX_VALUE).newest(part)));
         }
-        return List.copyOf(settled.values());
+        return shown;
+    }
+
+    private static List<DayFixes> shownAsOf(LakeSnapshot snapshot, List<StoredPart> parts, long moment) {
+        var exports = new Exports(
+                snapshot, parts.stream().map(StoredPart::key).distinct().toList(), moment);
+        Preferences preferences = new Preferences(snapshot);
+        List<DayFixes> shown = read(snapshot, "block_all", parts);
+        for (int i = 0; i < parts.size(); i++) {
+            Exports.Stated stated = exports.stated(parts.get(i), shown.get(i));
+            shown.set(i, preferences.select(stated.day(), stated::newest));
+        }
+        return shown;
     }
 
     static Long[] streams(List<DayKey> keys) {
@@ -162,20 +144,14 @@ public final class BlockScan {
         return keys.stream().map(DayKey::day).toArray(Integer[]::new);
     }
 
-    private static List<DayFixes> whole(LakeSnapshot snapshot, List<DayKey> wanted) {
-        return tables(snapshot.rows("block_all", streams(wanted), days(wanted)));
-    }
-
-    private static List<DayFixes> tables(RowSet<Row> rows) {
-        var found = new ArrayList<DayFixes>();
-        for (Row row : rows) {
-            var key = new DayKey(row.getInteger(1), row.getLong(0));
-            byte[] content = content(row, key.day(), CONTENT);
-            if (found.isEmpty() || !found.getLast().key().equals(key)) {
-                found.add(new DayFixes(key, new FixTable(LakeSnapshot.bytes(row, FIRST).length / 8)));
-            }
+    private static List<DayFixes> read(LakeSnapshot snapshot, String statement, List<StoredPart> parts) {
+        List<DayFixes> found = new ArrayList<>();
+        for (Row row : StoredPart.startReading(snapshot, statement, parts).get()) {
+            StoredPart part = parts.get(found.size());
+            var table = new FixTable(part.size());
             BlockRows.FIXES.read(
-                    new RowBytes(ByteBuffer.wrap(content)), found.getLast().table());
+                    new RowBytes(ByteBuffer.wrap(content(row, part.key().day(), CONTENT))), table);
+            found.add(new DayFixes(part.key(), table));
         }
         return found;
     }

@@ -25,14 +25,15 @@ final class Exports {
         }
     }
 
-    /** When the newest file was imported that states each fix of a day; {@link Long#MIN_VALUE} if there is none. */
-    long[] newest(DayFixes day) {
-        int size = day.table().size();
+    /** When the newest file was imported that states each fix of a block; {@link Long#MIN_VALUE} if there is none. */
+    long[] newest(StoredPart block) {
+        int size = block.size();
         long[] newest = new long[size];
         Arrays.fill(newest, Long.MIN_VALUE);
-        for (Export export : exports.getOrDefault(day.key(), List.of())) {
+        for (Export export : exports.getOrDefault(block.key(), List.of())) {
             if (export.imported <= latest) {
-                SupportBitmap stated = SupportBitmap.ofBytes(size, export.members);
+                SupportBitmap stated = SupportBitmap.ofBytes(block.offset() + size, export.members)
+                        .range(block.offset(), size);
                 for (int i = 0; i < size; i++) {
                     newest[i] = stated.contains(i) ? Math.max(newest[i], export.imported) : newest[i];
                 }
@@ -44,9 +45,9 @@ final class Exports {
     /** The fixes of a day that some file states. @param newest when the newest of these files was imported */
     record Stated(DayFixes day, long[] newest) {}
 
-    /** What files state of a day. */
-    Stated stated(DayFixes day) {
-        long[] newest = newest(day);
+    /** What files state of the fixes of a block. */
+    Stated stated(StoredPart block, DayFixes day) {
+        long[] newest = newest(block);
         FixTable stated = new FixTable(day.table().size());
         for (int i = 0; i < newest.length; i++) {
             if (newest[i] > Long.MIN_VALUE) {

@@ -5,54 +5,97 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.table.MeasurementTable;
 import datapunk.lake.pg.RowBytes;
 import datapunk.lake.store.block.BlockRows;
+import datapunk.lake.store.block.DayPieces;
 import datapunk.lake.store.block.DaySlice;
 import datapunk.lake.store.rollup.Rollup;
 import datapunk.lake.store.rollup.RollupConsumer;
 import io.vertx.sqlclient.Row;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Reads the measurements of some days: as they are, or summed up from rollups where these are up to date. */
 public final class SeriesScan {
     private static final int CONTENT = 4;
     private static final int AT = 4;
     private static final int IS_COARSE = 9;
-    /** Days whose raw measurements are in memory together. A day can have one per second. */
-    private static final int DAYS_AT_ONCE = 8;
+    private static final int READ_AT_ONCE = 100_000;
 
     private SeriesScan() {}
 
     /** A day of one source. @param feed name of the source */
     public record SourceDay<T>(String feed, int day, T content) {}
 
-    /** All measurements, ordered by source and day. @param toDay day after the last */
-    public static List<SourceDay<MeasurementTable>> values(
-            LakeSnapshot snapshot, ObservationKind kind, int fromDay, int toDay) {
+    /** The rows that may have measurements of a period, ordered by source and time. @param toDay day after the last */
+    public static List<SourceDay<StoredPart>> parts(
+            LakeSnapshot snapshot, ObservationKind kind, int fromDay, int toDay, Period period) {
         List<SourceDay<Long>> days = new ArrayList<>();
         for (Row row : snapshot.rows("series_days", kind.code(), fromDay, toDay, (short) 0, false)) {
             days.add(new SourceDay<>(row.getString(1), row.getInteger(2), row.getLong(0)));
         }
-        Map<DayKey, MeasurementTable> tables = read(snapshot, days);
+        return parts(snapshot, days, period);
+    }
+
+    private static List<SourceDay<StoredPart>> parts(LakeSnapshot snapshot, List<SourceDay<Long>> days, Period period) {
+        Map<DayKey, List<StoredPart>> parts =
+                StoredPart.list(
+                                snapshot,
+                                BlockRows.MEASUREMENTS,
+                                days.stream().map(SeriesScan::key).toList(),
+                                period)
+                        .stream()
+                        .collect(Collectors.groupingBy(StoredPart::key));
         return days.stream()
-                .map(day -> new SourceDay<>(
-                        day.feed(),
-                        day.day(),
-                        tables.getOrDefault(new DayKey(day.day(), day.content()), new MeasurementTable(0))))
+                .flatMap(day -> parts.getOrDefault(key(day), List.of()).stream()
+                        .map(part -> new SourceDay<>(day.feed(), day.day(), part)))
                 .toList();
     }
 
-    /** Number of the measurements that devices have sent about some days. */
-    public static long liveValues(LakeSnapshot snapshot, ObservationKind kind, int fromDay, int toDay) {
-        return snapshot.rows("series_live", kind.code(), fromDay, toDay)
-                .iterator()
-                .next()
-                .getLong(0);
+    private static DayKey key(SourceDay<Long> day) {
+        return new DayKey(day.day(), day.content());
+    }
+
+    /** Visits the measurements of these rows in their order: whole days, or several pieces of a very dense one. */
+    public static void visit(
+            LakeSnapshot snapshot, List<SourceDay<StoredPart>> parts, Consumer<SourceDay<MeasurementTable>> visitor) {
+        var pieces = new DayPieces<SourceDay<DayKey>, MeasurementTable>(
+                BlockRows.MEASUREMENTS,
+                Rollup.MEASUREMENTS_AT_ONCE,
+                (day, piece) -> visitor.accept(new SourceDay<>(day.feed(), day.day(), piece.table())));
+        Iterator<SourceDay<StoredPart>> each = parts.iterator();
+        for (var portion :
+                StoredPart.portions(parts.stream().map(SourceDay::content).toList(), READ_AT_ONCE)) {
+            for (Row row :
+                    StoredPart.startReading(snapshot, "series_values", portion).get()) {
+                SourceDay<StoredPart> part = each.next();
+                pieces.add(
+                        new SourceDay<>(part.feed(), part.day(), part.content().key()),
+                        new RowBytes(ByteBuffer.wrap(BlockScan.content(row, part.day(), CONTENT))));
+            }
+        }
+        pieces.flush();
+    }
+
+    /** Sums up days that have no current rollup, in their order. @param days with the ids of their streams */
+    private static List<SourceDay<Rollup>> sumUp(
+            LakeSnapshot snapshot, List<SourceDay<Long>> days, ObservationKind kind, int minutes) {
+        List<SourceDay<Rollup>> rollups = new ArrayList<>();
+        visit(snapshot, parts(snapshot, days, Period.ALWAYS), piece -> {
+            Rollup rollup = Rollup.of(DaySlice.whole(piece.content()), kind, minutes);
+            if (!rollups.isEmpty()
+                    && rollups.getLast().day() == piece.day()
+                    && rollups.getLast().feed().equals(piece.feed())) {
+                rollup = rollups.removeLast().content().followedBy(rollup);
+            }
+            rollups.add(new SourceDay<>(piece.feed(), piece.day(), rollup));
+        });
+        return rollups;
     }
 
     /** Days summed up by steps of this many minutes, ordered by source and day. */
@@ -73,13 +116,9 @@ public final class SeriesScan {
                         new SourceDay<>(feed, day, Rollup.of(DaySlice.whole(new MeasurementTable(0)), kind, minutes)));
             }
         }
-        Map<DayKey, MeasurementTable> tables = read(snapshot, missing);
+        List<SourceDay<Rollup>> summed = sumUp(snapshot, missing, kind, minutes);
         for (int i = 0; i < places.size(); i++) {
-            SourceDay<Long> day = missing.get(i);
-            MeasurementTable table = tables.getOrDefault(new DayKey(day.day(), day.content()), new MeasurementTable(0));
-            found.set(
-                    places.get(i),
-                    new SourceDay<>(day.feed(), day.day(), Rollup.of(DaySlice.whole(table), kind, minutes)));
+            found.set(places.get(i), summed.get(i));
         }
         return found;
     }
@@ -108,19 +147,11 @@ public final class SeriesScan {
                 coarse.add(day);
             }
         }
-        for (int i = 0; i < missing.size(); i += DAYS_AT_ONCE) {
-            List<SourceDay<Long>> batch = missing.subList(i, Math.min(missing.size(), i + DAYS_AT_ONCE));
-            Map<DayKey, MeasurementTable> tables = read(snapshot, batch);
-            for (SourceDay<Long> day : batch) {
-                var table = tables.getOrDefault(new DayKey(day.day(), day.content()), new MeasurementTable(0));
-                if (coarse.contains(day)) {
-                    raw.accept(new SourceDay<>(day.feed(), day.day(), table));
-                } else {
-                    Rollup rollup = Rollup.of(DaySlice.whole(table), kind, RollupConsumer.QUARTER);
-                    quarters.accept(new SourceDay<>(day.feed(), day.day(), rollup));
-                }
-            }
-        }
+        Map<Boolean, List<SourceDay<Long>>> isCoarse =
+                missing.stream().collect(Collectors.partitioningBy(coarse::contains));
+        visit(snapshot, parts(snapshot, isCoarse.getOrDefault(true, List.of()), Period.ALWAYS), raw);
+        sumUp(snapshot, isCoarse.getOrDefault(false, List.of()), kind, RollupConsumer.QUARTER)
+                .forEach(quarters);
     }
 
     private static Rollup rollup(Row row, int minutes) {
@@ -135,23 +166,5 @@ public final class SeriesScan {
 
     private static RowBytes body(Row row, int column) {
         return new RowBytes(ByteBuffer.wrap(LakeSnapshot.bytes(row, column)));
-    }
-
-    /** @param days with the ids of their streams */
-    private static Map<DayKey, MeasurementTable> read(LakeSnapshot snapshot, List<SourceDay<Long>> days) {
-        Map<DayKey, MeasurementTable> tables = new HashMap<>();
-        if (days.isEmpty()) {
-            return tables;
-        }
-        Long[] streams = days.stream().map(SourceDay::content).toArray(Long[]::new);
-        Integer[] numbers = days.stream().map(SourceDay::day).toArray(Integer[]::new);
-        for (Row row : snapshot.rows("series_values", streams, numbers)) {
-            int day = row.getInteger(1);
-            MeasurementTable table =
-                    tables.computeIfAbsent(new DayKey(day, row.getLong(0)), k -> new MeasurementTable(1024));
-            byte[] content = BlockScan.content(row, day, CONTENT);
-            BlockRows.MEASUREMENTS.read(new RowBytes(ByteBuffer.wrap(content)), table);
-        }
-        return tables;
     }
 }
