@@ -25,6 +25,7 @@ import datapunk.lake.cluster.setup.Service;
 import datapunk.lake.cluster.spec.ClusterException;
 import datapunk.lake.cluster.spec.Host;
 import datapunk.lake.cluster.spec.Port;
+import datapunk.lake.cluster.spec.Software;
 import datapunk.lake.cluster.status.Assessment;
 import datapunk.lake.cluster.status.Observation;
 import datapunk.lake.cluster.status.Waiting;
@@ -34,6 +35,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -65,12 +67,16 @@ class ManagementIT {
         assumeTrue(Programs.missing().isEmpty(), () -> "not installed: " + Programs.missing());
         cluster = new LocalCluster(folder, List.of("false"), _ -> List.of());
         String network = "127.31." + ProcessHandle.current().pid() % 250;
+        String patroni = Programs.patroniVersion();
         cluster.init("""
+                patroni: %2$s
+                dcs: %3$s
                 hosts:
                   - {name: a, address: %1$s.1}
                   - {name: b, address: %1$s.2}
                   - {name: c, address: %1$s.3}
-                """.formatted(network));
+                parameters: {wal_sender_timeout: 5min} # so that a stalled standby stays the synchronous one
+                """.formatted(network, patroni, Software.isSafeWithEtcd3(patroni) ? "etcd3" : "etcd"));
         client = new ClusterClient(vertx, cluster.file());
         cluster.startServers(client);
         sql("create table kept (n int)");
@@ -116,9 +122,12 @@ class ManagementIT {
     }
 
     private int sql(String statement) throws SQLException {
-        Host primary =
-                client.spec().host(Assessment.of(client).primary().orElseThrow().name());
-        try (var connection = client.database(primary, "lake").open();
+        return sql(
+                client.spec().host(Assessment.of(client).primary().orElseThrow().name()), statement);
+    }
+
+    private int sql(Host host, String statement) throws SQLException {
+        try (var connection = client.database(host, "lake").open();
                 var query = connection.createStatement()) {
             connection.setNetworkTimeout(Runnable::run, 60_000);
             int value = query.execute(statement) && query.getResultSet().next()
@@ -137,6 +146,16 @@ class ManagementIT {
 
     private List<String> problems() throws IOException {
         return Doctor.examine(client).problems().stream().map(Problem::code).toList();
+    }
+
+    private void configureByHand(JsonObject change) {
+        ClusterClient.require(
+                client.send(
+                        client.spec().host(host(NodeRole.PRIMARY)),
+                        Port.PATRONI,
+                        ClusterClient.request(HttpMethod.PATCH, "/config", Duration.ofMinutes(1)),
+                        change),
+                "edit");
     }
 
     private static void assertRefused(String fix, Executable operation) {
@@ -195,15 +214,104 @@ class ManagementIT {
     }
 
     @Test
+    void aSynchronousStandbyThatTrailsTakesOverWithAllAcknowledgedWrites() throws IOException, SQLException {
+        killThePrimaryAheadOfItsSynchronousStandby();
+        assertTrue(await(ClusterStatus::isWritable).has(host(NodeRole.SYNC_STANDBY), NodeRole.PRIMARY));
+        assertEquals(++rows, sql("insert into kept values (1) returning (select count(*) + 1 from kept)"));
+    }
+
+    @Test
+    void applyEndsAFailoverThatPatronisDefaultLagLimitBlocks() throws IOException, SQLException {
+        String standby = host(NodeRole.SYNC_STANDBY);
+        configureByHand(new JsonObject().putNull("maximum_lag_on_failover"));
+        await(status -> status.state() == State.DEGRADED);
+        assertEquals(List.of("failover-lag-limit"), problems());
+        killThePrimaryAheadOfItsSynchronousStandby();
+        ClusterStatus blocked = awaitElection(cluster.host(standby));
+        assertEquals(State.UNAVAILABLE, blocked.state());
+        assertTrue(blocked.problems().getFirst().message().contains("Host " + standby + " is running"));
+        assertTrue(blocked.problems().get(1).message().endsWith("cluster apply"));
+        new Operations(client).apply();
+        assertTrue(await(ClusterStatus::isWritable).has(standby, NodeRole.PRIMARY));
+        assertEquals(rows, sql("select count(*) from kept"));
+        assertFalse(problems().contains("failover-lag-limit"));
+    }
+
+    @Test
+    void aStandbyThatMissedWritesWithOneCopyIsNotPromoted() throws IOException, SQLException {
+        LocalHost stale = cluster.host(host(NodeRole.STANDBY));
+        stale.stop(Service.PATRONI);
+        cluster.host(host(NodeRole.SYNC_STANDBY)).stop(Service.PATRONI);
+        await(status -> status.state() == State.READ_ONLY);
+        edit("hosts:", "durability: available\nhosts:");
+        new Operations(client).apply();
+        assertEquals(++rows, sql("insert into kept values (1) returning (select count(*) + 1 from kept)"));
+        LocalHost primary = cluster.host(host(NodeRole.PRIMARY));
+        primary.kill(Service.PATRONI);
+        stale.start(Service.PATRONI);
+        assertEquals(State.UNAVAILABLE, awaitElection(stale).state());
+        primary.start(Service.PATRONI);
+        await(ClusterStatus::isWritable);
+        assertEquals(rows, sql("select count(*) from kept"));
+        edit("durability: available\n", "");
+        new Operations(client).apply();
+    }
+
+    /** The standby's WAL receiver stalls, as on a slow disk, while a large transaction is open. */
+    private void killThePrimaryAheadOfItsSynchronousStandby() throws IOException, SQLException {
+        LocalHost primary = cluster.host(host(NodeRole.PRIMARY));
+        Host standby = client.spec().host(host(NodeRole.SYNC_STANDBY));
+        int receiver = sql(standby, "select pid from pg_stat_wal_receiver");
+        assertTrue(run("kill -STOP " + receiver).ok());
+        try (var connection = client.database(primary.host(), "lake").open();
+                var statement = connection.createStatement()) {
+            statement.execute("insert into kept select generate_series(1, 1000000)");
+            await(_ -> publishedLag(standby) > 48 << 20); // more than the sockets can buffer
+            primary.kill(Service.PATRONI);
+            connection.abort(Runnable::run);
+        } finally {
+            run("kill -CONT " + receiver);
+        }
+    }
+
+    /** How far a standby is behind the position that the primary has written to etcd. */
+    private long publishedLag(Host standby) {
+        return client.get(standby, Port.PATRONI, "/cluster").await().json().getJsonArray("members").stream()
+                .map(JsonObject.class::cast)
+                .filter(member -> member.getString("name").equals(standby.name()))
+                .mapToLong(member -> member.getValue("lag") instanceof Number lag ? lag.longValue() : 0)
+                .sum();
+    }
+
+    /** The status once a standby has declined to become the primary, or any host has become it. */
+    private ClusterStatus awaitElection(LocalHost standby) {
+        await(status -> status.primary().isPresent() || isUnlocked(standby.name()));
+        long before = countRefusals(standby);
+        await(status -> status.primary().isPresent() || countRefusals(standby) > before);
+        return Assessment.of(client);
+    }
+
+    private boolean isUnlocked(String name) {
+        return Observation.take(client).hosts().stream()
+                .filter(answers -> answers.host().name().equals(name))
+                .map(Observation.Answers::patroni)
+                .anyMatch(patroni ->
+                        patroni.getBoolean("cluster_unlocked", false) && "running".equals(patroni.getString("state")));
+    }
+
+    private static long countRefusals(LocalHost standby) {
+        try (var lines = Files.lines(standby.log(Service.PATRONI))) {
+            return lines.filter(line -> line.contains("not the healthiest node"))
+                    .count();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
     void doctorFindsHandSetStandbyNamesAndApplyRemovesThem() throws IOException {
         JsonObject names = JsonObject.of("synchronous_standby_names", "ANY 1 (*)");
-        ClusterClient.require(
-                client.send(
-                        client.spec().host(host(NodeRole.PRIMARY)),
-                        Port.PATRONI,
-                        ClusterClient.request(HttpMethod.PATCH, "/config", Duration.ofMinutes(1)),
-                        JsonObject.of("postgresql", JsonObject.of("parameters", names))),
-                "edit");
+        configureByHand(JsonObject.of("postgresql", JsonObject.of("parameters", names)));
         await(status ->
                 status.problems().stream().anyMatch(problem -> problem.code().equals("standby-names")));
         new Operations(client).apply();
@@ -221,7 +329,9 @@ class ManagementIT {
         try (var onHost = new ClusterClient(vertx, folder.resolve("cluster.yml"))) {
             Waiting.until(onHost, "the first answers", Duration.ofMinutes(3), ManagementIT::isSettled);
             assertEquals(
-                    List.of("standby-names", "patroni-etcd3"),
+                    client.spec().software().etcd3()
+                            ? List.of("standby-names")
+                            : List.of("standby-names", "patroni-etcd3"),
                     Doctor.examine(onHost).problems().stream()
                             .map(Problem::code)
                             .toList());
@@ -262,8 +372,7 @@ class ManagementIT {
         await(status -> status.nodes().stream().allMatch(node -> node.lagBytes().orElse(0L) == 0));
         cluster.host(host(NodeRole.PRIMARY)).kill(Service.PATRONI);
         cluster.host(host(NodeRole.SYNC_STANDBY)).kill(Service.PATRONI);
-        await(_ -> Observation.take(client).hosts().stream()
-                .anyMatch(answers -> answers.patroni().getBoolean("cluster_unlocked", false)));
+        await(_ -> isUnlocked(standby));
         assertEquals(State.UNAVAILABLE, Assessment.of(client).state());
         assertEquals(State.READ_ONLY, new Operations(client).promote(standby).state());
         assertEquals(rows, sql("select count(*) from kept"));

@@ -154,7 +154,7 @@ public record Operations(ClusterClient client) {
                 .allMatch(patroni -> patroni.isEmpty() || patroni.getBoolean("pause", false) == paused);
     }
 
-    /** Replaces the shared configuration with the cluster file's durability and parameters. */
+    /** Replaces the shared configuration with this version's, and the cluster file's durability and parameters. */
     public ClusterStatus apply() {
         Observation seen = Observation.take(client);
         JsonObject config = PatroniConfig.shared(client.spec());
@@ -163,9 +163,10 @@ public record Operations(ClusterClient client) {
             config.put("pause", true);
         } else if (before.state() == State.READ_ONLY && client.spec().durability() == Durability.AVAILABLE) {
             // Patroni 3.0.2 keeps waiting for a standby after strict mode ends, until synchronous mode has been off.
-            configure(anyPatroni(seen), HttpMethod.PUT, config.copy().put("synchronous_mode", false));
+            configure(anyPatroni(seen), HttpMethod.PUT, withLagLimit(config).put("synchronous_mode", false));
             Waiting.until(client, "writes to resume", LIMIT, ClusterStatus::isWritable);
         }
+        requireSyncKey(seen, config);
         configure(anyPatroni(seen), HttpMethod.PUT, config);
         return Waiting.until(
                 client,
@@ -173,6 +174,25 @@ public record Operations(ClusterClient client) {
                 LIMIT,
                 status -> status.problems().stream()
                         .noneMatch(problem -> problem.code().equals("durability-differs")));
+    }
+
+    /** Without the key, only the lag limit keeps Patroni from promoting a standby that is days behind. */
+    private void requireSyncKey(Observation seen, JsonObject config) {
+        Host through = anyPatroni(seen);
+        SyncKey key = SyncKey.find(client);
+        if (!key.exists()) {
+            Host primary = seen.primaryHost()
+                    .orElseThrow(() -> new ClusterException("There is no primary, and no record of which hosts have all"
+                            + " acknowledged writes. Start the last primary, then run the command again."));
+            configure(through, HttpMethod.PUT, withLagLimit(config)); // outside synchronous mode, Patroni deletes it
+            key.create(primary);
+        }
+    }
+
+    private static JsonObject withLagLimit(JsonObject config) {
+        JsonObject limited = config.copy();
+        limited.remove(PatroniConfig.LAG_LIMIT);
+        return limited;
     }
 
     private void configure(Host through, HttpMethod method, JsonObject config) {

@@ -21,6 +21,12 @@ public final class PatroniConfig {
     /** The user name for Patroni's REST API. */
     public static final String API_USER = "lake";
 
+    /** The key for how many bytes of WAL a standby may lack and still be promoted. Patroni's default is 1 MiB. */
+    public static final String LAG_LIMIT = "maximum_lag_on_failover";
+
+    /** The synchronous standby has every acknowledged write, however much uncommitted WAL it lacks. */
+    public static final long NO_LAG_LIMIT = Long.MAX_VALUE;
+
     private static final int CONNECTIONS_PER_LAKE = 60;
 
     private PatroniConfig() {}
@@ -55,6 +61,7 @@ public final class PatroniConfig {
                 .put("loop_wait", 2)
                 .put("retry_timeout", 9)
                 .put("primary_start_timeout", 0)
+                .put(LAG_LIMIT, NO_LAG_LIMIT)
                 .put("synchronous_mode", true)
                 .put("synchronous_mode_strict", spec.durability() == Durability.QUORUM)
                 .put("synchronous_node_count", 1)

@@ -82,16 +82,29 @@ final class Problems {
                             + (quorum.etcdMembers() / 2 + 1) + " of its " + quorum.etcdMembers() + " hosts.");
         }
         if (facts.state() == State.UNAVAILABLE) {
-            add(
-                    "no-primary",
-                    "",
-                    "There is no primary. A failover takes about 30 seconds. If it takes longer, start the last primary"
-                            + " or its synchronous standby: only they have all acknowledged writes.");
+            missingPrimary();
         } else if (facts.state() == State.READ_ONLY) {
             add("no-quorum", "", "No standby acknowledges writes, so they are refused. Start or reconnect a standby.");
         } else if (facts.nodes().stream().noneMatch(node -> node.role() == NodeRole.SYNC_STANDBY)) {
             add("no-sync-standby", "", "There is no synchronous standby, so no host can take over from the primary.");
         }
+    }
+
+    private void missingPrimary() {
+        String successor = seen.hosts().stream()
+                .filter(answers -> answers.patroni().getBoolean("sync_standby", false))
+                .map(answers -> answers.host().name())
+                .findFirst()
+                .orElse("");
+        String advice = successor.isEmpty()
+                ? "start the last primary or its synchronous standby: only they have all acknowledged writes."
+                : "fix the other problems, or start the last primary. Host " + successor + " is running and has all"
+                        + " acknowledged writes. Its log says why it has not taken over: journalctl -u"
+                        + " lake-cluster-patroni";
+        add(
+                "no-primary",
+                successor,
+                "There is no primary. A failover takes about 30 seconds. If it takes longer, " + advice);
     }
 
     private void host(Node node) {

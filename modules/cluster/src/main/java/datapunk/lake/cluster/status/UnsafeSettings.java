@@ -2,6 +2,7 @@ package datapunk.lake.cluster.status;
 
 import datapunk.lake.bus.cluster.ClusterJson;
 import datapunk.lake.bus.cluster.ClusterStatus.Problem;
+import datapunk.lake.cluster.setup.PatroniConfig;
 import datapunk.lake.cluster.spec.ClusterRules;
 import datapunk.lake.cluster.spec.Software;
 import datapunk.lake.model.program.CommandName;
@@ -10,7 +11,7 @@ import io.vertx.core.json.pointer.JsonPointer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds settings of a running cluster that can lose acknowledged data, whoever made them. */
+/** Finds settings of a running cluster that can lose acknowledged data or block a failover, whoever made them. */
 final class UnsafeSettings {
     private static final String STANDBY_NAMES = "synchronous_standby_names";
 
@@ -32,6 +33,13 @@ final class UnsafeSettings {
                 .isPresent()) {
             found.add(new Problem("standby-names", "", ClusterRules.HAND_SET_STANDBYS + " Remove it with: " + apply));
         }
+        if (seen.config().filter(UnsafeSettings::limitsLag).isPresent()) {
+            found.add(new Problem(
+                    "failover-lag-limit",
+                    "",
+                    "Patroni's " + PatroniConfig.LAG_LIMIT + " keeps a synchronous standby that lags from taking over,"
+                            + " although it has all acknowledged writes. Lift the limit with: " + apply));
+        }
         seen.primary().ifPresent(primary -> settings(primary.getJsonObject("settings"), durability, found));
         for (Observation.Answers host : seen.hosts()) {
             String version = host.patroniVersion();
@@ -40,6 +48,11 @@ final class UnsafeSettings {
             }
         }
         return found;
+    }
+
+    private static boolean limitsLag(JsonObject config) {
+        return !(config.getValue(PatroniConfig.LAG_LIMIT) instanceof Number limit)
+                || limit.longValue() < PatroniConfig.NO_LAG_LIMIT;
     }
 
     private static void settings(JsonObject settings, String durability, List<Problem> found) {

@@ -123,6 +123,25 @@ class AssessmentTest {
     }
 
     @Test
+    void theAdviceWithoutAPrimaryNeverAsksToStartARunningStandby() {
+        lose(0);
+        Problem running = status().problems().getFirst();
+        assertEquals("b", running.subject());
+        assertTrue(running.message().contains("Host b is running"), running::message);
+        lose(1);
+        Problem stopped = status().problems().getFirst();
+        assertTrue(stopped.message().contains("start the last primary or its synchronous standby"), stopped::message);
+    }
+
+    @Test
+    void aLagLimitThatCanBlockAFailoverIsAProblem() {
+        config.remove("maximum_lag_on_failover");
+        assertEquals(List.of("failover-lag-limit"), problems());
+        config.put("maximum_lag_on_failover", 1L << 30);
+        assertEquals(List.of("failover-lag-limit"), problems());
+    }
+
+    @Test
     void ofTwoThatClaimToBePrimaryTheLaterTimelineWins() {
         hosts.get(1).patroni().put("role", "primary").put("timeline", 2);
         assertEquals("b", status().primary().orElseThrow().name());
