@@ -56,7 +56,8 @@ final class MemoryStore {
                 StoreWriteApi.LIST_UNFINISHED,
                 _ -> listGate.apply(new UnfinishedImports(
                         open.values().stream()
-                                .map(o -> new StoreWriteApi.UnfinishedImport(o, 1, true, false, false, 0))
+                                .map(o -> new StoreWriteApi.UnfinishedImport(
+                                        o, 1, true, false, false, 0, Optional.empty()))
                                 .toList(),
                         List.of())));
         bus.answer(

@@ -121,7 +121,7 @@ class CrashIT {
             LakeProgram.ServingLake lake = program.up();
             String id;
             try (var gate = new CommitGate(database, 0)) {
-                id = lake.client().startImport(List.of(deadly));
+                id = lake.client().startImport(List.of(deadly, other));
                 gate.killWhenHeld(lake);
                 for (int starts = 1; starts <= 2; starts++) {
                     gate.killWhenHeld(program.up());
@@ -131,7 +131,9 @@ class CrashIT {
             try (var last = program.up()) {
                 JsonObject ledger = LakeUnderTest.awaitEnd(last.client(), id);
                 assertEquals("failed", ledger.getString("status"));
-                assertTrue(ledger.getString("message").contains("abandoned"), ledger::encodePrettily);
+                assertTrue(
+                        ledger.getString("message").contains("importing deadly.json, so the import was abandoned"),
+                        ledger::encodePrettily);
                 String next = last.client().startImport(List.of(other));
                 assertEquals("done", LakeUnderTest.awaitEnd(last.client(), next).getString("status"));
             }

@@ -47,6 +47,9 @@ public final class StoreWriteApi {
      */
     public static final Call<RequestPause, Done> PAUSE_IMPORT = new Call<>("store.import.pause", SHORT);
 
+    /** Records which file an import reads in its last attempt, so that a crash can be traced to it. */
+    public static final Call<CurrentFile, Done> NOTE_FILE = new Call<>("store.import.note", SHORT);
+
     /**
      * Begins one content in an import's ledger, or continues it. Like all writes to an import, it fails with
      * {@link #CLAIM_LOST} when another process has claimed the import.
@@ -150,9 +153,19 @@ public final class StoreWriteApi {
      * @param cancelled whether somebody asked to cancel it
      * @param paused whether it waits until somebody resumes it
      * @param starts how often it was taken up without getting further
+     * @param currentFile see {@link #NOTE_FILE}
      */
     public record UnfinishedImport(
-            OpenImport request, long term, boolean sameDataFolder, boolean cancelled, boolean paused, int starts) {}
+            OpenImport request,
+            long term,
+            boolean sameDataFolder,
+            boolean cancelled,
+            boolean paused,
+            int starts,
+            Optional<String> currentFile) {}
+
+    /** The file that an import begins to read; empty when it has read all. */
+    public record CurrentFile(Owner owner, UUID id, String name) implements BusMessage {}
 
     /** Asks to claim an import. */
     public record ClaimImport(Owner owner, UUID id) implements BusMessage {}

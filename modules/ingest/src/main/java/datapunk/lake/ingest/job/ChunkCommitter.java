@@ -135,7 +135,7 @@ final class ChunkCommitter {
     }
 
     /** Writes everything that was held back, and waits for it. */
-    private void flush() {
+    void flush() {
         startGroup();
         awaitCommitted();
         smallFiles.release().ifPresent(this::openNow);

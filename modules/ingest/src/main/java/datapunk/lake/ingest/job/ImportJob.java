@@ -49,6 +49,7 @@ final class ImportJob {
     private volatile boolean paused;
     private volatile boolean closing;
     private volatile boolean ended;
+    private boolean notesFiles;
     private final LineOpener lines;
     private final JobInputs inputs;
 
@@ -64,6 +65,19 @@ final class ImportJob {
         this.inputs = new JobInputs(context, request.inputs(), retrier, cancellation);
         this.lines = new LineOpener(context, request, retrier, committer, cancellation);
         this.folders = new FolderContents(lines, request.inputs());
+    }
+
+    /** Makes the job record each file before it reads it, and finish the one before. Call it before {@link #run}. */
+    void noteEachFile() {
+        notesFiles = true;
+    }
+
+    private void noteFile(String name) {
+        if (notesFiles) {
+            committer.flush();
+            var file = new StoreWriteApi.CurrentFile(request.owner(), request.id(), name);
+            retrier.ask(() -> context.bus().ask(StoreWriteApi.NOTE_FILE, file));
+        }
     }
 
     /** The request that started the import. */
@@ -144,8 +158,10 @@ final class ImportJob {
             List<ContentInfo> documents = lines.earlierDocuments();
             for (InputPath input : request.inputs()) {
                 cancellation.throwIfRequested();
+                noteFile(input.name());
                 importFile(input, documents);
             }
+            noteFile("");
             folders.end(documents);
             committer.finish();
             int files = request.inputs().size();

@@ -59,10 +59,18 @@ public final class ImportJobs {
      * @return false when it is running already; then nothing is done
      */
     public boolean start(OpenImport request, long term, boolean resumed) {
+        return start(request, term, resumed, false);
+    }
+
+    /** The same. @param isLastAttempt whether the import is abandoned if the process dies again */
+    boolean start(OpenImport request, long term, boolean resumed, boolean isLastAttempt) {
         if (closed || running.containsKey(request.id())) {
             return false;
         }
         var job = new ImportJob(context, request, resumed ? committedCounts(request) : Ledger.Counts.ZERO);
+        if (isLastAttempt) {
+            job.noteEachFile();
+        }
         Thread thread = Thread.ofVirtual().name("import-" + request.id()).unstarted(() -> execute(job));
         if (running.putIfAbsent(request.id(), new RunningJob(job, term, thread)) != null) {
             return false;

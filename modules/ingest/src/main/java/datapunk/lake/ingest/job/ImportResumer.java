@@ -4,6 +4,7 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.StoreWriteApi.ImportClaim;
+import datapunk.lake.bus.store.StoreWriteApi.InputPath;
 import datapunk.lake.bus.store.StoreWriteApi.OpenImport;
 import datapunk.lake.bus.store.StoreWriteApi.UnfinishedImport;
 import datapunk.lake.bus.store.StoreWriteApi.UnfinishedImports;
@@ -13,6 +14,7 @@ import datapunk.lake.model.Owner;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,6 +22,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Logger;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,10 +40,7 @@ public final class ImportResumer {
 
     private static final Duration LONGEST_REST = Duration.ofSeconds(3);
 
-    private static final String SET_ASIDE =
-            "The server stopped twice while reading these files without making progress, so the import"
-                    + " was abandoned. Records imported so far are kept. Import the files again to resume, one at"
-                    + " a time to find the one that causes the problem.";
+    private static final int MAX_NAMES = 5;
 
     private final ImportContext context;
     private final ImportJobs jobs;
@@ -205,7 +205,7 @@ public final class ImportResumer {
         }
         if (claimed.starts() > MAX_STARTS) {
             LOG.warning(() -> "event=import-set-aside import=" + request.id());
-            close(request, Ledger.Status.FAILED, Optional.of(SET_ASIDE));
+            close(request, Ledger.Status.FAILED, Optional.of(explainAbandoning(unfinished)));
             return;
         }
         if (unfinished.cancelled()) {
@@ -215,9 +215,19 @@ public final class ImportResumer {
         if (unfinished.starts() > 0) {
             suspect = request.id();
         }
-        if (jobs.start(request, claimed.term(), true)) {
+        if (jobs.start(request, claimed.term(), true, claimed.starts() == MAX_STARTS)) {
             LOG.info(() -> "event=import-resumed import=" + request.id() + " term=" + claimed.term());
         }
+    }
+
+    private static String explainAbandoning(UnfinishedImport unfinished) {
+        List<InputPath> inputs = unfinished.request().inputs();
+        String all = inputs.stream().limit(MAX_NAMES).map(InputPath::name).collect(Collectors.joining(", "))
+                + (inputs.size() > MAX_NAMES ? " and " + (inputs.size() - MAX_NAMES) + " more" : "");
+        return "The server stopped repeatedly while importing "
+                + unfinished.currentFile().orElse(all)
+                + ", so the import was abandoned. Records imported so far are kept. The usual cause is too little memory:"
+                + " start the lake with more, such as LAKE_HEAP=512m, and import the files again to resume.";
     }
 
     /** Ends an import that is not read any more. */

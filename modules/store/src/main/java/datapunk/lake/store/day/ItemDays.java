@@ -1,5 +1,6 @@
 package datapunk.lake.store.day;
 
+import datapunk.lake.bus.Fault;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.Item;
 import datapunk.lake.model.Span;
@@ -16,6 +17,7 @@ import datapunk.lake.store.day.StoredDays.Merged;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -36,6 +38,9 @@ public final class ItemDays implements StoredDays<ItemTable> {
     private static final int MAX_GAP = 3;
 
     private static final int ID_BYTES = 32;
+
+    /** The keys of a day are merged whole, which takes about 200 bytes each. */
+    private static final int MAX_ITEMS = 500_000;
 
     private final Connection connection;
     private final int shard;
@@ -178,6 +183,7 @@ public final class ItemDays implements StoredDays<ItemTable> {
         if (stream.live()) {
             days.values().forEach(merged -> LiveDay.requireRoom(merged.merge().merged()));
         }
+        days.values().forEach(merged -> requireRoom(merged.merge().merged()));
         var items = new ItemWriter(connection, shard, stream.id());
         for (Merged<ItemTable> merged : days.values()) {
             DaySlice<ItemTable> day = merged.merge().merged();
@@ -197,6 +203,19 @@ public final class ItemDays implements StoredDays<ItemTable> {
         Map<Integer, DaySlice<ItemTable>> slices = new HashMap<>();
         days.forEach((day, merged) -> slices.put(day, merged.merge().merged()));
         sumUp(slices);
+    }
+
+    private static void requireRoom(DaySlice<ItemTable> day) {
+        if (day.size() > MAX_ITEMS) {
+            String when = day.day() == DayTable.TIMELESS
+                    ? "without a time"
+                    : "on " + LocalDate.ofEpochDay(day.day()) + " (UTC)";
+            throw Fault.user(
+                            "day-too-dense",
+                            "This source has more than 500,000 entries of one kind " + when
+                                    + ", which is more than a day can hold. Points need a date and a time of day.")
+                    .exception();
+        }
     }
 
     /** Writes the rows that sum up these days. */

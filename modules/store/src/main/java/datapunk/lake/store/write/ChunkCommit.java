@@ -41,6 +41,8 @@ import java.util.stream.Stream;
  * ledger and checkpoint change together. A chunk that was committed before is answered again and not counted twice.
  */
 final class ChunkCommit {
+    private static final int MAX_DEVICES = 10_000;
+
     private final Connection connection;
     private final Statements statements;
     private final Owner owner;
@@ -162,11 +164,26 @@ final class ChunkCommit {
             deletedTimes.clearRejects(statements, shard);
         }
         writer.writeLocalities(localities.values());
-        for (var device : devices.entrySet()) {
-            statements.update("device_known", shard, device.getKey(), device.getValue());
-        }
+        writeDevices(devices);
         change.add(pending);
         return stored;
+    }
+
+    /** Keeps the names of devices. The timeline has a track for each, so their number is limited. */
+    private void writeDevices(Map<Long, String> devices) throws SQLException {
+        int added = 0;
+        for (var device : devices.entrySet()) {
+            added += added > MAX_DEVICES
+                    ? 0
+                    : statements.update("device_known", shard, device.getKey(), device.getValue());
+        }
+        if (added > 0 && statements.queryLong("device_count", shard) > MAX_DEVICES) {
+            throw Fault.user(
+                            "too-many-devices",
+                            "This file would bring the lake to more than 10,000 devices. If a column such as \"device\""
+                                    + " holds something else, rename it and import the file again.")
+                    .exception();
+        }
     }
 
     /** Writes the rejects of a part and completes its counts. */

@@ -132,7 +132,13 @@ final class LedgerWriter {
                         options(found, 13));
                 boolean here = places.reaches(found.getString(8));
                 imports.add(new UnfinishedImport(
-                        request, claims.term(id), here, found.getBoolean(9), found.getBoolean(10), found.getInt(11)));
+                        request,
+                        claims.term(id),
+                        here,
+                        found.getBoolean(9),
+                        found.getBoolean(10),
+                        found.getInt(11),
+                        Optional.ofNullable(found.getString(15))));
             }
         }
         return new UnfinishedImports(imports, unindexed(consumers));

@@ -60,6 +60,7 @@ public final class StoreWriteVerticle extends VerticleBase {
         answer(StoreWriteApi.CLAIM_IMPORT, writer::claim);
         answer(StoreWriteApi.CANCEL_IMPORT, writer::cancel);
         answer(StoreWriteApi.PAUSE_IMPORT, writer::pause);
+        answer(StoreWriteApi.NOTE_FILE, writer::note);
         answer(StoreWriteApi.OPEN_FILE, writer::open);
         bus.answer(
                 StoreWriteApi.APPEND,

@@ -12,6 +12,7 @@ import datapunk.lake.bus.store.StoreWriteApi.Append;
 import datapunk.lake.bus.store.StoreWriteApi.Appended;
 import datapunk.lake.bus.store.StoreWriteApi.ClaimImport;
 import datapunk.lake.bus.store.StoreWriteApi.CloseImport;
+import datapunk.lake.bus.store.StoreWriteApi.CurrentFile;
 import datapunk.lake.bus.store.StoreWriteApi.ImportClaim;
 import datapunk.lake.bus.store.StoreWriteApi.KindsRemoved;
 import datapunk.lake.bus.store.StoreWriteApi.OpenFile;
@@ -125,6 +126,15 @@ public final class StoreWriter implements AutoCloseable {
     public Done cancel(RequestCancel cancel) throws SQLException {
         return writeConnections.transaction(c -> {
             new LedgerWriter(c).cancel(cancel);
+            return Done.DONE;
+        });
+    }
+
+    /** Records which file an import is reading. */
+    public Done note(CurrentFile file) throws SQLException {
+        return writeConnections.transaction(c -> {
+            new Statements(c)
+                    .update("import_current_file", file.name(), file.owner().shard(), file.id());
             return Done.DONE;
         });
     }

@@ -99,3 +99,6 @@ end
 $$;
 
 drop function slice_of;
+
+-- The file that an import is reading in its last attempt, so that it can be named if the process dies again.
+alter table import add column current_file text;

@@ -1,5 +1,5 @@
 with closed as (
-    update import set status = ?, finished = now(), message = ?
+    update import set status = ?, finished = now(), message = ?, current_file = null
     where shard_key = ? and id = ? and status in ('queued', 'running', 'waiting')
     returning shard_key, id, status
 )

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.StoreApi.Correct;
+import datapunk.lake.bus.store.StoreWriteApi.Append;
 import datapunk.lake.bus.store.StoreWriteApi.UpdateIndex;
 import datapunk.lake.model.ActivitySamples;
 import datapunk.lake.model.Feed;
@@ -20,6 +21,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -121,6 +123,34 @@ class DenseDaysIT {
             var refused = assertThrows(FaultException.class, () -> lake.load(new TestFile("same", versions), 11));
             assertEquals("day-too-dense", refused.fault().code());
             assertEquals("11", lake.text("select sum(n) from block where shard_key = " + lake.owner.shard()));
+        }
+    }
+
+    @Test
+    void aFileThatNamesTooManyDevicesIsRefusedWithAReason() throws SQLException {
+        var file = dense("devices", 0, 1, 10);
+        try (var lake = new TestLake()) {
+            lake.text("insert into device select %d, i, i from generate_series(1, 10000) i returning 1"
+                    .formatted(lake.owner.shard()));
+            UUID id = lake.open(file);
+            lake.append(id, file, 5, 5);
+            Append rest = lake.chunk(id, file, 5, 10);
+            var named = new Append(
+                    lake.owner,
+                    id,
+                    file.id(),
+                    rest.observations(),
+                    List.of(),
+                    5,
+                    10,
+                    Map.of(),
+                    Map.of(0L, "new"),
+                    rest.end());
+            assertEquals(
+                    "too-many-devices",
+                    assertThrows(FaultException.class, () -> lake.writer.append(named))
+                            .fault()
+                            .code());
         }
     }
 

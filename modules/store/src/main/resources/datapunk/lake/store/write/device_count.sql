@@ -1,0 +1,1 @@
+select count(*) from device where shard_key = ?
