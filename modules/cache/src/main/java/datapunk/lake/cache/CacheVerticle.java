@@ -39,6 +39,9 @@ final class CacheVerticle extends VerticleBase {
     private static final long QUIET_REPORT_MILLIS = 6_000;
     private static final long WARMING_TICK_MILLIS = 1_000;
     private static final long FLUSH_MILLIS = 5_000;
+    /** By then derived data has followed a deletion, so that no new answer can contain what was deleted. */
+    private static final long ERASE_AGAIN_MILLIS = 30_000;
+
     private static final long SNAPSHOT_MILLIS = 5 * 60_000;
 
     private final Bus bus;
@@ -150,10 +153,18 @@ final class CacheVerticle extends VerticleBase {
     /** Changes may arrive before the read path exists; there is nothing to invalidate then. */
     private void invalidate(Change change) {
         parts.ifPresent(all -> all.readPath().invalidate(change));
+        if (change.isErased()) {
+            erase(change.owner());
+            vertx.setTimer(ERASE_AGAIN_MILLIS, _ -> erase(change.owner()));
+        }
         if (change.isEmptied()) {
             parts.ifPresent(all -> all.forget(change.owner()));
             saveSnapshot();
         }
+    }
+
+    private void erase(Owner owner) {
+        parts.flatMap(all -> all.coherence().redis()).ifPresent(redis -> redis.forget(owner.shard()));
     }
 
     private void report(NodeStatus node, CacheAdmin admin) {

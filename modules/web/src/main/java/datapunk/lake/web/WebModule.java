@@ -2,6 +2,7 @@ package datapunk.lake.web;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.LakeModule;
+import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.edge.EdgeModule;
 import datapunk.lake.objects.ObjectStore;
 import datapunk.lake.objects.originals.OriginalStore;
@@ -30,6 +31,7 @@ public final class WebModule implements LakeModule {
     private final OriginalStore originals;
     private volatile Optional<WebRoutes> routes = Optional.empty();
     private long cleaning = -1;
+    private Runnable unsubscribe = () -> {};
     private volatile Optional<String> webhooks = Optional.empty();
     private volatile WebVerticle.Ports ports = new WebVerticle.Ports(0, 0);
     private volatile Optional<String> deployment = Optional.empty();
@@ -71,6 +73,8 @@ public final class WebModule implements LakeModule {
                 .compose(id -> deliverWebhooks().map(id))
                 .onSuccess(id -> {
                     deployment = Optional.of(id);
+                    unsubscribe = bus.subscribe(
+                            IngestApi.ORIGINALS_DELETED, deleted -> uploads.forgetDeleted(deleted.owner()));
                     cleaning = vertx.setPeriodic(1, CLEANING_INTERVAL.toMillis(), _ -> uploads.deleteForgotten());
                     LOG.info(() ->
                             "event=web-listening host=" + config.host() + " port=" + port() + " open=" + config.open());
@@ -105,6 +109,7 @@ public final class WebModule implements LakeModule {
     @Override
     public Future<?> stop() {
         vertx.cancelTimer(cleaning);
+        unsubscribe.run();
         return Future.join(Stream.concat(deployment.stream(), webhooks.stream())
                 .map(vertx::undeploy)
                 .toList());

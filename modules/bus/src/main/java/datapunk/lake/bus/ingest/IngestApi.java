@@ -70,7 +70,13 @@ public final class IngestApi {
     /** An import has ended, whatever its status. */
     public static final Topic<ImportFinished> FINISHED = new Topic<>("ingest.import.finished");
 
+    /** Uploaded originals of an account have been deleted. */
+    public static final Topic<OriginalsDeleted> ORIGINALS_DELETED = new Topic<>("ingest.originals.deleted");
+
     private IngestApi() {}
+
+    /** Whose originals have been deleted. */
+    public record OriginalsDeleted(Owner owner) implements BusMessage {}
 
     /**
      * Asks for an import.

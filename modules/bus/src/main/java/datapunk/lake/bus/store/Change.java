@@ -23,6 +23,7 @@ public final class Change implements BusMessage {
     private final long generation;
     private final boolean everything;
     private final boolean emptied;
+    private final boolean erased;
     private final Set<ObservationKind> kinds;
     private final int[] days;
     private final long[] cells;
@@ -32,6 +33,7 @@ public final class Change implements BusMessage {
             long generation,
             boolean everything,
             boolean emptied,
+            boolean erased,
             Set<ObservationKind> kinds,
             int[] days,
             long[] cells) {
@@ -39,6 +41,7 @@ public final class Change implements BusMessage {
         this.generation = generation;
         this.everything = everything;
         this.emptied = emptied;
+        this.erased = erased;
         this.kinds = Set.copyOf(kinds);
         this.days = days;
         this.cells = cells;
@@ -61,17 +64,27 @@ public final class Change implements BusMessage {
         long[] c = cells.clone();
         Arrays.sort(d);
         Arrays.sort(c);
-        return new Change(owner, generation, false, false, kinds, d, c);
+        return new Change(owner, generation, false, false, false, kinds, d, c);
     }
 
     /** A change whose content is unknown, for instance of a commit whose answer was lost. It affects every question. */
     public static Change everything(Owner owner, long generation) {
-        return new Change(owner, generation, true, false, ALL_KINDS, new int[0], new long[0]);
+        return new Change(owner, generation, true, false, false, ALL_KINDS, new int[0], new long[0]);
     }
 
     /** The last observation was removed: nothing that was derived from this lake may be kept anywhere. */
     public static Change emptied(Owner owner, long generation) {
-        return new Change(owner, generation, true, true, ALL_KINDS, new int[0], new long[0]);
+        return new Change(owner, generation, true, true, false, ALL_KINDS, new int[0], new long[0]);
+    }
+
+    /** The same change, as a permanent deletion or not. */
+    public Change withErased(boolean isErased) {
+        return new Change(owner, generation, everything, emptied, isErased, kinds, days, cells);
+    }
+
+    /** Whether data was deleted permanently, so that copies of earlier answers must be removed instead of left to expire. */
+    public boolean isErased() {
+        return erased;
     }
 
     /** Whether the lake holds no observation any more. */

@@ -103,7 +103,7 @@ public final class ChangeHistory {
             history.add(change);
         } else if (generation > history.applied) {
             history.resetTo(generation);
-            return Change.everything(change.owner(), generation);
+            return Change.everything(change.owner(), generation).withErased(change.isErased());
         }
         return change;
     }

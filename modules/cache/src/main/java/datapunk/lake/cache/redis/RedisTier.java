@@ -9,7 +9,10 @@ import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -33,6 +36,10 @@ public final class RedisTier {
     private final RedisUrl url;
     private final long timeoutMillis;
     private final CircuitBreaker breaker;
+
+    /** The owners whose answers still have to be deleted. */
+    private final Set<Integer> unforgotten = new HashSet<>();
+
     private Redis redis;
     private String lakeId = "";
     private String lastError = "";
@@ -195,19 +202,20 @@ public final class RedisTier {
         }
     }
 
-    /** Deletes all answers of an owner. Never fails. */
+    /** Deletes all answers of an owner, now or as soon as Redis is back. Never fails. */
     public void forget(int shard) {
+        unforgotten.add(shard);
         if (usable()) {
-            forget(keyPrefix(shard) + "v:*", "0");
+            forget(shard, "0");
         }
     }
 
     /** Deletes one portion of the keys that match, then the others. @param cursor where the last portion ended */
-    private void forget(String pattern, String cursor) {
+    private void forget(int shard, String cursor) {
         Request scan = Request.cmd(Command.SCAN)
                 .arg(cursor)
                 .arg("MATCH")
-                .arg(pattern)
+                .arg(keyPrefix(shard) + "v:*")
                 .arg("COUNT")
                 .arg(1_000);
         guarded(redis.send(scan)).onSuccess(found -> {
@@ -216,13 +224,15 @@ public final class RedisTier {
             }
             Request unlink = Request.cmd(Command.UNLINK);
             found.get(1).forEach(key -> unlink.arg(key.toBuffer()));
-            if (found.get(1).size() > 0) {
-                guarded(redis.send(unlink));
-            }
+            Future<?> unlinked = found.get(1).size() > 0 ? guarded(redis.send(unlink)) : Future.succeededFuture();
             String next = found.get(0).toString();
-            if (!next.equals("0")) {
-                forget(pattern, next);
-            }
+            unlinked.onSuccess(_ -> {
+                if (next.equals("0")) {
+                    unforgotten.remove(shard);
+                } else {
+                    forget(shard, next);
+                }
+            });
         });
     }
 
@@ -290,6 +300,7 @@ public final class RedisTier {
                 .map(done -> {
                     breaker.recordSuccess();
                     LOG.info("event=redis-up");
+                    List.copyOf(unforgotten).forEach(this::forget);
                     return true;
                 })
                 .otherwise(false);

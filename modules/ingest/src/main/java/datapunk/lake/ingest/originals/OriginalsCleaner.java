@@ -1,6 +1,7 @@
 package datapunk.lake.ingest.originals;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.store.originals.OriginalsApi;
 import datapunk.lake.bus.store.originals.OriginalsApi.ForgetOriginals;
 import datapunk.lake.bus.store.originals.OriginalsApi.ReleasedOriginal;
@@ -59,5 +60,9 @@ public final class OriginalsCleaner {
         }
         gone.forEach((from, keys) ->
                 Calls.ask(bus, OriginalsApi.FORGET, new ForgetOriginals(from.owner(), from.id(), keys)));
+        gone.keySet().stream()
+                .map(Import::owner)
+                .distinct()
+                .forEach(owner -> bus.publish(IngestApi.ORIGINALS_DELETED, new IngestApi.OriginalsDeleted(owner)));
     }
 }

@@ -73,7 +73,7 @@ public final class ChangeLog {
             LoggedChanges logged =
                     owners.computeIfAbsent(owner, o -> new LoggedChanges(o, row.getLong(2), new ArrayList<>()));
             if (row.getLong(3) != null) {
-                logged.changes().add(change(owner, row));
+                logged.changes().add(change(owner, row).withErased(row.getBoolean(9)));
             }
         }
         return new Page(lake, List.copyOf(owners.values()));

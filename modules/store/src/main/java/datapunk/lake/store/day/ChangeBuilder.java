@@ -32,6 +32,12 @@ public final class ChangeBuilder {
     private int lastOfLong = Integer.MIN_VALUE;
     private int cellLimit = 1 << 14;
     private boolean everything;
+    private boolean erased;
+
+    /** Marks the change as a permanent deletion; see {@link Change#isErased}. */
+    public void erase() {
+        erased = true;
+    }
 
     /** Adds a day of a stream. */
     public void day(Stream stream, int day) {
@@ -109,6 +115,10 @@ public final class ChangeBuilder {
 
     /** The change. */
     public Change build(Owner owner, long generation) {
+        return extent(owner, generation).withErased(erased);
+    }
+
+    private Change extent(Owner owner, long generation) {
         addAll(firstOfLong, lastOfLong);
         LongList distinct = cells.distinct();
         if (everything || distinct.size() > MAX_CELLS) {

@@ -9,6 +9,7 @@ import datapunk.lake.model.Texts;
 import datapunk.lake.model.hash.Sha256;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -30,6 +31,10 @@ public final class PositionRedactor {
     private static final Pattern POSITION_NAME = Pattern.compile(
             "(?i)(gps_?)?(lat|latitude|lon|lng|longitude|altitude)(E7)?|latLng|coordinates?|geo|geoData(Exif)?|geometry"
                     + "|locationInfos|venue|inregions|inrids|b?ssid|wifi");
+
+    /** Properties of iCalendar, which are in capitals, with the extensions of Apple and Microsoft. */
+    private static final Pattern CALENDAR_PLACE =
+            Pattern.compile("V?LOCATION|X-[A-Z-]*(LOCATION[A-Z-]*|LATITUDE|LONGITUDE|TRAVEL-START|TRAVEL-RETURN)");
 
     /** As an object this describes a position; as text it is what somebody wrote. */
     private static final String LOCATION = "location";
@@ -69,7 +74,8 @@ public final class PositionRedactor {
             return Optional.empty();
         }
         members.put("positionDeleted", "true");
-        var left = new Texts(texts.title(), texts.body(), texts.people(), links, texts.media());
+        var left =
+                new Texts(texts.title(), withoutPlace(texts.body(), attributes), texts.people(), links, texts.media());
         String content = JsonArray.of(
                         item.kind().code(),
                         item.span().start().orElse(Long.MIN_VALUE),
@@ -89,6 +95,21 @@ public final class PositionRedactor {
                 object(members),
                 item.parent(),
                 item.position()));
+    }
+
+    /** The text of a calendar entry begins with its first {@code LOCATION}. */
+    private static String withoutPlace(String body, String attributes) {
+        Object place = attributes.contains("\"LOCATION\"") ? new JsonObject(attributes).getValue("LOCATION") : null;
+        if (place instanceof JsonArray several && !several.isEmpty()) {
+            place = several.getValue(0);
+        }
+        if (place instanceof JsonObject withParameters) {
+            place = withParameters.getValue("value");
+        }
+        if (place instanceof String text && (body + "\n").startsWith(text + "\n")) {
+            return body.substring(Math.min(body.length(), text.length() + 1));
+        }
+        return body;
     }
 
     private static boolean isMapLink(String text) {
@@ -111,6 +132,7 @@ public final class PositionRedactor {
             String name = parser.currentName();
             JsonToken token = parser.nextToken();
             if (POSITION_NAME.matcher(name).matches()
+                    || CALENDAR_PLACE.matcher(name).matches()
                     || (name.equals(LOCATION) && token.isStructStart())
                     || (token == JsonToken.VALUE_STRING && isMapLink(parser.getText()))) {
                 parser.skipChildren();

@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,12 +30,13 @@ import java.util.stream.Collectors;
  */
 public final class AffectedFiles {
     private static final int MAX_NAMES = 5;
-    private static final Contents ONE_PHOTO = new Contents(Map.of(KindGroup.PHOTOS.code(), 1L), false);
+    private static final Contents ONE_PHOTO = new Contents(Map.of(KindGroup.PHOTOS.code(), 1L), false, true);
 
     private final Connection connection;
     private final int shard;
     private final Map<String, AffectedFile> found = new HashMap<>();
     private final List<String> dropped = new ArrayList<>();
+    private final List<String> emptied = new ArrayList<>();
     private Predicate<Contents> expendable = Contents::locationOnly;
 
     /** For one deletion, or one import, of this account. */
@@ -49,12 +51,16 @@ public final class AffectedFiles {
         return of(prepare("affected_imports", shard, time.start(), time.end()), media, policy);
     }
 
-    /** Returns the files of the readings that had deleted items. By default, only uploads of one record go. */
-    public List<AffectedFile> ofItems(Set<UUID> readings, RedactedMedia media, OriginalsPolicy policy)
+    /** Returns the files of the readings that had deleted items. By default, only uploads with nothing else go. */
+    public List<AffectedFile> ofItems(String[] entries, Set<UUID> readings, RedactedMedia media, OriginalsPolicy policy)
             throws SQLException {
-        expendable = Contents::isOneRecord;
-        return of(
+        expendable = Contents::deletedOnly;
+        List<AffectedFile> files = of(
                 prepare("reading_imports", shard, connection.createArrayOf("uuid", readings.toArray())), media, policy);
+        try (var statement = prepare("remember_uploads", emptied.toArray(String[]::new), shard, entries)) {
+            statement.executeUpdate();
+        }
+        return files;
     }
 
     private List<AffectedFile> of(PreparedStatement query, RedactedMedia media, OriginalsPolicy policy)
@@ -70,11 +76,61 @@ public final class AffectedFiles {
         for (var affected : imports.entrySet()) {
             collect(affected.getKey(), affected.getValue(), _ -> policy, media);
         }
-        return drop();
+        List<AffectedFile> files = drop();
+        DeletedFileNames.erase(connection, shard);
+        return files;
     }
 
-    /** Applies earlier deletions to an import that has just ended. Only uploads with nothing but location data go. */
+    /** Applies earlier deletions to an import that has just ended, with their default choice of files. */
     public void ofImport(UUID importId, List<DeletedTime> deleted) throws SQLException {
+        new AffectedFiles(connection, shard).ofDeletedItems(importId);
+        ofDeletedPeriods(importId, deleted);
+        DeletedFileNames.erase(connection, shard);
+    }
+
+    private void ofDeletedItems(UUID importId) throws SQLException {
+        Set<Integer> lines = column(prepare("item_lines", shard, importId), Integer.class);
+        if (lines.isEmpty()) {
+            return;
+        }
+        expendable = Contents::deletedOnly;
+        Set<String> known = column(prepare("known_uploads", shard, importId, shard), String.class);
+        var inputs = ImportInputs.read(connection, shard, importId);
+        for (LedgerLine folder : inputs.folders()) {
+            // The photos of a folder share one line, and deleted ones have no name by which to find their file.
+            List<Input> files = inputs.filesOf(folder).stream()
+                    .filter(file -> known.contains(file.key()))
+                    .toList();
+            files.forEach(file -> add(file, ONE_PHOTO, OriginalsPolicy.AUTO));
+            if (folder.deleted() <= files.size()) {
+                lines.remove(folder.ordinal());
+            }
+        }
+        collect(importId, lines, _ -> OriginalsPolicy.AUTO, RedactedMedia.read(connection, shard, List.of()));
+        List<AffectedFile> files = drop();
+        if (!dropped.isEmpty()) {
+            String removed = dropped.size() == 1 ? "1 file because it" : dropped.size() + " files because they";
+            addMessage(importId, "Removed " + removed + " contained only items that you deleted.");
+        }
+        notice(
+                importId,
+                "Kept, but still containing items that you deleted: ",
+                files,
+                Set.of(Action.KEEP, Action.KEEP_FOLDER));
+    }
+
+    private static <T> Set<T> column(PreparedStatement query, Class<T> type) throws SQLException {
+        Set<T> values = new HashSet<>();
+        try (query;
+                var rows = query.executeQuery()) {
+            while (rows.next()) {
+                values.add(rows.getObject(1, type));
+            }
+        }
+        return values;
+    }
+
+    private void ofDeletedPeriods(UUID importId, List<DeletedTime> deleted) throws SQLException {
         Map<Integer, OriginalsPolicy> lines = new HashMap<>();
         try (var statement = prepare("affected_lines", shard, shard, importId);
                 var rows = statement.executeQuery()) {
@@ -144,6 +200,9 @@ public final class AffectedFiles {
         var file = new AffectedFile(input.name(), bytes, contents.groups(), contents.locationOnly(), action);
         if (found.putIfAbsent(input.uploaded() ? input.key() : input.path(), file) == null && action == Action.REMOVE) {
             dropped.add(input.key());
+            if (contents.deletedOnly()) {
+                emptied.add(input.key());
+            }
         }
     }
 
@@ -168,7 +227,10 @@ public final class AffectedFiles {
             return;
         }
         String more = names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more." : ".";
-        String sentence = names.stream().limit(MAX_NAMES).collect(Collectors.joining(", ", opening, more));
+        addMessage(importId, names.stream().limit(MAX_NAMES).collect(Collectors.joining(", ", opening, more)));
+    }
+
+    private void addMessage(UUID importId, String sentence) throws SQLException {
         try (var statement = prepare("notice", sentence, shard, importId)) {
             statement.executeUpdate();
         }

@@ -15,8 +15,9 @@ import java.util.stream.Stream;
  * @param groups number of records by group of kinds, of rejected records, and of files that were not read whole
  *     or have parts that the lake does not store
  * @param locationOnly whether it has nothing but location data, all of which is in the lake
+ * @param deletedOnly whether it has nothing but records that were deleted permanently
  */
-record Contents(Map<String, Long> groups, boolean locationOnly) {
+record Contents(Map<String, Long> groups, boolean locationOnly, boolean deletedOnly) {
     private static final String UNREAD = "unread";
     private static final String REJECTED = "rejected";
     private static final String SKIPPED = "skipped";
@@ -29,6 +30,8 @@ record Contents(Map<String, Long> groups, boolean locationOnly) {
     static Contents of(Collection<LedgerLine> lines) {
         Map<String, Long> groups = new TreeMap<>();
         boolean locationOnly = true;
+        boolean deletedOnly = lines.stream()
+                .allMatch(line -> line.isDeleted() || line.observations().isEmpty());
         for (LedgerLine line : lines) {
             boolean understood =
                     !line.observations().isEmpty() || line.rejected() > 0 || ARCHIVES.contains(line.format());
@@ -47,17 +50,11 @@ record Contents(Map<String, Long> groups, boolean locationOnly) {
                         kind.filter(k -> isLocationData(k, line.format())).isPresent();
             }
         }
-        return new Contents(groups, locationOnly && isAllImported(groups));
+        return new Contents(groups, locationOnly && isAllImported(groups), deletedOnly && isAllImported(groups));
     }
 
     private static boolean isAllImported(Map<String, Long> groups) {
         return Stream.of(UNREAD, REJECTED, SKIPPED).noneMatch(groups::containsKey);
-    }
-
-    /** Whether the file has one record and nothing that was not read. */
-    boolean isOneRecord() {
-        return isAllImported(groups)
-                && groups.values().stream().mapToLong(n -> n).sum() == 1;
     }
 
     private static boolean isLocationData(ObservationKind kind, String format) {

@@ -58,6 +58,17 @@ public record DeletedItems(Connection connection, int shard) {
         }
     }
 
+    /** Records that a reading has reported these observations, some of which are deleted items. */
+    public void noteSkipped(UUID reading, Observations observations) throws SQLException {
+        note(Map.of(reading, 0L)); // They are counted with the import.
+        try (var statement = prepare(
+                "deleted_item_readings",
+                observations.items().stream().map(Item::id).toList())) {
+            statement.setObject(3, reading);
+            statement.executeUpdate();
+        }
+    }
+
     /** Records that these readings contain deleted items, and adds to the number that each has lost. */
     public void note(Map<UUID, Long> lost) throws SQLException {
         try (var statement = prepare("reading_items_deleted", lost.keySet())) {

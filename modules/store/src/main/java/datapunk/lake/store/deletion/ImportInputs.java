@@ -74,7 +74,9 @@ final class ImportInputs {
                         SkippedParts.exist(
                                 rows.getString(4),
                                 List.of((String[]) rows.getArray(9).getArray()),
-                                rows.getString(10))));
+                                rows.getString(10)),
+                        rows.getBoolean(11),
+                        rows.getLong(12)));
             }
         }
         return inputs;

@@ -10,6 +10,8 @@ import java.util.UUID;
  * @param observations number of its records by kind
  * @param rejected number of its records that could not be imported
  * @param hasSkippedParts whether its reader passed over data that the lake does not store
+ * @param isDeleted whether all of its records were deleted permanently
+ * @param deleted number of its records that the import skipped because they had been deleted
  */
 record LedgerLine(
         int ordinal,
@@ -20,4 +22,6 @@ record LedgerLine(
         long bytes,
         Map<String, Long> observations,
         long rejected,
-        boolean hasSkippedParts) {}
+        boolean hasSkippedParts,
+        boolean isDeleted,
+        long deleted) {}

@@ -11,7 +11,7 @@ import io.vertx.sqlclient.RowSet;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.concurrent.Semaphore;
 
 /** Answers {@link Question.Day}: all fixes and items of one UTC day. */
 final class DayAnswer {
@@ -21,11 +21,33 @@ final class DayAnswer {
     /** More than one a second. Many phones have more; the answer then says where the points go on. */
     private static final int MAX_FIXES = 100_000;
 
+    /** Days with so many items are answered one at a time, because each can take a third of the default heap. */
+    private static final int MANY_ITEMS = 10_000;
+
+    private static final Semaphore CROWDED = new Semaphore(1, true);
+
     private DayAnswer() {}
 
     static Answer of(LakeSnapshot snapshot, Question.Day question) {
         ItemScan.requireRoom(snapshot, question.period());
-        Supplier<RowSet<Row>> items = ItemScan.begin(snapshot, Wanted.all(question.period(), MAX_ITEMS + 1));
+        RowSet<Row> few = ItemScan.begin(snapshot, Wanted.all(question.period(), MANY_ITEMS))
+                .get();
+        if (few.size() < MANY_ITEMS) {
+            return answer(snapshot, question, few);
+        }
+        CROWDED.acquireUninterruptibly();
+        try {
+            return answer(
+                    snapshot,
+                    question,
+                    ItemScan.begin(snapshot, Wanted.all(question.period(), MAX_ITEMS + 1))
+                            .get());
+        } finally {
+            CROWDED.release();
+        }
+    }
+
+    private static Answer answer(LakeSnapshot snapshot, Question.Day question, RowSet<Row> items) {
         var fixes = new PointsAnswer(
                 snapshot,
                 new Question.Points(
@@ -42,7 +64,7 @@ final class DayAnswer {
             out.writeObjectFieldStart("fixes");
             fixes.writePage(out);
             out.writeEndObject();
-            List<Row> found = items.get().stream().toList();
+            List<Row> found = items.stream().toList();
             if (found.size() > MAX_ITEMS) {
                 out.writeStringField(
                         "features_next",

@@ -73,18 +73,17 @@ final class ItemRemoval {
                 connection, shard, parts.stream().map(Part::id).toList());
         Map<UUID, Long> readings = remove(parts);
         new DeletedItems(connection, shard).note(readings);
-        Set<UUID> all = remember(entries.keySet(), readings.keySet());
-        return new Outcome(removed, new AffectedFiles(connection, shard).ofItems(all, media, originals));
+        String[] ids = entries.keySet().stream().map(ItemId::text).toArray(String[]::new);
+        Set<UUID> all = remember(ids, readings.keySet());
+        change.builder().erase();
+        return new Outcome(removed, new AffectedFiles(connection, shard).ofItems(ids, all, media, originals));
     }
 
     /** Returns these readings and those of earlier deletions of the entries, so that a repeat finds their uploads. */
-    private Set<UUID> remember(Set<ItemId> entries, Set<UUID> readings) throws SQLException {
+    private Set<UUID> remember(String[] entries, Set<UUID> readings) throws SQLException {
         Set<UUID> all = new TreeSet<>();
         try (var statement = statements.prepare(
-                        "readings",
-                        connection.createArrayOf("uuid", readings.toArray()),
-                        shard,
-                        entries.stream().map(ItemId::text).toArray(String[]::new));
+                        "readings", connection.createArrayOf("uuid", readings.toArray()), shard, entries);
                 var rows = statement.executeQuery()) {
             while (rows.next()) {
                 all.add(rows.getObject(1, UUID.class));
@@ -99,6 +98,7 @@ final class ItemRemoval {
         for (ItemId entry : entries.stream().distinct().toList()) {
             restored.add(list.find(entry).orElseThrow(NOT_REMOVED::exception));
             parts.addAll(Part.read(statements, "hidden_parts", shard, entry.text()));
+            statements.update("forget_uploads", shard, entry.text());
             statements.update("unmark", shard, entry.text());
         }
         for (var days : changedDays(parts).entrySet()) {

@@ -47,7 +47,8 @@ public final class Schema {
             "V032_gallery",
             "V033_removed_items",
             "V034_immich",
-            "V035_dense_days");
+            "V035_dense_days",
+            "V036_erasure");
 
     private Schema() {}
 

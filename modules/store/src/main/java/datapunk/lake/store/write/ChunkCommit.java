@@ -21,6 +21,7 @@ import datapunk.lake.pg.CopyWriter;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.store.day.Contribution;
 import datapunk.lake.store.deletion.DeletedItems;
+import datapunk.lake.store.deletion.RejectedExcerpts;
 import datapunk.lake.store.index.PendingFixes;
 import datapunk.lake.store.write.LedgerWriter.Running;
 import java.sql.Connection;
@@ -149,7 +150,7 @@ final class ChunkCommit {
             append.devices().forEach(devices::putIfAbsent);
             Observations wanted = deletedItems.without(append.observations());
             if (wanted.size() < append.observations().size()) {
-                deletedItems.note(Map.of(part.reading(), 0L)); // counted with the import
+                deletedItems.noteSkipped(part.reading(), append.observations());
             }
             kept.add(new Contribution<>(deletedTimes.without(wanted), part.reading(), part.earlier()));
             deletedTimes.note(statements, shard, part.reading(), append.observations());
@@ -157,11 +158,9 @@ final class ChunkCommit {
         var pending = new PendingFixes(localities);
         List<Counts> added = writer.add(kept, pending);
         List<Stored> stored = new ArrayList<>();
+        var excerpts = new RejectedExcerpts(connection, shard, deletedTimes.times());
         for (int i = 0; i < parts.size(); i++) {
-            stored.add(withRejects(parts.get(i), kept.get(i).observations(), added.get(i)));
-        }
-        if (stored.stream().anyMatch(s -> s.counts().rejected() > s.deleted() + s.leftOut())) {
-            deletedTimes.clearRejects(statements, shard);
+            stored.add(withRejects(parts.get(i), kept.get(i).observations(), added.get(i), excerpts));
         }
         writer.writeLocalities(localities.values());
         writeDevices(devices);
@@ -187,11 +186,13 @@ final class ChunkCommit {
     }
 
     /** Writes the rejects of a part and completes its counts. */
-    private Stored withRejects(Part part, Observations kept, Counts added) throws SQLException {
+    private Stored withRejects(Part part, Observations kept, Counts added, RejectedExcerpts excerpts)
+            throws SQLException {
         Append append = part.append();
         long deleted = append.observations().size() - kept.size();
         List<RejectedRecord> rejects = append.rejects().stream()
                 .filter(reject -> !reject.reason().equals(StoreWriteApi.LEFT_OUT))
+                .map(excerpts::redact)
                 .toList();
         long leftOut = append.rejects().size() - rejects.size();
         Counts counts = added.plus(rejects(rejects, part.reading()))

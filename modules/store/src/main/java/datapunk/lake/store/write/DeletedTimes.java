@@ -33,13 +33,6 @@ public record DeletedTimes(List<DeletedTime> times) {
         return new DeletedTimes(times);
     }
 
-    /** Clears what rejected records of these times state. That there were such records stays. */
-    void clearRejects(Statements statements, int shard) throws SQLException {
-        for (DeletedTime time : times) {
-            statements.update("rejects_deleted", shard, time.start() / 1000.0, time.end() / 1000.0);
-        }
-    }
-
     /** Clears the messages in quarantine that may tell of these times. That there were such messages stays. */
     public void clearMessages(Connection connection, int shard) throws SQLException {
         for (DeletedTime time : times) {

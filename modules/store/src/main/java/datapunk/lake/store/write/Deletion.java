@@ -23,6 +23,7 @@ import datapunk.lake.store.day.StoredDays;
 import datapunk.lake.store.day.Stream;
 import datapunk.lake.store.day.Supports;
 import datapunk.lake.store.deletion.AffectedFiles;
+import datapunk.lake.store.deletion.RejectedExcerpts;
 import datapunk.lake.store.deletion.UserZone;
 import datapunk.lake.store.index.PendingFixes;
 import java.sql.Connection;
@@ -72,7 +73,8 @@ final class Deletion {
                 shard,
                 correction);
         var deleted = new DeletedTimes(List.of(time));
-        deleted.clearRejects(statements, shard);
+        new RejectedExcerpts(connection, shard, List.of(time)).clear(Optional.empty());
+        change.builder().erase();
         deleted.clearMessages(connection, shard);
         change.events().forgetTime(time.start(), time.end());
         statements.update("corrections_deleted", shard, time.start() / 1000.0, time.end() / 1000.0);

@@ -72,6 +72,7 @@ final class KindRemoval {
             }
         }
         removed += removal.removeKinds(own, kinds);
+        change.builder().erase();
         statements.update("kinds_unwanted", kinds, shard, meant);
         return new Outcome(removed, concerned, change.log());
     }

@@ -17,6 +17,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.store.day.KindCodes;
 import datapunk.lake.store.deletion.AffectedFiles;
+import datapunk.lake.store.deletion.RejectedExcerpts;
 import datapunk.lake.store.originals.Places;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -276,8 +277,9 @@ final class LedgerWriter {
                 close.id());
         if (wasRunning) {
             int shard = close.owner().shard();
-            new AffectedFiles(connection, shard)
-                    .ofImport(close.id(), DeletedTimes.read(connection, shard).times());
+            var periods = DeletedTimes.read(connection, shard).times();
+            new RejectedExcerpts(connection, shard, periods).clear(Optional.of(close.id()));
+            new AffectedFiles(connection, shard).ofImport(close.id(), periods);
         }
         statements.update("import_replace", close.owner().shard(), close.id());
         statements.update("reading_unheld", close.owner().shard(), close.id());

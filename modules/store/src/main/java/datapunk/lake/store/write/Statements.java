@@ -102,6 +102,7 @@ public final class Statements {
                 generation,
                 change.isEverything(),
                 change.isEmptied(),
+                change.isErased(),
                 kinds(change),
                 change.days(),
                 change.cells(),

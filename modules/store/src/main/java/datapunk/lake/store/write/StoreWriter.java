@@ -36,6 +36,7 @@ import datapunk.lake.store.consumer.MapConsumer;
 import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.day.DeletedTime;
 import datapunk.lake.store.day.Locks;
+import datapunk.lake.store.deletion.UnusedLocalities;
 import datapunk.lake.store.gallery.PhotoConsumer;
 import datapunk.lake.store.originals.OriginalRows;
 import datapunk.lake.store.originals.Places;
@@ -244,6 +245,9 @@ public final class StoreWriter implements AutoCloseable {
         var shown = new ChangeBuilder();
         timeline.follow(connection, owner.shard(), corrections, shown);
         photos.follow(connection, owner.shard(), corrections, shown);
+        if (corrections.stream().anyMatch(Delete.class::isInstance)) {
+            shown.erase();
+        }
         return log(connection, owner, shown);
     }
 
@@ -260,6 +264,7 @@ public final class StoreWriter implements AutoCloseable {
         });
         updateIndex(new UpdateIndex(owner, false));
         Optional<Change> last = writeConnections.transaction(c -> follow(c, owner, deletion));
+        writeConnections.transaction(UnusedLocalities::delete);
         return new Corrected(ids, Optional.of(gone.report()), last.or(gone::change));
     }
 
@@ -315,6 +320,7 @@ public final class StoreWriter implements AutoCloseable {
             return new KindRemoval(c, remove, hint).run();
         });
         Optional<Change> later = updateIndex(new UpdateIndex(remove.owner(), true));
+        writeConnections.transaction(UnusedLocalities::delete);
         return new KindsGone(new KindsRemoved(outcome.removed(), outcome.imports()), later.or(outcome::change));
     }
 

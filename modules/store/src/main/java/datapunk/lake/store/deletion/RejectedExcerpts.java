@@ -1,0 +1,71 @@
+package datapunk.lake.store.deletion;
+
+import datapunk.lake.bus.store.StoreWriteApi.RejectedRecord;
+import datapunk.lake.model.Fix;
+import datapunk.lake.pg.Sql;
+import datapunk.lake.store.day.DeletedTime;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Clears the text of rejected records that may be of deleted periods. That there were such records stays. */
+public record RejectedExcerpts(Connection connection, int shard, List<DeletedTime> periods) {
+    private static final int AT_ONCE = 5000;
+
+    /** A record that is about to be stored, without its text if that shows a deleted time. */
+    public RejectedRecord redact(RejectedRecord record) {
+        return periods.isEmpty() || !new ExcerptTimes(record.reason(), record.fragment()).mayBeIn(periods, false)
+                ? record
+                : new RejectedRecord(record.ordinal(), record.reason(), record.field(), record.position(), "");
+    }
+
+    /** Clears the stored records of an import, or of all imports, within the caller's transaction. */
+    public void clear(Optional<UUID> importId) throws SQLException {
+        if (periods.isEmpty()) {
+            return;
+        }
+        List<UUID> readings = new ArrayList<>();
+        List<Long> ordinals = new ArrayList<>();
+        try (var query = connection.prepareStatement(Sql.of(RejectedExcerpts.class, "excerpts"))) {
+            query.setFetchSize(AT_ONCE);
+            query.setInt(1, shard);
+            query.setObject(2, importId.orElse(null));
+            query.setObject(
+                    3,
+                    periods.stream().mapToInt(period -> day(period.start()) - 1).toArray());
+            query.setObject(
+                    4,
+                    periods.stream().mapToInt(period -> day(period.end()) + 1).toArray());
+            try (var rows = query.executeQuery()) {
+                while (rows.next()) {
+                    if (new ExcerptTimes(rows.getString(3), rows.getString(4)).mayBeIn(periods, rows.getBoolean(5))) {
+                        readings.add(rows.getObject(1, UUID.class));
+                        ordinals.add(rows.getLong(2));
+                    }
+                    if (readings.size() == AT_ONCE) {
+                        clearAll(readings, ordinals);
+                    }
+                }
+            }
+        }
+        clearAll(readings, ordinals);
+    }
+
+    private static int day(long millis) {
+        return (int) Math.floorDiv(millis, Fix.DAY);
+    }
+
+    private void clearAll(List<UUID> readings, List<Long> ordinals) throws SQLException {
+        try (var update = connection.prepareStatement(Sql.of(RejectedExcerpts.class, "excerpts_clear"))) {
+            update.setObject(1, connection.createArrayOf("uuid", readings.toArray()));
+            update.setObject(2, connection.createArrayOf("bigint", ordinals.toArray()));
+            update.setInt(3, shard);
+            update.executeUpdate();
+        }
+        readings.clear();
+        ordinals.clear();
+    }
+}
