@@ -167,6 +167,10 @@ class ManagementIT {
     void anyStandbyCanBecomeThePrimary() throws IOException, SQLException {
         String standby = host(NodeRole.STANDBY);
         assertTrue(new Operations(client).switchover(Optional.of(standby)).has(standby, NodeRole.PRIMARY));
+        assertTrue(
+                client.listMembers(client.spec().host(standby)).stream()
+                        .anyMatch(member -> member.getString("role").equals("sync_standby")),
+                "a standby may take over as soon as the switchover has returned");
         healthy = await(ManagementIT::isSettled);
         assertTrue(
                 new Operations(client).switchover(Optional.empty()).has(host(NodeRole.SYNC_STANDBY), NodeRole.PRIMARY));
@@ -276,8 +280,7 @@ class ManagementIT {
 
     /** How far a standby is behind the position that the primary has written to etcd. */
     private long publishedLag(Host standby) {
-        return client.get(standby, Port.PATRONI, "/cluster").await().json().getJsonArray("members").stream()
-                .map(JsonObject.class::cast)
+        return client.listMembers(standby).stream()
                 .filter(member -> member.getString("name").equals(standby.name()))
                 .mapToLong(member -> member.getValue("lag") instanceof Number lag ? lag.longValue() : 0)
                 .sum();

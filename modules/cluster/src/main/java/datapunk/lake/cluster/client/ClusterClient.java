@@ -32,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -114,6 +115,16 @@ public final class ClusterClient implements AutoCloseable {
     /** Reads from a host's Patroni or etcd. */
     public Future<Reply> get(Host host, Port port, String path) {
         return send(host, port, request(HttpMethod.GET, path, READ), "");
+    }
+
+    /** The database hosts as etcd lists them now, read through a host's Patroni; empty if it does not answer. */
+    public List<JsonObject> listMembers(Host through) {
+        return get(through, Port.PATRONI, "/cluster")
+                .map(reply -> reply.json().getJsonArray("members").stream()
+                        .map(JsonObject.class::cast)
+                        .toList())
+                .otherwise(List.of())
+                .await();
     }
 
     /** Sends JSON to a host's Patroni or etcd. */

@@ -7,13 +7,11 @@ import datapunk.lake.cluster.setup.Secrets;
 import datapunk.lake.cluster.spec.ClusterRules;
 import datapunk.lake.cluster.spec.ClusterSpec;
 import datapunk.lake.cluster.spec.Host;
-import datapunk.lake.cluster.spec.Port;
 import datapunk.lake.cluster.spec.Role;
 import datapunk.lake.cluster.spec.Software;
 import datapunk.lake.cluster.status.Assessment;
 import datapunk.lake.cluster.status.Observation;
 import datapunk.lake.model.program.CommandName;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,12 +72,8 @@ public final class Doctor {
     }
 
     private void members(Host through) {
-        JsonArray members = client.get(through, Port.PATRONI, "/cluster")
-                .map(reply -> reply.json().getJsonArray("members"))
-                .otherwise(new JsonArray())
-                .await();
-        for (Object member : members) {
-            String name = ((JsonObject) member).getString("name");
+        for (JsonObject member : client.listMembers(through)) {
+            String name = member.getString("name");
             if (spec.hosts().stream().noneMatch(host -> host.name().equals(name))) {
                 problems.add(new Problem(
                         "unknown-host",

@@ -56,7 +56,14 @@ public record Operations(ClusterClient client) {
                 LIMIT,
                 status -> status.has(next, NodeRole.PRIMARY)
                         && status.isWritable()
-                        && status.nodes().stream().anyMatch(node -> node.role() == NodeRole.SYNC_STANDBY));
+                        && status.nodes().stream().anyMatch(node -> node.role() == NodeRole.SYNC_STANDBY)
+                        && listsSyncStandby(next));
+    }
+
+    /** A standby reports its role from its last look at etcd, which may be from before the promotion. */
+    private boolean listsSyncStandby(String primary) {
+        return client.listMembers(client.spec().host(primary)).stream()
+                .anyMatch(member -> "sync_standby".equals(member.getString("role")));
     }
 
     /** Patroni promotes only synchronous standbys and chooses them itself, so all become synchronous for a moment. */
