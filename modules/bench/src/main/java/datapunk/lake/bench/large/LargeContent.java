@@ -2,11 +2,16 @@ package datapunk.lake.bench.large;
 
 import datapunk.lake.sample.TextTakeout;
 import java.io.BufferedOutputStream;
+import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -52,6 +57,15 @@ public enum LargeContent {
             return new Written(List.of(zip), HealthExport.records(days));
         }
     },
+    /** Two million points of a single day, as CSV. */
+    DENSE {
+        @Override
+        public Written write(Path folder, double share) throws IOException {
+            long points = Math.round(2_000_000 * share);
+            Path zip = zip(folder, Deflater.BEST_SPEED, "day.csv", out -> writeDay(points, out));
+            return new Written(List.of(zip), points);
+        }
+    },
     /** A Takeout of 20 GB, mostly photos and films. */
     ARCHIVE {
         @Override
@@ -80,6 +94,22 @@ public enum LargeContent {
 
     /** Writes files into a folder, the same each time. @param share of the full size */
     public abstract Written write(Path folder, double share) throws IOException;
+
+    /** A drive around a circle of about 5 km, with evenly spread times. */
+    private static void writeDay(long points, OutputStream out) throws IOException {
+        var rows = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.US_ASCII));
+        rows.write("time,lat,lon\n");
+        for (long i = 0; i < points; i++) {
+            double angle = 100.0 * i / points;
+            rows.write(String.format(
+                    Locale.ROOT,
+                    "%s,%.7f,%.7f\n",
+                    Instant.ofEpochMilli(WRITTEN + i * 86_400_000 / points),
+                    52.5 + 0.05 * Math.sin(angle),
+                    13.4 + 0.08 * Math.cos(angle)));
+        }
+        rows.flush();
+    }
 
     /** Writes something. */
     private interface Content {

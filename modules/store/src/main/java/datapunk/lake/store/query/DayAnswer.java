@@ -11,7 +11,6 @@ import io.vertx.sqlclient.RowSet;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 
 /** Answers {@link Question.Day}: all fixes and items of one UTC day. */
 final class DayAnswer {
@@ -21,10 +20,8 @@ final class DayAnswer {
     /** More than one a second. Many phones have more; the answer then says where the points go on. */
     private static final int MAX_FIXES = 100_000;
 
-    /** Days with so many items are answered one at a time, because each can take a third of the default heap. */
+    /** Days with so many items are {@link LargeAnswers}. */
     private static final int MANY_ITEMS = 10_000;
-
-    private static final Semaphore CROWDED = new Semaphore(1, true);
 
     private DayAnswer() {}
 
@@ -35,16 +32,9 @@ final class DayAnswer {
         if (few.size() < MANY_ITEMS) {
             return answer(snapshot, question, few);
         }
-        CROWDED.acquireUninterruptibly();
-        try {
-            return answer(
-                    snapshot,
-                    question,
-                    ItemScan.begin(snapshot, Wanted.all(question.period(), MAX_ITEMS + 1))
-                            .get());
-        } finally {
-            CROWDED.release();
-        }
+        Wanted all = Wanted.all(question.period(), MAX_ITEMS + 1);
+        return LargeAnswers.build(
+                () -> answer(snapshot, question, ItemScan.begin(snapshot, all).get()));
     }
 
     private static Answer answer(LakeSnapshot snapshot, Question.Day question, RowSet<Row> items) {

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -44,6 +45,8 @@ final class SeriesAnswer {
 
     /** Each device has days of its own, so their number alone does not limit the memory. */
     private static final int MAX_LIVE_VALUES = 500_000;
+
+    private static final int MANY_VALUES = 100_000;
 
     /** Each takes about 25 bytes in the answer. */
     private static final long MAX_VALUES = Runtime.getRuntime().maxMemory() / 256;
@@ -85,6 +88,12 @@ final class SeriesAnswer {
                                     + " or day.")
                     .exception();
         }
+        Supplier<Answer> answer = () -> write(snapshot, from, to, parts);
+        return step == Step.NONE && count(parts, _ -> true) > MANY_VALUES ? LargeAnswers.build(answer) : answer.get();
+    }
+
+    private Answer write(LakeSnapshot snapshot, int from, int to, List<SourceDay<StoredPart>> parts) {
+        Step step = question.step();
         return JsonAnswer.of(snapshot, 1 << 14, out -> {
             out.writeStringField("kind", question.kind().code());
             out.writeStringField("unit", question.kind().unit());
