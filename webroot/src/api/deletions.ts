@@ -11,9 +11,9 @@ export interface AffectedFile {
   action: 'remove' | 'keep' | 'keep-folder' | 'external'
 }
 
-/** Whether the file is removed although some of its contents were not imported. */
+/** Whether the file is removed although some of its contents were not imported. Documents are stored only as text. */
 export const losesData = (file: AffectedFile): boolean =>
-  file.action === 'remove' && ['unread', 'skipped', 'rejected'].some((group) => group in file.contents)
+  file.action === 'remove' && ['unread', 'skipped', 'rejected', 'documents'].some((group) => group in file.contents)
 
 /** What a deletion did, or would do. */
 export interface Deletion {

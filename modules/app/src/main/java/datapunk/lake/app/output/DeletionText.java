@@ -61,9 +61,10 @@ public final class DeletionText {
         };
     }
 
-    /** Whether a file has contents that were not imported, so that removing it loses them. */
+    /** Whether a file has contents that were not imported, so that removing it loses them. Documents are stored only as text. */
     public static boolean losesData(JsonObject file) {
-        return Stream.of("unread", "skipped", "rejected").anyMatch(file.getJsonObject("contents")::containsKey);
+        return Stream.of("unread", "skipped", "rejected", "documents")
+                .anyMatch(file.getJsonObject("contents")::containsKey);
     }
 
     private static String records(JsonObject kinds) {
