@@ -22,9 +22,13 @@ record ReplayLog(String text) {
         return text.contains("recovery ended before configured recovery target was reached");
     }
 
-    /** Whether the base backup was made on a timeline that a failover has abandoned. */
+    /**
+     * Whether the base backup was made on a timeline that a failover has abandoned. If it began after the fork, its
+     * checkpoint is not found. Missing WAL looks the same, and the replay of an earlier backup then stops at that gap.
+     */
     boolean backupIsOffTimeline() {
         return text.contains("is not a child of this server's history")
+                || text.contains("could not locate required checkpoint record")
                 || text.contains("does not contain minimum recovery point");
     }
 
