@@ -744,14 +744,14 @@ paths:
         required: true
         content:
           application/json:
-            schema: {type: [object, array], description: 'A JSON-RPC 2.0 request or notification, or in version 2025-03-26 a batch of up to 20.'}
+            schema: {oneOf: [{type: object}, {type: array}], description: 'A JSON-RPC 2.0 request or notification, or in version 2025-03-26 a batch of up to 20.'}
             example: {jsonrpc: '2.0', id: 1, method: tools/list}
       responses:
         '200':
           description: The JSON-RPC response, or those of a batch.
           content:
             application/json:
-              schema: {type: [object, array]}
+              schema: {oneOf: [{type: object}, {type: array}]}
         '202': {description: The notification was accepted.}
         '400':
           description: A JSON-RPC error for a malformed message or an unsupported protocol version.
