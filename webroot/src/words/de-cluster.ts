@@ -48,7 +48,12 @@ export const cluster: typeof english = {
   messages: {
     'no-answer': () => 'Kein Host antwortet. Prüfe, ob sie laufen und ob dieser Rechner ihre Ports erreicht.',
     'etcd-majority': () => 'etcd hat keine Mehrheit, deshalb kann kein Host Primärserver sein. Starte oder verbinde mehr als die Hälfte seiner Hosts.',
-    'no-primary': () => 'Es gibt keinen Primärserver. Ein Failover dauert etwa 30 Sekunden. Dauert es länger, starte den letzten Primärserver oder seinen synchronen Standby: Nur sie haben alle bestätigten Änderungen.',
+    'no-primary': (host) =>
+      'Es gibt keinen Primärserver. Ein Failover dauert etwa 30 Sekunden. Dauert es länger, ' +
+      (host
+        ? `behebe die anderen Probleme oder starte den letzten Primärserver. Host ${host} läuft und hat alle bestätigten Änderungen. Sein Log nennt den Grund: journalctl -u lake-cluster-patroni`
+        : 'starte den letzten Primärserver oder seinen synchronen Standby: Nur sie haben alle bestätigten Änderungen.'),
+    'failover-lag-limit': (_, lake) => `Patronis maximum_lag_on_failover hindert einen zurückliegenden synchronen Standby an der Übernahme. Hebe die Grenze auf mit: ${lake('cluster apply')}`,
     'no-quorum': () => 'Kein Standby bestätigt Änderungen, deshalb werden sie abgelehnt. Starte oder verbinde einen Standby.',
     'no-sync-standby': () => 'Es gibt keinen synchronen Standby, deshalb kann kein Host den Primärserver ablösen.',
     'durability-differs': (_, lake) => `Die Einstellung „durability“ weicht von der Cluster-Datei ab. Korrigiere die Datei oder führe aus: ${lake('cluster apply')}`,
