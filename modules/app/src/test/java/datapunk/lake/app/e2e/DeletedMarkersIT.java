@@ -124,7 +124,7 @@ class DeletedMarkersIT {
         try {
             String dump = OtherPrograms.run(
                     folder, "pg_dump", "--data-only", lake.database().url());
-            for (String table : dump.split("\nCOPY public.")) {
+            for (String table : dump.split("\nCOPY public.", -1)) {
                 note(found, "table " + table.substring(0, table.indexOf(' ')), table);
             }
             String script = "local all = {} for _, key in ipairs(redis.call('KEYS', ARGV[1])) do"

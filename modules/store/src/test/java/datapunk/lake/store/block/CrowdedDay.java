@@ -22,7 +22,7 @@ public final class CrowdedDay {
             var samples = new ActivitySamples.Packer();
             for (int k = random.nextInt(3) * 20; k > 0; k--) {
                 samples.candidate("STILL", k);
-                samples.sample(1000 * k);
+                samples.sample(1000L * k);
             }
             fixes.add(new Fix(
                     Feed.measured(feed),
