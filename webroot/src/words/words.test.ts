@@ -6,7 +6,7 @@ import { en } from './en'
 const SAME = [
   '–', 'Cluster', 'etcd', 'Host', 'Hosts', 'Quorum', 'Standby', 'Timeline', 'Traces', 'Import',
   '*Datapunk Lake*', 'add.percent', 'App', 'Apple Health', 'Apps', 'Bus', 'Cache', 'Café Jules', 'day.inTown', 'Details', 'entries.kcal', 'entries.metres', 'entries.workout', 'Format', 'Garmin', 'Gateway', 'Google Takeout', 'GPSLogger',
-  'Index', 'kind:note', 'before:2020 after:2018', 'KML (Google Earth)', 'Name', 'OwnTracks', 'Person', 'Pipeline', 'Polarsteps', 'Pub/Sub', 'Redis', 'Samsung Health', 'search.inArea', 'settings.healthPage.version', 'Status', 'Strava', 'System', 'Taxi', 'URL', 'Version',
+  'Immich', 'Index', 'kind:note', 'before:2020 after:2018', 'KML (Google Earth)', 'Name', 'OwnTracks', 'Person', 'Pipeline', 'Polarsteps', 'Pub/Sub', 'Redis', 'Samsung Health', 'search.inArea', 'settings.healthPage.version', 'Status', 'Strava', 'System', 'Taxi', 'URL', 'Version',
 ]
 
 /** The text of each entry by its name; of a function it is the source. */
