@@ -217,10 +217,36 @@ class DeletedMarkersIT {
                         + " Removed because they contained points that you deleted: deleted-file-3.",
                 http.upload(email, photo, visit).getString("message"));
         http.upload(text("krellsubject with CRLF.eml", EMAIL.replace("\n", "\r\n")));
+        http.upload(text(
+                "newer export.csv",
+                track(590, 650, "-33.936789,18.461234").replaceAll("(?m)^(.*T09:5.:00Z),.*", "$1,-26.2,28.04,")));
         Files.writeString(folder.resolve("calendar.ics"), CALENDAR + "\n");
         Files.writeString(folder.resolve("later.csv"), "\n", StandardOpenOption.APPEND);
         lake.load(folder.resolve("calendar.ics"), folder.resolve("later.csv"));
         awaitNoMarkers();
+    }
+
+    @Test
+    void theUploadOfARestoredItemIsKeptUnderItsName() throws Exception {
+        Upload email = text("a.eml", EMAIL);
+        var photo = new Upload("Trip/wumpphoto.jpg", photo());
+        http.upload(email, photo);
+        List<String> ids = Stream.concat(search("zorbbody").stream(), search("quoxcaption").stream())
+                .toList();
+        deleteItems(ids, "auto");
+        awaitNoMarkers();
+        assertEquals(
+                200, http.post("/api/items/restore", JsonObject.of("ids", ids)).statusCode());
+
+        JsonObject again = http.upload(email, photo);
+        assertEquals(2, again.getLong("stored"), again::encodePrettily);
+        assertEquals(null, again.getString("message"));
+        assertTrue(again.encode().contains("a.eml"), again::encodePrettily);
+        assertEquals(
+                "0",
+                lake.database()
+                        .queryText(
+                                "select cardinality(dropped) from import where id = '" + again.getString("id") + "'"));
     }
 
     @Test

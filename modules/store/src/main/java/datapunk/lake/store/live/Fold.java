@@ -207,7 +207,7 @@ final class Fold {
         Observations kept = deleted.without(new DeletedItems(connection, shard).without(stated));
         long gone = stated.size() - kept.size();
         if (gone > 0) {
-            cells.keySet().retainAll(Unwanted.cellsOf(kept));
+            cells.keySet().retainAll(ObservationWriter.cellsOf(kept));
         }
         var fixes = new PendingFixes(cells);
         Counts counts = writer.add(List.of(new Contribution<>(kept, journal.id(), Set.of())), fixes)

@@ -6,12 +6,11 @@ import datapunk.lake.bus.store.live.Delivery.RejectedMessage;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.store.live.TailFormat.Packed;
 import datapunk.lake.store.write.DeletedTimes;
+import datapunk.lake.store.write.ObservationWriter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** What must not stay in the held rows of the tail, because the person has deleted its time or removed its kind. */
 record Unwanted(DeletedTimes deleted, Set<ObservationKind> kinds) {
@@ -40,7 +39,7 @@ record Unwanted(DeletedTimes deleted, Set<ObservationKind> kinds) {
                 stated.measurements().stream().filter(m -> !takes(m.kind())).toList(),
                 stated.items().stream().filter(item -> !takes(item.kind())).toList());
         var localities = new HashMap<>(whole.localities());
-        localities.keySet().retainAll(cellsOf(kept));
+        localities.keySet().retainAll(ObservationWriter.cellsOf(kept));
         return new Delivery(
                 whole.device(),
                 whole.day(),
@@ -69,14 +68,5 @@ record Unwanted(DeletedTimes deleted, Set<ObservationKind> kinds) {
     private static long records(Delivery delivery) {
         return delivery.observations().size()
                 + delivery.rejected().map(message -> message.rejects().size()).orElse(0);
-    }
-
-    /** The cells of the fixes, as {@link Delivery#localities} names them. */
-    static Set<Long> cellsOf(Observations observations) {
-        return observations.fixes().stream()
-                .flatMap(f -> IntStream.range(0, f.fixes().size())
-                        .mapToObj(row ->
-                                LatestNews.cell(f.fixes().lon(row), f.fixes().lat(row))))
-                .collect(Collectors.toSet());
     }
 }

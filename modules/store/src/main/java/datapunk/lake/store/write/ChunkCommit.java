@@ -146,13 +146,14 @@ final class ChunkCommit {
         List<Contribution<Observations>> kept = new ArrayList<>();
         for (Part part : parts) {
             Append append = part.append();
-            localities.putAll(append.localities());
             append.devices().forEach(devices::putIfAbsent);
             Observations wanted = deletedItems.without(append.observations());
             if (wanted.size() < append.observations().size()) {
                 deletedItems.noteSkipped(part.reading(), append.observations());
             }
-            kept.add(new Contribution<>(deletedTimes.without(wanted), part.reading(), part.earlier()));
+            Observations allowed = deletedTimes.without(wanted);
+            kept.add(new Contribution<>(allowed, part.reading(), part.earlier()));
+            localities.putAll(localitiesOf(allowed, append));
             deletedTimes.note(statements, shard, part.reading(), append.observations());
         }
         var pending = new PendingFixes(localities);
@@ -166,6 +167,16 @@ final class ChunkCommit {
         writeDevices(devices);
         change.add(pending);
         return stored;
+    }
+
+    /** The localities of a chunk, without those in which only deleted points are. */
+    private static Map<Long, Locality> localitiesOf(Observations allowed, Append append) {
+        if (allowed.size() == append.observations().size()) {
+            return append.localities();
+        }
+        Map<Long, Locality> localities = new HashMap<>(append.localities());
+        localities.keySet().retainAll(ObservationWriter.cellsOf(allowed));
+        return localities;
     }
 
     /** Keeps the names of devices. The timeline has a track for each, so their number is limited. */

@@ -4,6 +4,8 @@ import datapunk.lake.bus.store.Ledger.Counts;
 import datapunk.lake.bus.store.Observations;
 import datapunk.lake.bus.store.Observations.FeedFixes;
 import datapunk.lake.bus.store.Observations.FeedMeasurements;
+import datapunk.lake.geo.Gazetteer;
+import datapunk.lake.geo.ZOrder;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.Item;
 import datapunk.lake.model.Locality;
@@ -36,6 +38,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Adds observations of all shapes to the days of their streams, within the caller's transaction. */
 public final class ObservationWriter {
@@ -159,6 +163,15 @@ public final class ObservationWriter {
         Map<Stream, ItemTable> streams = new LinkedHashMap<>();
         tables.forEach((f, table) -> streams.put(Stream.of(f.feed(), f.kind()), table));
         return streams;
+    }
+
+    /** The cells of the fixes, by which their localities are named. */
+    public static Set<Long> cellsOf(Observations observations) {
+        return observations.fixes().stream()
+                .map(FeedFixes::fixes)
+                .flatMap(fixes -> IntStream.range(0, fixes.size())
+                        .mapToObj(row -> ZOrder.parent(ZOrder.codeOf(fixes.lon(row), fixes.lat(row)), Gazetteer.LEVEL)))
+                .collect(Collectors.toSet());
     }
 
     /** Keeps the names of localities; comes after all observations, for the order of the locks. */
