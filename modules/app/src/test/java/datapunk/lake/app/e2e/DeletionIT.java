@@ -38,6 +38,9 @@ class DeletionIT {
     private static final String PHOTO_LATITUDE = "35.31987";
     private static final String ENTRIES = "/api/entries?from=2019-10-12&to=2019-10-13&zone=Asia/Tokyo";
 
+    private static final String SPREADSHEET = "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
+    private static final String RELATIONS = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
+
     @TempDir
     Path folder;
 
@@ -291,6 +294,44 @@ class DeletionIT {
         assertEquals(
                 "done", lake.awaitEnd(lake.client.reread(id, false, List.of())).getString("status"));
         assertEquals(List.of("a.csv", "b.gpx", "c.json", "d.json"), stored());
+    }
+
+    private static String sheet(String... rows) {
+        return Stream.of(rows)
+                .map(row -> row.replaceAll("([^,]+),?", "<c t=\"inlineStr\"><is><t>$1</t></is></c>"))
+                .collect(Collectors.joining(
+                        "</row><row>",
+                        "<worksheet xmlns=\"" + SPREADSHEET + "\"><sheetData><row>",
+                        "</row></sheetData></worksheet>"));
+    }
+
+    @Test
+    void aWorkbookWithASheetThatWasNotReadIsKept() throws IOException {
+        String relation = "<Relationship Id=\"%s\" Type=\"" + RELATIONS + "/%s\" Target=\"%s\"/>";
+        String relations =
+                "<Relationships xmlns=\"http://schemas.openxmlformats.org/package/2006/relationships\">%s</Relationships>";
+        http.upload(new Upload(Takeout.zip(
+                folder.resolve("trip.xlsx"),
+                "[Content_Types].xml",
+                "<Types><Override PartName=\"/xl/workbook.xml\" ContentType=\"application/vnd.openxmlformats-officedocument.spreadsheetml.sheet.main+xml\"/></Types>",
+                "_rels/.rels",
+                relations.formatted(relation.formatted("w", "officeDocument", "xl/workbook.xml")),
+                "xl/workbook.xml",
+                "<workbook xmlns=\"" + SPREADSHEET + "\" xmlns:r=\"" + RELATIONS + "\"><sheets>"
+                        + "<sheet name=\"Track\" sheetId=\"1\" r:id=\"a\"/><sheet name=\"Costs\" sheetId=\"2\" r:id=\"b\"/></sheets></workbook>",
+                "xl/_rels/workbook.xml.rels",
+                relations.formatted(
+                        relation.formatted("a", "worksheet", "a.xml") + relation.formatted("b", "worksheet", "b.xml")),
+                "xl/a.xml",
+                sheet("time,lat,lon", START + ",35.3,139.55", END + ",35.4,139.55"),
+                "xl/b.xml",
+                sheet("item,yen", "tea,400"))));
+
+        JsonObject preview = lake.client.previewDeletion(deletion("auto"));
+        assertEquals(List.of("trip.xlsx keep"), actions(preview));
+        assertEquals(
+                JsonObject.of("places", 2, "skipped", 1),
+                preview.getJsonArray("files").getJsonObject(0).getJsonObject("contents"));
     }
 
     @Test
