@@ -109,6 +109,10 @@ public final class DayUnion<T extends DayTable<T>> {
                     reported.offsets(),
                     stored.hash(slice),
                     known.getOrDefault(slice.day(), Known.NOTHING));
+            if (day.known().isSplit()) {
+                Contribution<T> contribution = contributions.get(day.index());
+                supports.requireRoom(slice.day(), day.known().n(), contribution.reading(), contribution.earlier());
+            }
             if (!days.isEmpty() && weight + day.weight() > OBSERVATIONS_AT_ONCE) {
                 write(days, contributions, counts);
                 days.clear();

@@ -1,17 +1,25 @@
 package datapunk.lake.store.day;
 
+import datapunk.lake.bus.Fault;
 import datapunk.lake.pg.CopyReader;
 import datapunk.lake.pg.CopyWriter;
 import datapunk.lake.store.block.SupportBitmap;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.LocalDate;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 
 /** The table {@code support} of one stream, within a transaction that holds the stream's lock. */
 public final class Supports {
+    /** A day has one bit for each observation and reading, and a change holds them twice: 75 MB. */
+    private static final long MAX_BITS = 300_000_000;
+
     private final Connection connection;
     private final int shard;
     private final long stream;
@@ -60,6 +68,28 @@ public final class Supports {
                             .put(reading, new Support(bitmap, row.int8(), row.int8()));
                 });
         return found;
+    }
+
+    /**
+     * Refuses another reading for a day whose bitmaps would not fit into the memory; fault {@code day-too-dense}.
+     *
+     * @param size number of its observations
+     * @param replaced readings that the new one will take the place of
+     */
+    void requireRoom(int day, int size, UUID reading, Set<UUID> replaced) throws SQLException {
+        Set<UUID> readings = new HashSet<>(Set.of(reading));
+        CopyReader.read(
+                connection,
+                "select reading_id from support where " + BlockDays.where(shard, stream, List.of(day)),
+                row -> readings.add(row.uuid()));
+        readings.removeAll(replaced);
+        if ((long) readings.size() * size > MAX_BITS) {
+            throw Fault.user(
+                            "day-too-dense",
+                            "Too many files report " + LocalDate.ofEpochDay(day) + " (UTC) for a day with so many"
+                                    + " records. Undo their imports, join them into fewer files and import those.")
+                    .exception();
+        }
     }
 
     /** Removes all support of these days. */

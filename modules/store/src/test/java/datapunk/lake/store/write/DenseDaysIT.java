@@ -127,6 +127,18 @@ class DenseDaysIT {
     }
 
     @Test
+    void tooManyFilesForADenseDayAreRefusedWithAReason() throws SQLException {
+        try (var lake = new TestLake()) {
+            lake.load(dense("first", 0, 1, 30_000), 30_000);
+            lake.text("insert into support (shard_key, stream, day, reading_id, n, first, last)"
+                    + " select shard_key, stream, day, gen_random_uuid(), n, 0, 0 from support, generate_series(2, 10000)"
+                    + " where shard_key = " + lake.owner.shard() + " returning 1");
+            var refused = assertThrows(FaultException.class, () -> lake.load(dense("one more", 1, 1, 7), 7));
+            assertEquals("day-too-dense", refused.fault().code());
+        }
+    }
+
+    @Test
     void aFileThatNamesTooManyDevicesIsRefusedWithAReason() throws SQLException {
         var file = dense("devices", 0, 1, 10);
         try (var lake = new TestLake()) {
