@@ -19,6 +19,11 @@ final class CaptureTime {
     private static final Set<Integer> FRACTIONAL =
             Set.of(-570, -210, -150, 210, 270, 330, 345, 390, 525, 570, 630, 765, 825);
 
+    private static final OptionalInt ZERO = OptionalInt.of(0);
+    /** Elsewhere an offset of zero is what programs write when they do not know the zone. */
+    private static final Set<Source> MEAN_ZERO =
+            Set.of(Source.EXIF_ORIGINAL, Source.EXIF_DIGITIZED, Source.VIDEO_CREATED, Source.GPS, Source.MODIFIED);
+
     /** Where a time comes from, the most reliable first. */
     enum Source {
         EXIF_ORIGINAL,
@@ -33,7 +38,10 @@ final class CaptureTime {
         VIDEO_HEADER,
         /** UTC by specification. */
         GPS,
-        MODIFIED
+        MODIFIED,
+        FILE_NAME,
+        /** Some phones name their files in UTC. */
+        FILE_NAME_UTC
     }
 
     /**
@@ -45,7 +53,12 @@ final class CaptureTime {
     record Time(Source source, long clock, OptionalInt offset, boolean isDateOnly) {
         /** Whether the clock is in UTC, so that the offset says nothing about the local time. */
         boolean isUtc() {
-            return source == Source.VIDEO_HEADER || source == Source.GPS;
+            return source == Source.VIDEO_HEADER || source == Source.GPS || source == Source.FILE_NAME_UTC;
+        }
+
+        /** Whether it is from the name of the file, not from its content. */
+        boolean isFromName() {
+            return source == Source.FILE_NAME || source == Source.FILE_NAME_UTC;
         }
     }
 
@@ -60,10 +73,13 @@ final class CaptureTime {
     void add(Source source, String text) {
         var parser = new TimestampParser();
         if (parse(text, parser)) {
+            // IPTC requires an offset, so programs that do not know it write zero.
+            boolean isFiller =
+                    parser.offsetMinutes() == 0 && (source == Source.IPTC_CREATED || source == Source.IPTC_DIGITIZED);
             times.add(new Time(
                     source,
                     parser.millis() + parser.offsetMinutes() * MINUTE,
-                    parser.hasZone() ? OptionalInt.of(parser.offsetMinutes()) : OptionalInt.empty(),
+                    parser.hasZone() && !isFiller ? OptionalInt.of(parser.offsetMinutes()) : OptionalInt.empty(),
                     text.strip().length() == 10));
         }
     }
@@ -111,16 +127,20 @@ final class CaptureTime {
         if (time.offset().isPresent() || time.isDateOnly()) {
             return time;
         }
-        for (Time other : times) {
-            OptionalInt offset = other.isUtc()
-                    ? offsetOf(time.clock() - other.clock())
-                    : Math.abs(time.clock() - other.clock()) < 1000 ? other.offset() : OptionalInt.empty();
-            // Cameras that have no zone setting write local time into the header of a video.
-            if (offset.isPresent() && (other.source() != Source.VIDEO_HEADER || offset.getAsInt() != 0)) {
-                return new Time(time.source(), time.clock(), offset, false);
-            }
-        }
-        return time;
+        // The GPS time is measured, while editors write their own zone, or zero, beside the camera's time.
+        return times.stream()
+                .sorted(Comparator.comparing(other -> other.source() != Source.GPS))
+                .flatMapToInt(other -> offsetFrom(other, time).stream())
+                .mapToObj(offset -> new Time(time.source(), time.clock(), OptionalInt.of(offset), false))
+                .findFirst()
+                .orElse(time);
+    }
+
+    private static OptionalInt offsetFrom(Time other, Time time) {
+        OptionalInt offset = other.isUtc()
+                ? offsetOf(time.clock() - other.clock())
+                : Math.abs(time.clock() - other.clock()) < 1000 ? other.offset() : OptionalInt.empty();
+        return offset.equals(ZERO) && !MEAN_ZERO.contains(other.source()) ? OptionalInt.empty() : offset;
     }
 
     /** The offset in use on earth that is near this difference in milliseconds. An old GPS fix has none. */

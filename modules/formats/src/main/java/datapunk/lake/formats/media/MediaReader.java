@@ -39,10 +39,13 @@ abstract sealed class MediaReader implements FormatReader permits PhotoReader, S
         return false;
     }
 
-    /** Version 2 reads XMP and IPTC, HEIC with its index at the end, and converts local times by position. */
+    /**
+     * Version 2 reads XMP and IPTC, HEIC with its index at the end, and converts local times by position. Version 3
+     * ignores false offsets, reads dates in names, and leaves out the thumbnail caches of other programs.
+     */
     @Override
     public int version() {
-        return 2;
+        return 3;
     }
 
     @Override

@@ -121,6 +121,41 @@ final class CaptureTimeTest {
         assertEquals(INSTANT, photo(file).span());
     }
 
+    private static byte[] jpegWithIptc(ExifBlock exif, String offset) {
+        byte[] records = TestMedia.join(
+                (short) 0x1c02, "7", (short) 8, "20160514", (short) 0x1c02, "<", (short) 11, "150000" + offset);
+        return jpeg(exif, 0xffed, "Photoshop 3.0\0", "8BIM", (short) 0x0404, (short) 0, records.length, records);
+    }
+
+    @Test
+    void theGpsTimeOutranksAnOffsetFromAnEditor() {
+        ExifBlock camera = new ExifBlock()
+                .photo(TAKEN, CLOCK)
+                .satellites(7, 12, 1, 59, 1, 51, 1)
+                .satellites(29, "2016:05:14");
+        for (String offset : List.of("+0000", "-0800")) {
+            assertEquals(INSTANT, photo(jpegWithIptc(camera, offset)).span(), offset);
+        }
+        assertEquals(
+                INSTANT,
+                photo(jpegWithXmp(camera, "xap:CreateDate='2016-05-14T15:00:00+09:00'"))
+                        .span());
+    }
+
+    @Test
+    void anEditorsOffsetOfZeroSaysNothing() {
+        ExifBlock located = new ExifBlock().photo(TAKEN, CLOCK).somewhere();
+        assertEquals(INSTANT, photo(jpegWithIptc(located, "+0000")).span());
+        assertEquals(INSTANT, photo(jpegWithIptc(edited().somewhere(), "+0000")).span());
+        assertEquals(
+                INSTANT,
+                photo(jpegWithXmp(located, "xap:CreateDate='2016-05-14T15:00:00Z'"))
+                        .span());
+        assertTrue(photo(jpegWithIptc(new ExifBlock().photo(TAKEN, CLOCK), "+0000"))
+                .attributes()
+                .contains("utcAssumed"));
+    }
+
     @Test
     void pngTextIsReadBeforeAndAfterThePicture() {
         byte[] plain = TestMedia.png(new byte[0]);

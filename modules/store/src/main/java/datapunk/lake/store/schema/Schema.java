@@ -48,7 +48,9 @@ public final class Schema {
             "V033_removed_items",
             "V034_immich",
             "V035_dense_days",
-            "V036_erasure");
+            "V036_erasure",
+            "V037_mail_people",
+            "V038_photo_groups");
 
     private Schema() {}
 
