@@ -47,6 +47,15 @@ final class OrdinaryText {
             Pattern.compile("\\d{4}-\\d\\d-\\d\\d\\S*|\\d\\d?[./]\\d\\d?[./]\\d{2,4}|\\d\\d?:\\d\\d\\S*"
                     + "|\\d{1,3}(%|-\\d\\d?|-\\p{L}+)?|(?i:sha|aes|rsa|md|base|utf|argon|pbkdf)-?\\d{1,4}");
 
+    private static final Pattern SWITCH = Pattern.compile("(?i)[01]|true|false|on|off|enabled|disabled|accepted");
+
+    /** A number, a word, a word with a year, or a number after a few capitals. */
+    private static final String ID_PART =
+            "(?:\\d{1,12}|(?:[A-Za-z][a-z]{0,15}|[A-Z]{2,10})(?:(?:19|20)\\d\\d)?|[A-Z]{1,4}\\d{1,12})";
+
+    private static final Pattern PLAIN_ID = Pattern.compile(ID_PART + "(?:[-_/.+]" + ID_PART + "){0,7}[.,;:!?\\]]*");
+    private static final int MOST_ID_DIGITS = 15;
+
     private static final Pattern CREDENTIALS =
             Pattern.compile("(?i:bearer|digest|negotiate|ntlm|oauth|apikey|api-key|aws\\S*) \\S|\\S+=\\S"
                     + "|(?:\\S+ )?(?=\\S{8})\\S*(?:\\d|=|\\p{Ll}\\p{Lu})|\\S{20}");
@@ -90,13 +99,24 @@ final class OrdinaryText {
         return COMMON.contains(word.toLowerCase(Locale.ROOT).replaceFirst("[.,;:!?]$", ""));
     }
 
+    /** Whether the value of a parameter selects a page or an option, as in {@code password=forgot} or {@code cookies=1}. */
+    static boolean isSetting(String value) {
+        return isCommon(value) || SWITCH.matcher(value).matches();
+    }
+
+    /** Whether a value consists of short numbers and words, as {@code 02/08/23/1234} or {@code HELP-10442} do. */
+    static boolean isPlainId(CharSequence value) {
+        return PLAIN_ID.matcher(value).matches()
+                && value.chars().filter(Character::isDigit).count() <= MOST_ID_DIGITS;
+    }
+
     /** Whether the value after a name and a colon is prose, as in "Password: must contain eight letters". */
     boolean followsColon(SecretNames.Secret secret, int name, int from, int to) {
         String value = in.substring(from, Math.min(to, from + 200));
         return switch (secret) {
             case LINE -> !CREDENTIALS.matcher(value).lookingAt();
             case WORD -> isCommon(value) || beginsSentence(value, to) || isFigure(from, to);
-            case TOKEN ->
+            case TOKEN, HANDLE ->
                 FIGURE.matcher(value).matches()
                         || (value.length() < 16
                                 && WEAK_NAME.matcher(before(name)).find());

@@ -184,8 +184,9 @@ final class SecretAddress {
     private boolean isSecret(Secret secret) {
         int length = piece.length();
         return switch (secret) {
-            case LINE, WORD -> true;
+            case LINE, WORD -> !OrdinaryText.isSetting(piece.toString());
             case TOKEN -> length >= 8 && digits > 0 && piece.indexOf("://") < 0;
+            case HANDLE -> isSecret(Secret.TOKEN) && !OrdinaryText.isPlainId(piece);
             case DIGITS -> digits == length && digits >= 3 && digits <= 8;
             case CODE -> isCode();
         };

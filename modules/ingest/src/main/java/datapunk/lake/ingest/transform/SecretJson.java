@@ -159,7 +159,8 @@ final class SecretJson {
     /** Tokens are told from the results of a session by their look. */
     private boolean isNamed(Secret kind, int from, int to) {
         return SecretMask.isSecret(in, kind, from, to)
-                && (kind != Secret.TOKEN || SecretTokens.isRandom(in.substring(from, Math.min(to, from + 64))));
+                && ((kind != Secret.TOKEN && kind != Secret.HANDLE)
+                        || SecretTokens.isRandom(in.substring(from, Math.min(to, from + 64))));
     }
 
     /** Whether this is one of the texts in {@code "passwords":{"mail":"…"}}. */

@@ -252,7 +252,7 @@ final class SecretMask {
     /** The end of a value without quotes, or its begin when it soon turns out to be no secret. */
     private int endOfValue(Secret secret, int from) {
         int most = secret == Secret.DIGITS ? Math.min(end, from + MOST_DIGITS) : end;
-        boolean digit = secret != Secret.TOKEN;
+        boolean digit = secret != Secret.TOKEN && secret != Secret.HANDLE;
         int to = from;
         while (to < most) {
             char c = in.charAt(to);
@@ -278,6 +278,7 @@ final class SecretMask {
         return switch (secret) {
             case LINE, WORD -> to > from && !in.startsWith("//", from);
             case TOKEN -> to - from >= 8 && digits > 0 && !in.startsWith("//", from);
+            case HANDLE -> isSecret(in, Secret.TOKEN, from, to) && !OrdinaryText.isPlainId(in.substring(from, to));
             case DIGITS -> digits == to - from && digits >= 3 && digits <= 8;
             case CODE -> false;
         };

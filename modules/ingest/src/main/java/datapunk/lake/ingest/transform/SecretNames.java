@@ -16,6 +16,8 @@ final class SecretNames {
         WORD,
         /** Something long with a digit in it. */
         TOKEN,
+        /** The same, unless it is a plain number or name: sites also use these words for articles, talks and cases. */
+        HANDLE,
         /** A few digits. */
         DIGITS,
         /** In an address, something that looks like a secret or with which somebody signs in; elsewhere nothing. */
@@ -39,8 +41,9 @@ final class SecretNames {
                         + " privatekey sharedkey psk clientsecret");
         add(
                 Secret.TOKEN,
-                "pass token tokens secret signature sig auth jwt session sessionid sid credential credentials ticket"
+                "pass token tokens secret auth jwt sessionid credential credentials"
                         + " cardnumber ccnumber creditcard cardno kartennummer kreditkarte");
+        add(Secret.HANDLE, "sid session ticket signature sig");
         add(Secret.DIGITS, "pin puk cvv cvc");
         add(
                 Secret.CODE,

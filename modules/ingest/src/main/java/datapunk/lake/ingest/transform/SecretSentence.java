@@ -162,7 +162,7 @@ final class SecretSentence {
             if (secret != null) {
                 return switch (secret) {
                     case WORD -> true;
-                    case TOKEN -> to - from >= 8 && SecretTokens.isRandom(in.substring(from, to));
+                    case TOKEN, HANDLE -> to - from >= 8 && SecretTokens.isRandom(in.substring(from, to));
                     case DIGITS -> digits == to - from && digits <= 8;
                     case LINE, CODE -> false;
                 };

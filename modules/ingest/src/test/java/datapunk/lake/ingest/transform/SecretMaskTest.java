@@ -64,6 +64,36 @@ class SecretMaskTest {
     }
 
     @Test
+    void plainNumbersAndWordsInAddressesAreNoTokens() {
+        for (String parameter : List.of(
+                "sid=02/08/23/1234567",
+                "sid=02%2F08%2F23%2F1234567&mode=thread",
+                "SID=20020823.",
+                "ticket=HELP-10442",
+                "ticket=INC0012345",
+                "session=2024-spring",
+                "session=keynote2019",
+                "signature=2019-03-01",
+                "cookies=1",
+                "password=forgot")) {
+            assertLeft("See https://news.example/article.pl?" + parameter);
+        }
+        for (String parameter : List.of(
+                "sid=31d4d96e407aad42",
+                "sid=a1b2c3d4",
+                "sid=8462947103846294",
+                "sid=8462-9471-0384-6294-7103",
+                "session=kqzjxw83",
+                "ticket=ST-1856339-aA5Yuvrxzpv8Tau1cYQ7",
+                "sig=550e8400-e29b-41d4-a716-446655440000",
+                "token=12345678",
+                "password=sunshine")) {
+            String address = "https://x.example/?" + parameter;
+            assertText(address.substring(0, address.indexOf('=') + 1) + "•••", address);
+        }
+    }
+
+    @Test
     void tokensAreKnownByTheirForm() {
         assertText("use ••• here", "use ghp_16C7e42F292c6912E7710c838347Ae178B4a here");
         assertText("•••", "eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIxMjM0In0.dozjgNryP4J3jVmNHl0w5N");
