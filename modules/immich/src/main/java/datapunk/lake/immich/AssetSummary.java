@@ -52,9 +52,14 @@ record AssetSummary(String id, JsonObject json, boolean isShown) {
             json.put(
                     "people",
                     people.stream()
+                            .filter(person -> !(person instanceof JsonObject named && isSet(named, "isHidden")))
                             .map(person -> only(person, List.of("name")))
                             .sorted(Comparator.comparing(JsonObject::encode))
                             .toList());
+        }
+        // Only then can the time be that of the file. Other assets keep their version when their file is touched.
+        if (time(asset, "localDateTime") == time(asset, "fileCreatedAt")) {
+            json.mergeIn(only(asset, List.of("fileModifiedAt")));
         }
         // updatedAt misses some changes. The checksum is not stored, so a deleted position cannot be guessed from this.
         String version =
@@ -62,8 +67,11 @@ record AssetSummary(String id, JsonObject json, boolean isShown) {
         return new AssetSummary(
                 String.valueOf(asset.getValue("id")),
                 json.put("version", shorten(version)),
-                VISIBLE.contains(String.valueOf(asset.getValue("visibility")))
-                        && !Objects.equals(asset.getValue("isTrashed"), true));
+                VISIBLE.contains(String.valueOf(asset.getValue("visibility"))) && !isSet(asset, "isTrashed"));
+    }
+
+    private static boolean isSet(JsonObject object, String field) {
+        return Objects.equals(object.getValue(field), true);
     }
 
     /** A version always has a letter, because the import could mask sixteen digits as a card number. */
@@ -92,7 +100,11 @@ record AssetSummary(String id, JsonObject json, boolean isShown) {
 
     /** UTC milliseconds; 0 if the time is invalid, which the reader reports. */
     long time() {
-        return ParsedTimestamp.parse(String.valueOf(json.getValue("fileCreatedAt")))
+        return time(json, "fileCreatedAt");
+    }
+
+    private static long time(JsonObject asset, String field) {
+        return ParsedTimestamp.parse(String.valueOf(asset.getValue(field)))
                 .map(ParsedTimestamp::millis)
                 .orElse(0L);
     }

@@ -16,6 +16,10 @@ import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Shape;
 import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +45,9 @@ public final class ImmichReader implements FormatReader {
     private static final Pattern ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
     private static final Pattern CLOCK = Pattern.compile("(\\d{1,4}):(\\d\\d):(\\d\\d(?:\\.\\d{1,9})?)");
     private static final long MAX_OFFSET_MINUTES = 18 * 60;
+    /** A file can be created a little before it is last modified. */
+    private static final long FILE_TIME_MILLIS = 10_000;
+
     private static final Map<String, String> TYPES = Map.of("IMAGE", "image/*", "VIDEO", "video/*", "AUDIO", "audio/*");
 
     /** The ID of the item that an asset becomes. */
@@ -139,14 +146,7 @@ public final class ImmichReader implements FormatReader {
         if (seconds > 0 && Double.isFinite(seconds)) {
             attributes.putJson("seconds", Double.toString(seconds));
         }
-        Optional<ParsedTimestamp> local = ParsedTimestamp.of(asset.get("localDateTime"));
-        long offset = local.map(clock -> Math.round((clock.millis() - millis) / 60_000.0))
-                .orElse(Long.MAX_VALUE);
-        if (exif.get("timeZone").nonBlankText().isPresent() && Math.abs(offset) <= MAX_OFFSET_MINUTES) {
-            putNumber(attributes, "utcOffsetMinutes", OptionalLong.of(offset));
-        } else if (offset == 0) { // Without a zone, Immich stores the camera's clock as UTC.
-            attributes.putJson("utcAssumed", "true");
-        }
+        putOffset(attributes, asset, millis);
         for (String name : List.of("make", "model")) {
             exif.get(name).nonBlankText().ifPresent(value -> attributes.put(name, value));
         }
@@ -154,6 +154,33 @@ public final class ImmichReader implements FormatReader {
             attributes.putJson("isFavorite", "true");
         }
         return attributes.build();
+    }
+
+    /** Without a zone, Immich stores a camera's clock as UTC. Without an Exif date, it stores the file time as both. */
+    private static void putOffset(AttributesBuilder attributes, JsonTree asset, long millis) {
+        Optional<String> zone = asset.at("exifInfo", "timeZone").nonBlankText();
+        long offset = ParsedTimestamp.of(asset.get("localDateTime"))
+                .map(clock -> Math.round((clock.millis() - millis) / 60_000.0))
+                .orElse(Long.MAX_VALUE);
+        boolean isFileTime = ParsedTimestamp.of(asset.get("fileModifiedAt"))
+                .filter(modified -> Math.abs(modified.millis() - millis) <= FILE_TIME_MILLIS)
+                .isPresent();
+        if (offset == 0 && isFileTime) {
+            zone.ifPresent(name -> putNumber(attributes, "utcOffsetMinutes", offsetMinutes(name, millis)));
+        } else if (zone.isPresent() && Math.abs(offset) <= MAX_OFFSET_MINUTES) {
+            putNumber(attributes, "utcOffsetMinutes", OptionalLong.of(offset));
+        } else if (offset == 0) {
+            attributes.putJson("utcAssumed", "true");
+        }
+    }
+
+    private static OptionalLong offsetMinutes(String zone, long millis) {
+        try {
+            ZoneOffset offset = ZoneId.of(zone).getRules().getOffset(Instant.ofEpochMilli(millis));
+            return OptionalLong.of(offset.getTotalSeconds() / 60);
+        } catch (DateTimeException _) {
+            return OptionalLong.empty();
+        }
     }
 
     /** Immich 3 gives milliseconds, and earlier versions a text such as {@code 0:01:05.50000}. */

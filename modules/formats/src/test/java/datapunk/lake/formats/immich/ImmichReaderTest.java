@@ -47,6 +47,29 @@ class ImmichReaderTest {
     }
 
     @Test
+    void aFileTimeIsAnInstant() {
+        assertEquals("", zoneAttribute("16:00:00", "null"));
+        assertEquals("", zoneAttribute("16:00:02", "null"));
+        assertEquals(",'utcOffsetMinutes':120", zoneAttribute("16:00:00", "'Europe/Berlin'"));
+        assertEquals(",'utcOffsetMinutes':0", zoneAttribute("16:00:00", "'UTC+0'"));
+        assertEquals("", zoneAttribute("16:00:00", "'Nowhere'"));
+        assertEquals(",'utcAssumed':true", zoneAttribute("14:00:00", "null"));
+        assertEquals(",'utcAssumed':true", zoneAttribute("16:15:00", "null"));
+    }
+
+    private static String zoneAttribute(String modified, String zone) {
+        String asset = "{'id':'0b6f1c1e-7a51-4c0b-9d55-1f0d3a6b2c01','type':'IMAGE',"
+                + "'fileCreatedAt':'2021-07-01T16:00:00Z','localDateTime':'2021-07-01T16:00:00Z',"
+                + "'fileModifiedAt':'2021-07-01T" + modified + "Z','exifInfo':{'timeZone':" + zone + "}}";
+        return CollectingSink.of(new ImmichReader(), "{'immichAssets':[" + asset + "]}")
+                .items()
+                .getFirst()
+                .attributes()
+                .replaceAll(".*image/\\*\"|}", "")
+                .replace('"', '\'');
+    }
+
+    @Test
     void anIdThatCouldChangeAUrlIsRejected() {
         var sink = CollectingSink.of(
                 new ImmichReader(), "{'immichAssets':[{'id':'../users/me','fileCreatedAt':'2021-05-10T07:30:00Z'}]}");
