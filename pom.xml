@@ -69,6 +69,7 @@
     <html-sanitizer.version>20260101.1</html-sanitizer.version>
     <mime4j.version>0.8.15</mime4j.version>
     <metadata-extractor.version>2.22.0</metadata-extractor.version>
+    <brotli.version>0.1.2</brotli.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <caffeine.version>3.3.1</caffeine.version>
     <bucket4j.version>8.21.0</bucket4j.version>
@@ -242,6 +243,11 @@
         <groupId>com.drewnoakes</groupId>
         <artifactId>metadata-extractor</artifactId>
         <version>${metadata-extractor.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.brotli</groupId>
+        <artifactId>dec</artifactId>
+        <version>${brotli.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.ben-manes.caffeine</groupId>

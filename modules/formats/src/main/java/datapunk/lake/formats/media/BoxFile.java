@@ -68,7 +68,7 @@ final class BoxFile {
         }
     }
 
-    private static String name(int type) {
+    static String name(int type) {
         return new String(ByteBuffer.allocate(4).putInt(type).array(), StandardCharsets.ISO_8859_1);
     }
 

@@ -69,6 +69,11 @@ final class CaptureTime {
         times.add(new Time(source, instant, OptionalInt.of(0), false));
     }
 
+    /** Adds the clock time in the name of the file. */
+    void addFromName(Source source, long clock, boolean isDateOnly) {
+        times.add(new Time(source, clock, source == Source.FILE_NAME_UTC ? ZERO : OptionalInt.empty(), isDateOnly));
+    }
+
     /** Adds a time such as {@code 2021:07:04 18:15:00} or one of ISO 8601. Zeros and blanks stand for none. */
     void add(Source source, String text) {
         var parser = new TimestampParser();

@@ -8,6 +8,7 @@ import com.drew.lang.Rational;
 import com.drew.metadata.Directory;
 import com.drew.metadata.Metadata;
 import com.drew.metadata.exif.ExifDirectoryBase;
+import com.drew.metadata.exif.ExifIFD0Directory;
 import com.drew.metadata.exif.ExifTiffHandler;
 import com.drew.metadata.exif.GpsDirectory;
 import datapunk.lake.formats.media.CaptureTime.Source;
@@ -55,6 +56,10 @@ final class Exif {
             facts.size(
                     number(directory, ExifDirectoryBase.TAG_IMAGE_WIDTH),
                     number(directory, ExifDirectoryBase.TAG_IMAGE_HEIGHT));
+        }
+        ExifIFD0Directory main = metadata.getFirstDirectoryOfType(ExifIFD0Directory.class);
+        if (main != null) {
+            facts.orientation(number(main, ExifDirectoryBase.TAG_ORIENTATION));
         }
         facts.maker(text(ExifDirectoryBase.TAG_MAKE));
         facts.model(text(ExifDirectoryBase.TAG_MODEL));

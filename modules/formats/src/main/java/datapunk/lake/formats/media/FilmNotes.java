@@ -35,8 +35,10 @@ final class FilmNotes {
     }
 
     private void value(int index, ByteBuffer data) {
-        if (index >= 1 && index <= names.size() && data.remaining() >= 8 && data.getInt(data.position()) == TEXT) {
-            receiver.accept(names.get(index - 1), text(Boxes.after(8, data)));
+        if (data.remaining() >= 8 && data.getInt(data.position()) == TEXT) {
+            // Without a list of names, the type of the box is the name.
+            String name = index >= 1 && index <= names.size() ? names.get(index - 1) : BoxFile.name(index);
+            receiver.accept(name, text(Boxes.after(8, data)));
         }
     }
 

@@ -29,6 +29,8 @@ final class MediaFacts {
     private long height;
     private double altitude;
     private double seconds;
+    private int orientation = 1;
+    private boolean isTransformed;
 
     /** Where it was taken in degrees, unless that is nowhere or 0, 0. @param metres above the sea, 0 when unknown */
     void position(double longitude, double latitude, double metres) {
@@ -60,6 +62,21 @@ final class MediaFacts {
         }
     }
 
+    /** The orientation in Exif, from 1 to 8. */
+    void orientation(long value) {
+        orientation = value >= 1 && value <= 8 ? (int) value : 1;
+    }
+
+    /** The container of the picture says how to turn or mirror it. */
+    void markTransformed() {
+        isTransformed = true;
+    }
+
+    /** The orientation that only Exif reports. A picture that is higher than wide has been turned already. */
+    int pendingOrientation() {
+        return isTransformed || (orientation >= 5 && height > width) ? 1 : orientation;
+    }
+
     void duration(double length) {
         seconds = seconds == 0 ? length : seconds;
     }
@@ -76,9 +93,12 @@ final class MediaFacts {
         }
     }
 
-    /** Decides when it was taken; to be called after the file has been read. */
-    void finish(ZonelessTimes zoneless) {
+    /** Decides when it was taken; to be called after the file has been read. Its name is the last resort. */
+    void finish(String name, ZonelessTimes zoneless) {
         xmpPackets.forEach(packet -> Xmp.read(packet, this));
+        if (times.best().isEmpty()) {
+            NameDate.read(name, times);
+        }
         times.best().ifPresent(best -> {
             Optional<ZoneId> zone = best.offset().isPresent()
                     ? Optional.of(ZoneOffset.ofTotalSeconds(best.offset().getAsInt() * 60))
@@ -100,6 +120,11 @@ final class MediaFacts {
         return time;
     }
 
+    /** Whether the content has a time, as opposed to the name. */
+    boolean hasOwnTime() {
+        return times.best().filter(best -> !best.isFromName()).isPresent();
+    }
+
     Optional<Shape> position() {
         return position;
     }
@@ -114,6 +139,12 @@ final class MediaFacts {
         put(attributes, "utcOffset", offset);
         if (utcAssumed) {
             attributes.putJson("utcAssumed", "true");
+        }
+        if (time.isPresent() && !hasOwnTime()) {
+            attributes.put("timeFrom", "name");
+        }
+        if (times.best().filter(CaptureTime.Time::isDateOnly).isPresent()) {
+            attributes.putJson("dateOnly", "true");
         }
         if (width > 0) {
             attributes.putJson("width", Long.toString(width));

@@ -81,7 +81,7 @@ abstract sealed class MediaReader implements FormatReader permits PhotoReader, S
         } catch (EOFException e) {
             // It is cut or says nonsense; what it said before holds.
         }
-        facts.finish(new ZonelessTimes(content.options(), sink));
+        facts.finish(content.name(), new ZonelessTimes(content.options(), sink));
         long size = content.size() < 0 ? bytes.length() : content.size();
         if (content.isAlone() && facts.time().isEmpty() && facts.position().isEmpty()) {
             sink.partial("This file has no date or location, which is typical of screenshots. To keep it anyway,"
@@ -103,7 +103,7 @@ abstract sealed class MediaReader implements FormatReader permits PhotoReader, S
         attributes.putJson("bytes", Long.toString(size));
         facts.addTo(attributes);
         return ItemRecord.of(FEED, ObservationKind.MEDIA, 0)
-                .key(size, new Sha256().add(head).id(), facts.time().isEmpty() ? name : "")
+                .key(size, new Sha256().add(head).id(), facts.hasOwnTime() ? "" : name)
                 .at(facts.time())
                 .shape(facts.position())
                 .title(name)

@@ -3,6 +3,8 @@ package datapunk.lake.formats.media;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatReader;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 
 /** What a media file is, by its first bytes. */
 enum MediaType {
@@ -10,6 +12,9 @@ enum MediaType {
     PNG(Kind.PHOTO, "image/png", 0, "\u0089PNG\r\n"),
     WEBP(Kind.PHOTO, "image/webp", 8, "WEBP"),
     GIF(Kind.PHOTO, "image/gif", 0, "GIF8"),
+    BMP(Kind.PHOTO, "image/bmp", 0, "BM"),
+    JPEG_XL(Kind.PHOTO, "image/jxl", 0, "\0\0\0\fJXL \r\n"),
+    JPEG_XL_BARE(Kind.PHOTO, "image/jxl", 0, "\u00ff\n"),
     FUJIFILM(Kind.PHOTO, "image/x-fuji-raf", 0, "FUJIFILMCCD-RAW"),
     TIFF(Kind.PHOTO, "image/tiff", 0, "II*\0"),
     TIFF_MOTOROLA(Kind.PHOTO, "image/tiff", 0, "MM\0*"),
@@ -29,6 +34,10 @@ enum MediaType {
     OLD_QUICKTIME(Kind.VIDEO, "video/quicktime", 4, "moov"),
     OLD_QUICKTIME_DATA(Kind.VIDEO, "video/quicktime", 4, "mdat"),
     OLD_QUICKTIME_SPACE(Kind.VIDEO, "video/quicktime", 4, "wide"),
+    OLD_QUICKTIME_FREE(Kind.VIDEO, "video/quicktime", 4, "free"),
+    OLD_QUICKTIME_SKIP(Kind.VIDEO, "video/quicktime", 4, "skip"),
+    OLD_QUICKTIME_PREVIEW(Kind.VIDEO, "video/quicktime", 4, "pnot"),
+    AVCHD(Kind.VIDEO, "video/mp2t", 4, "G"),
     MATROSKA(Kind.VIDEO, "video/x-matroska", 0, "\u001aE\u00df\u00a3"),
     AVI(Kind.VIDEO, "video/x-msvideo", 8, "AVI "),
     MPEG(Kind.VIDEO, "video/mpeg", 0, "\0\0\u0001\u00ba"),
@@ -50,6 +59,7 @@ enum MediaType {
     }
 
     private static final MediaType[] ALL = values();
+    private static final Set<Integer> BMP_HEADERS = Set.of(12, 40, 52, 56, 64, 108, 124);
 
     private final Kind kind;
     private final String mime;
@@ -79,7 +89,19 @@ enum MediaType {
                 return false;
             }
         }
-        return true;
+        return isPlausible(head);
+    }
+
+    /** A text can begin with the same letters, as in "BMW" or "The freedom". */
+    private boolean isPlausible(ContentHead head) {
+        return switch (this) {
+            case BMP -> BMP_HEADERS.contains(head.byteAt(14)) && head.byteAt(15) == 0 && head.byteAt(17) == 0;
+            case OLD_QUICKTIME, OLD_QUICKTIME_SPACE, OLD_QUICKTIME_FREE, OLD_QUICKTIME_SKIP, OLD_QUICKTIME_PREVIEW ->
+                head.byteAt(0) < '\t';
+            // Its packets have 192 bytes, and the first one is the program table.
+            case AVCHD -> head.byteAt(6) == 0 && IntStream.of(196, 388, 580).allMatch(at -> head.byteAt(at) == 'G');
+            default -> true;
+        };
     }
 
     Kind kind() {
@@ -88,12 +110,12 @@ enum MediaType {
 
     /** How certain it is that a content with these first bytes is of this type. */
     int certainty() {
-        return magic.length() > 2 ? FormatReader.CERTAIN : 50;
+        return magic.length() > 2 || this == BMP || this == AVCHD ? FormatReader.CERTAIN : 50;
     }
 
     /** Whether {@link BoxFile} reads it. */
     boolean isMadeOfBoxes() {
-        return offset == 4;
+        return offset == 4 && this != AVCHD;
     }
 
     /** The MIME type. */

@@ -40,6 +40,16 @@ final class PhotoFile {
                 ByteBuffer screen = bytes.take(10).order(ByteOrder.LITTLE_ENDIAN);
                 facts.size(screen.getChar(6), screen.getChar(8));
             }
+            case BMP -> {
+                ByteBuffer header = bytes.take(26).order(ByteOrder.LITTLE_ENDIAN);
+                boolean isOld = header.getInt(14) == 12;
+                // A negative height means that the rows are stored from the top.
+                facts.size(
+                        isOld ? header.getChar(18) : header.getInt(18),
+                        isOld ? header.getChar(20) : Math.abs((long) header.getInt(22)));
+            }
+            case JPEG_XL -> new JpegXlFile(bytes, facts).readContainer();
+            case JPEG_XL_BARE -> new JpegXlFile(bytes, facts).readSize(Long.MAX_VALUE);
             case FUJIFILM -> {
                 int preview = bytes.take(88).getInt(84);
                 bytes.skipTo(preview);

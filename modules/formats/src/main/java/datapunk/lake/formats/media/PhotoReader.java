@@ -19,8 +19,8 @@ public final class PhotoReader extends MediaReader {
         return new FormatDescription(
                 "Photos",
                 "cameras, phones, and any archive or folder with photos",
-                "time, location, camera and size of JPEG, HEIC, PNG, WebP, TIFF and raw files, from Exif,"
-                        + " XMP and IPTC",
+                "time, location, camera and size of JPEG, HEIC, PNG, WebP, JPEG XL, BMP, TIFF and raw files,"
+                        + " from Exif, XMP, IPTC or the file name",
                 "exposure settings and maker notes; the images stay in their files");
     }
 }

@@ -18,6 +18,8 @@ final class PictureItems {
     private static final int PROPERTIES = 0x69707270; // iprp
     private static final int PROPERTY_LIST = 0x6970636f; // ipco
     private static final int SIZE = 0x69737065; // ispe
+    private static final int ROTATION = 0x69726f74; // irot
+    private static final int MIRRORING = 0x696d6972; // imir
     private static final int EXIF = 0x45786966;
 
     private static final int MIME = 0x6d696d65;
@@ -80,6 +82,7 @@ final class PictureItems {
             case DATA -> inline = Optional.of(box);
             case PROPERTIES, PROPERTY_LIST -> Boxes.each(box, this::box);
             case SIZE -> facts.size(box.getInt(4), box.getInt(8));
+            case ROTATION, MIRRORING -> facts.markTransformed();
             default -> {}
         }
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.formats.CollectingSink;
 import datapunk.lake.formats.Content;
+import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.ContentVisitor.Outcome;
 import datapunk.lake.formats.RecordingVisitor;
 import datapunk.lake.formats.TestArchives;
@@ -65,6 +66,44 @@ final class MediaReaderTest {
                         + ",\"device\":\"Pear Phone 7\",\"utcOffset\":\"+02:00\",\"width\":4000,\"height\":3000"
                         + ",\"altitude\":3.5}",
                 photo.attributes());
+    }
+
+    @Test
+    void bmpAndJpegXlArePhotos() {
+        byte[] bmp = TestMedia.join("BM", new byte[12], 0x28000000, 0x10000000, 0xf4ffffff, new byte[40]);
+        assertTrue(item(bmp).attributes().endsWith("\"width\":16,\"height\":12}"));
+        // A small size with a height of 6 * 8 pixels and the ratio 4:3.
+        byte[] codestream = TestMedia.join((short) 0xff0a, (short) 0xcb00, new byte[20]);
+        assertTrue(item(codestream).attributes().endsWith("\"width\":64,\"height\":48}"));
+        byte[] exif = TestMedia.join(0, exif().tiff());
+        // Brotli's header of an uncompressed block, and its empty last block.
+        int header = ((exif.length - 1) << 4) | (1 << 20);
+        byte[] stored = TestMedia.join(
+                new byte[] {(byte) header, (byte) (header >> 8), (byte) (header >> 16)}, exif, new byte[] {3});
+        for (byte[] metadata : List.of(TestMedia.box("Exif", (Object) exif), TestMedia.box("brob", "Exif", stored))) {
+            ItemRecord photo =
+                    item(TestMedia.join(12, "JXL ", 0x0d0a870a, TestMedia.box("jxlp", 0, codestream), metadata));
+            assertEquals(Span.at(QUARTER_PAST), photo.span());
+            assertPlace(photo);
+            assertTrue(photo.attributes().contains("image/jxl"));
+        }
+    }
+
+    @Test
+    void aVideoMayBeginWithFreeSpaceAndHaveItsPositionInAnItemList() {
+        byte[] position = TestMedia.box("\u00a9xyz", (Object) TestMedia.box("data", 1, 0, "+54.7937+009.4470/"));
+        byte[] list = TestMedia.box("meta", 0, TestMedia.box("ilst", (Object) position));
+        byte[] file = TestMedia.mp4("isom", QUARTER_PAST / 1000, TestMedia.box("udta", (Object) list));
+        System.arraycopy(TestMedia.join("free"), 0, file, 4, 4);
+        assertEquals(Span.at(QUARTER_PAST), item(file).span());
+        assertPlace(item(file));
+    }
+
+    @Test
+    void textIsNotTakenForMedia() {
+        for (String text : List.of("The freedom of the road", "The widest road", "BMW service book, volume 2")) {
+            assertEquals(Optional.empty(), MediaType.of(ContentHead.ofLatin1(text)), text);
+        }
     }
 
     @Test
