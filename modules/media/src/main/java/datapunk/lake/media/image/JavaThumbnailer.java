@@ -17,7 +17,7 @@ import javax.imageio.stream.FileImageInputStream;
 import javax.imageio.stream.FileImageOutputStream;
 import javax.imageio.stream.ImageInputStream;
 
-/** Makes thumbnails of JPEG and PNG files where libvips is missing. Runs as a child process and needs only the JDK. */
+/** Makes the thumbnails of JPEG, PNG and BMP files that libvips cannot. Runs as a child process and needs only the JDK. */
 public final class JavaThumbnailer {
     private static final float QUALITY = 0.8f;
 

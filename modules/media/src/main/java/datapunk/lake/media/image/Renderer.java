@@ -2,6 +2,7 @@ package datapunk.lake.media.image;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.formats.media.HeifOrientation;
 import datapunk.lake.media.catalogue.MediaFaults;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,6 +12,7 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,7 +30,11 @@ public final class Renderer {
 
     private static final String JPEG_END = "\u00ff\u00d9";
     private static final int BACKGROUND_PATIENCE = 4;
-    private static final Map<String, String> VIDEO_FORMATS = Map.of(
+    private static final String BMP = "image/bmp";
+    /** libvips does not trust its own reader of JPEG XL, so ffmpeg reads that too. */
+    private static final Map<String, String> FFMPEG_FORMATS = Map.of(
+            "image/jxl", "jpegxl_pipe",
+            "video/mp2t", "mpegts",
             "video/mp4", "mov",
             "video/quicktime", "mov",
             "video/3gpp", "mov",
@@ -100,7 +106,10 @@ public final class Renderer {
         List<Photo> photos = new ArrayList<>();
         for (Input input : inputs) {
             try {
-                if (input.type().startsWith("image/")) {
+                if (input.type().equals(BMP)) {
+                    var bitmap = new Photo(input, input.name(), 1, false);
+                    check(input, run(javaThumbnails(List.of(bitmap), target), input, target, 1));
+                } else if (input.type().startsWith("image/") && !FFMPEG_FORMATS.containsKey(input.type())) {
                     photos.add(checked(input));
                 } else {
                     check(input, run(frame(input, target), input, target, 1));
@@ -122,6 +131,9 @@ public final class Renderer {
                 if (!isRendered(photo.input())) {
                     renderAlone(photo, target);
                 }
+                if (isHeif(photo.input()) && photo.orientation() != 1) {
+                    turn(photo, target);
+                }
             } catch (FaultException e) {
                 faults.put(photo.input(), e.fault());
             }
@@ -138,6 +150,19 @@ public final class Renderer {
         }
     }
 
+    /** Applies an orientation that libvips ignores, because the standard puts it in the container and not in Exif. */
+    private void turn(Photo photo, Target target) throws IOException {
+        Input input = photo.input();
+        String sideways = input.name() + ".sideways";
+        Files.move(input.output(), input.folder().resolve(sideways), StandardCopyOption.REPLACE_EXISTING);
+        var turned = new Photo(input, sideways, photo.orientation(), false);
+        check(input, run(javaThumbnails(List.of(turned), target), input, target, 1));
+    }
+
+    private static boolean isHeif(Input input) {
+        return input.type().startsWith("image/hei") || input.type().equals("image/avif");
+    }
+
     /** libvips would fill the missing part of a truncated file with grey, and work through a bomb until its time is up. */
     private Photo checked(Input input) throws IOException {
         if (tools.vips().isEmpty() && !List.of("image/jpeg", "image/png").contains(input.type())) {
@@ -149,12 +174,13 @@ public final class Renderer {
                 && TiffFile.read(input.file()).extractPreview(input.folder().resolve(preview))) {
             return new Photo(input, preview, 1, false);
         }
+        if (isHeif(input)) {
+            try (InputStream in = Files.newInputStream(input.file())) {
+                return new Photo(input, input.name(), HeifOrientation.read(in), true);
+            }
+        }
         if (!ImageFile.knows(input.type())) {
-            return new Photo(
-                    input,
-                    input.name(),
-                    1,
-                    input.type().startsWith("image/hei") || input.type().equals("image/avif"));
+            return new Photo(input, input.name(), 1, false);
         }
         ImageFile image = input.type().equals("image/jpeg") && endsWith(input.file(), JPEG_END)
                 ? JpegFilter.header(input.file())
@@ -206,7 +232,11 @@ public final class Renderer {
             photos.forEach(photo -> command.add("./" + photo.name()));
             return command;
         }
-        command.addAll(List.of(
+        return javaThumbnails(photos, target);
+    }
+
+    private static List<String> javaThumbnails(List<Photo> photos, Target target) {
+        List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx512m",
                 "-XX:+UseSerialGC",
@@ -219,7 +249,7 @@ public final class Renderer {
                 Integer.toString(target.pixels())));
         for (Photo photo : photos) {
             command.addAll(List.of(
-                    photo.input().name(),
+                    photo.name(),
                     Integer.toString(photo.orientation()),
                     photo.input().name() + ".jpg"));
         }
@@ -265,6 +295,6 @@ public final class Renderer {
     }
 
     private static String format(Input input) {
-        return Optional.ofNullable(VIDEO_FORMATS.get(input.type())).orElseThrow(MediaFaults.UNSUPPORTED::exception);
+        return Optional.ofNullable(FFMPEG_FORMATS.get(input.type())).orElseThrow(MediaFaults.UNSUPPORTED::exception);
     }
 }

@@ -39,7 +39,7 @@ public record Tools(Optional<Path> vips, Optional<Path> ffmpeg, Duration timeLim
     /** The media types that these tools can show, as patterns for SQL's {@code like}. */
     public String[] types() {
         return Stream.concat(
-                        vips.isPresent() ? Stream.of("image/%") : Stream.of("image/jpeg", "image/png"),
+                        vips.isPresent() ? Stream.of("image/%") : Stream.of("image/jpeg", "image/png", "image/bmp"),
                         ffmpeg.stream().map(_ -> "video/%"))
                 .toArray(String[]::new);
     }

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.formats.media.HeifOrientation;
 import datapunk.lake.media.catalogue.MediaFaults;
 import datapunk.lake.testkit.OtherPrograms;
 import datapunk.lake.testkit.TestPhoto;
 import java.awt.Color;
 import java.awt.image.BufferedImage;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -121,6 +123,36 @@ class RendererTest {
                         .map(one -> faults.containsKey(one) ? faults.get(one).code() : "shown")
                         .toList());
         assertTrue(new Color(ImageIO.read(transparent.output().toFile()).getRGB(5, 5)).getGreen() > 250);
+    }
+
+    @Test
+    void aHeifFileIsTurnedByItsExifOnlyIfItsContainerDoesNot() throws Exception {
+        Files.write(
+                folder.resolve("source"), TestPhoto.at("2020-01-01T00:00:00Z").bytes());
+        OtherPrograms.run(folder, "vips", "heifsave", "source", "exif.heic", "--effort", "0");
+        OtherPrograms.run(folder, "exiftool", "-overwrite_original", "-Orientation#=6", "exif.heic");
+        byte[] file = Files.readAllBytes(folder.resolve("exif.heic"));
+        var turned = input("turned", "image/heic", file);
+        var plain = input("plain", "image/jpeg", Files.readAllBytes(folder.resolve("source")));
+        assertEquals(Map.of(), renderer(true).render(List.of(turned, plain), SMALL));
+        assertEquals("316x237 R...", redCorner(ImageIO.read(plain.output().toFile())));
+        assertEquals("237x316 .R..", redCorner(ImageIO.read(turned.output().toFile())));
+        int property = new String(file, StandardCharsets.ISO_8859_1).indexOf("pixi");
+        System.arraycopy("irot".getBytes(StandardCharsets.ISO_8859_1), 0, file, property, 4);
+        assertEquals(1, HeifOrientation.read(new ByteArrayInputStream(file)));
+    }
+
+    @Test
+    void bmpAndJpegXlHaveThumbnails() throws Exception {
+        byte[] source = TestPhoto.at("2020-01-01T00:00:00Z").bytes();
+        Files.write(folder.resolve("source"), source);
+        OtherPrograms.run(folder, "ffmpeg", "-v", "error", "-i", "source", "a.bmp");
+        OtherPrograms.run(folder, "vips", "jxlsave", "source", "a.jxl", "--effort", "3");
+        for (String type : List.of("bmp", "jxl")) {
+            var input = input(type, "image/" + type, Files.readAllBytes(folder.resolve("a." + type)));
+            Path thumbnail = renderer(type.equals("jxl")).render(input, SMALL);
+            assertEquals("316x237 R...", redCorner(ImageIO.read(thumbnail.toFile())), type);
+        }
     }
 
     @Test
