@@ -70,8 +70,9 @@ record MessageReader(Bus bus, Threads threads, Secrets secrets, Tasks parsers) {
                 file.path(), file.offset(), file.length(), file.type().equals("application/mbox"));
         return parsers.run(() -> {
             try {
-                return use.apply(
-                        MimeMessage.read(bytes, email.headers().messageId()).orElseThrow(UNREADABLE::exception));
+                return use.apply(MimeMessage.read(bytes, email.headers().messageId())
+                        .filter(message -> message.isDated(email.headers().first("Date")))
+                        .orElseThrow(UNREADABLE::exception));
             } catch (IOException e) {
                 LOG.log(Level.FINE, "event=mail-unreadable", e);
                 throw UNREADABLE.exception();

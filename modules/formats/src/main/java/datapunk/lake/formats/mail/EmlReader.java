@@ -36,10 +36,10 @@ public final class EmlReader implements FormatReader {
         return false;
     }
 
-    /** Version 3 reads Apple Mail files, any header name, and everything that version 3 of mbox does. */
+    /** Version 4 has the corrections of version 4 of mbox. */
     @Override
     public int version() {
-        return 3;
+        return 4;
     }
 
     @Override

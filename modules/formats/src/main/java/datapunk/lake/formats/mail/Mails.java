@@ -12,6 +12,7 @@ final class Mails {
     private final Sink sink;
     private final TextDecoder decoder;
     private final ZonelessTimes times;
+    private final MessageKeys keys = new MessageKeys();
     private long found;
     private long within;
 
@@ -28,7 +29,7 @@ final class Mails {
 
     /** Adds the next mail. @param separated when its separator says it was sent */
     void add(Message message, OptionalLong separated) {
-        MessageItem.add(message, separated, times, sink);
+        MessageItem.add(message, separated, times, keys, sink);
         found++;
         within += message.mailsWithin();
         if (message.isCut()) {

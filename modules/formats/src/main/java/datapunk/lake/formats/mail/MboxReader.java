@@ -29,10 +29,10 @@ public final class MboxReader implements FormatReader {
                 "transport headers; attachments stay in their files");
     }
 
-    /** Version 3 reads charset labels as browsers do, file names in any encoding, and more time zones. */
+    /** Version 4 replaces a date in the future, and keeps different emails with the same ID and time apart. */
     @Override
     public int version() {
-        return 3;
+        return 4;
     }
 
     @Override

@@ -6,10 +6,9 @@ import datapunk.lake.formats.activity.TimeZones;
 import datapunk.lake.formats.mail.Headers.Header;
 import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.model.Feed;
+import datapunk.lake.model.FormerItem;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
-import datapunk.lake.model.Span;
-import datapunk.lake.model.hash.Hash64;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -20,10 +19,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/**
- * Makes an item of a mail. It is known by its {@code Message-ID}, or else by sender, date, subject and text. So the same
- * mail is one, whether it comes from several mailboxes or from a file of its own.
- */
+/** Makes an item of a mail. */
 final class MessageItem {
     private static final Feed FEED = new Feed("mail", Feed.Precision.SECOND, false);
     private static final String GMAIL_LABELS = "X-Gmail-Labels";
@@ -63,7 +59,7 @@ final class MessageItem {
     private MessageItem() {}
 
     /** Sends the item of a mail, and counts what the source has. @param separated when its separator says it was sent */
-    static void add(Message message, OptionalLong separated, ZonelessTimes times, Sink sink) {
+    static void add(Message message, OptionalLong separated, ZonelessTimes times, MessageKeys keys, Sink sink) {
         Headers headers = message.headers();
         String id = headers.first(MESSAGE_ID);
         sink.count("messages");
@@ -72,22 +68,27 @@ final class MessageItem {
         String subject = cut(headers.text("Subject"));
         String text = message.text();
         var attributes = new AttributesBuilder();
-        OptionalLong time = time(headers, separated, times, attributes, sink);
-        sink.record(ItemRecord.of(FEED, ObservationKind.MESSAGE, message.position())
-                .key(id.isEmpty() ? content(headers, subject, text) : id)
-                .span(new Span(time, OptionalLong.empty()))
+        OptionalLong stated = time(headers, separated, times, attributes, sink);
+        OptionalLong time =
+                stated.isPresent() && MailDate.parse(headers.first("Date")).isPresent()
+                        ? OptionalLong.of(Receipt.correct(stated.getAsLong(), headers))
+                        : stated;
+        if (!time.equals(stated)) {
+            attributes = new AttributesBuilder(); // The time of receipt needs no assumption about the zone.
+        }
+        MessageKeys.Key key = keys.next(message, subject, text, time);
+        var item = ItemRecord.of(FEED, ObservationKind.MESSAGE, message.position());
+        if (!time.equals(stated) || !key.current().equals(key.former())) {
+            var former = new FormerItem(item.key(key.former()).build().id(), stated);
+            attributes.putJson(FormerItem.ATTRIBUTE, former.json());
+        }
+        sink.record(item.key(key.current())
+                .at(time)
                 .title(subject)
                 .body(text)
                 .people(people(headers))
                 .attributes(attributes(message, attributes))
                 .build());
-    }
-
-    /** What identifies a mail without an id: also mailboxes write it with other ends of lines and marks of quotation. */
-    private static String content(Headers headers, String subject, String text) {
-        var letters = new StringBuilder(text.length());
-        text.chars().filter(c -> c > ' ' && c != '>').forEach(c -> letters.append((char) c));
-        return ItemRecord.key(headers.first("From"), headers.first("Date"), subject, Hash64.of(letters.toString()));
     }
 
     /**
@@ -101,8 +102,7 @@ final class MessageItem {
         if (sent.isPresent() && date.hasZone()) {
             return sent;
         }
-        String last = headers.first("Received");
-        MailDate received = MailDate.of(last.substring(last.lastIndexOf(';') + 1));
+        MailDate received = Receipt.last(headers);
         if (sent.isEmpty()) {
             return separated.isPresent() ? separated : received.instant();
         }

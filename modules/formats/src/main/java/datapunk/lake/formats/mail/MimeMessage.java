@@ -60,6 +60,11 @@ public final class MimeMessage {
                 .toList();
     }
 
+    /** Whether its {@code Date} header states the same time as this one, or neither states any. */
+    public boolean isDated(String date) {
+        return MailDate.parse(message.headers().text("Date")).equals(MailDate.parse(date));
+    }
+
     /** Whether its end is missing. */
     public boolean isTruncated() {
         return message.isCut();

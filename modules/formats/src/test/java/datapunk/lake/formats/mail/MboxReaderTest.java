@@ -8,6 +8,7 @@ import datapunk.lake.formats.CollectingSink;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.SampleFiles;
+import datapunk.lake.model.FormerItem;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Span;
@@ -15,6 +16,8 @@ import datapunk.lake.model.Texts;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 final class MboxReaderTest {
@@ -66,6 +69,37 @@ final class MboxReaderTest {
                 sink.items().stream().map(i -> i.texts().title()).toList());
         assertEquals(2, sink.counted("messages"));
         assertEquals(4, sink.counted("lines_starting_From"));
+    }
+
+    private static Span received(String... times) {
+        var headers = new StringBuilder("Date: 1 Mar 2024 12:00:00 +0000\n");
+        List.of(times)
+                .forEach(time -> headers.append("Received: by x; ").append(time).append(" 10:00:00 +0000\n"));
+        return mail(headers + "\n").span();
+    }
+
+    @Test
+    void aDateLongAfterReceiptIsReplacedUnlessMostServersConfirmIt() {
+        assertEquals(at("2002-03-02T10:00:00Z"), received("2 Mar 2002", "1 Mar 2002"));
+        assertEquals(at("2002-03-01T10:00:00Z"), received("1 Mar 2002", "1 Mar 2024"));
+        assertEquals(at("2024-02-29T10:00:00Z"), received("never", "29 Feb 2024"));
+        Span sent = at("2024-03-01T12:00:00Z");
+        assertEquals(sent, received("1 Mar 2024"));
+        assertEquals(sent, received("1 Jan 1970"));
+        assertEquals(sent, received("1 Jan 2000", "1 Mar 2024", "1 Mar 2024"));
+        assertEquals(sent, received("1 Mar 2024", "1 Jan 2000"));
+    }
+
+    @Test
+    void anEmailWithANewKeyNamesItsFormerItem() {
+        ItemRecord mail = mail("Message-ID: <null>\nSubject: a\n\n");
+        assertEquals(mail("Subject: a\n\n").id(), mail.id());
+        UUID former =
+                ItemRecord.of(mail.feed(), mail.kind(), 0).key("<null>").build().id();
+        assertEquals(Optional.of(new FormerItem(former, mail.span().start())), FormerItem.find(mail.attributes()));
+        assertEquals(
+                Optional.empty(),
+                FormerItem.find(mail("Message-ID: <0@example.org>\n\n").attributes()));
     }
 
     @Test

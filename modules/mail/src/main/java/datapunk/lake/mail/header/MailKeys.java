@@ -1,7 +1,9 @@
 package datapunk.lake.mail.header;
 
+import datapunk.lake.formats.mail.MessageIds;
 import datapunk.lake.model.hash.Hash64;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -14,6 +16,9 @@ public final class MailKeys {
     public static final long ALL = 0;
 
     private static final Pattern ID = Pattern.compile("<[^<>]+>");
+    private static final Pattern PREFIXES = Pattern.compile(
+            "^(?:\\s*+(?:(?iu:re|aw|sv|vs|antw|odp|rif?|res|fwd?|wg|tr|回复)\\s?[:：]|\\[[^\\]\\d]{1,40}])){1,20}");
+    private static final Pattern BLANKS = Pattern.compile("\\s+");
 
     private MailKeys() {}
 
@@ -39,9 +44,19 @@ public final class MailKeys {
                 .toArray();
     }
 
+    /** The key of an email's own ID, if it has one. */
+    public static OptionalLong own(StoredHeaders headers) {
+        return ownId(headers).mapToLong(Hash64::of).findFirst();
+    }
+
+    /** A hash of the subject without the prefixes that replies and mailing lists add. */
+    public static long subject(String subject) {
+        return Hash64.of(
+                BLANKS.matcher(PREFIXES.matcher(subject).replaceFirst("")).replaceAll(""));
+    }
+
     /** The keys that an email shares with others of its thread; at least one. */
     public static long[] thread(StoredHeaders headers, UUID item) {
-        String own = headers.messageId();
         // Old programs add the address of the parent's author to In-Reply-To, before or after the ID.
         List<String> references = ids(headers.all("References")).toList();
         Stream<String> parent =
@@ -52,16 +67,20 @@ public final class MailKeys {
                                 .limit(1)
                         : Stream.empty();
         long[] keys = Stream.of(
-                        ids(List.of(own.contains("<") ? own : "<" + own + ">")).limit(1),
+                        ownId(headers),
                         references.stream(),
                         parent,
-                        headers.all("X-GM-THRID").stream())
+                        headers.all("X-GM-THRID").stream().filter(MailKeys::isDistinct))
                 .flatMap(ids -> ids)
-                .filter(id -> !id.contains("•••")) // masked IDs are no longer distinct
                 .mapToLong(Hash64::of)
                 .distinct()
                 .toArray();
         return keys.length > 0 ? keys : new long[] {item.getMostSignificantBits()};
+    }
+
+    private static Stream<String> ownId(StoredHeaders headers) {
+        String own = headers.messageId();
+        return ids(List.of(own.contains("<") ? own : "<" + own + ">")).limit(1);
     }
 
     /** Removes the author from {@code Message from Ada <ada@example.org> of "1 May" <id@example.org>}. */
@@ -75,6 +94,11 @@ public final class MailKeys {
                 .flatMap(value -> ID.matcher(value).results())
                 .map(MatchResult::group)
                 .map(id -> id.replace(" ", "").replace("\t", ""))
-                .filter(id -> id.length() > 2);
+                .filter(MailKeys::isDistinct);
+    }
+
+    /** Placeholders and masked IDs do not identify an email. */
+    private static boolean isDistinct(String id) {
+        return !id.contains("•••") && !MessageIds.isPlaceholder(id);
     }
 }

@@ -19,9 +19,14 @@ public record StoredHeaders(JsonObject attributes) {
                 .toList();
     }
 
+    /** The first value of a header, or empty. */
+    public String first(String name) {
+        return all(name).stream().findFirst().orElse("");
+    }
+
     /** The {@code Message-ID}, or empty. */
     public String messageId() {
-        return all("Message-ID").stream().findFirst().orElse("");
+        return first("Message-ID");
     }
 
     /** The people in a header such as {@code To}. */

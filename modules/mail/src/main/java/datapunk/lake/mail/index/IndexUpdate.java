@@ -9,7 +9,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 
 /** Applies the next changed days of one account in one transaction, together with the watermark. */
@@ -22,6 +25,7 @@ final class IndexUpdate {
     private final int shard;
     private final Threading threading;
     private final List<Email> pending = new ArrayList<>();
+    private final Set<Long> outdated = new TreeSet<>();
 
     private record Day(int stream, long generation, int day, int items) {
         long first() {
@@ -34,7 +38,14 @@ final class IndexUpdate {
     }
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Email(long time, String id, String payload, long[] keys, long[] tags) {}
+    private record Email(long time, String id, String payload, long own, long subject, long[] keys, long[] tags) {
+        /** An ID that unrelated emails have connects only those with the same subject. */
+        long[] keys(Set<Long> reused) {
+            return Arrays.stream(keys)
+                    .map(key -> reused.contains(key) ? key ^ subject : key)
+                    .toArray();
+        }
+    }
 
     IndexUpdate(Connection connection, int shard) {
         this.sql = new Statements(connection);
@@ -47,25 +58,36 @@ final class IndexUpdate {
         List<Boolean> emptied = new ArrayList<>();
         sql.forEach("lock", row -> emptied.add(row.getBoolean(1)), shard);
         if (emptied.contains(true)) {
-            sql.run("clear", shard, shard, shard, shard);
+            sql.run("clear", shard, shard, shard, shard, shard);
             return true;
         }
         List<Day> days = nextDays();
         if (days.isEmpty()) {
             return false;
         }
-        long[] firsts = days.stream().mapToLong(Day::first).toArray();
-        long[] lasts = days.stream().mapToLong(Day::last).toArray();
+        Day last = days.getLast();
+        apply(
+                last.stream(),
+                days.stream().mapToLong(Day::first).toArray(),
+                days.stream().mapToLong(Day::last).toArray());
+        while (!outdated.isEmpty()) {
+            long[] times = outdated.stream().mapToLong(Long::longValue).toArray();
+            outdated.clear();
+            apply(last.stream(), times, times);
+        }
+        sql.run("advance", last.generation(), last.day(), shard);
+        return true;
+    }
+
+    /** Brings the emails of some periods up to date. */
+    private void apply(int stream, long[] firsts, long[] lasts) throws SQLException {
         List<Long> threads = new ArrayList<>();
         sql.forEach("remove", row -> threads.add(row.getLong(1)), firsts, lasts, shard);
         for (int i = 0; i < threads.size(); i += THREADS_AT_ONCE) {
             threading.split(threads.subList(i, Math.min(i + THREADS_AT_ONCE, threads.size())));
         }
-        Day last = days.getLast();
-        sql.forEach("added", row -> add(row, last.stream()), firsts, lasts, shard, last.stream());
-        flush(last.stream());
-        sql.run("advance", last.generation(), last.day(), shard);
-        return true;
+        sql.forEach("added", row -> add(row, stream), firsts, lasts, shard, stream);
+        flush(stream);
     }
 
     private List<Day> nextDays() throws SQLException {
@@ -83,8 +105,14 @@ final class IndexUpdate {
         var headers = new StoredHeaders(new JsonObject(row.getString(5)));
         String id = row.getString(2);
         long[] tags = MailKeys.tags(headers, List.of((String[]) row.getArray(4).getArray()));
-        pending.add(
-                new Email(row.getLong(1), id, row.getString(3), MailKeys.thread(headers, UUID.fromString(id)), tags));
+        pending.add(new Email(
+                row.getLong(1),
+                id,
+                row.getString(3),
+                MailKeys.own(headers).orElse(0),
+                MailKeys.subject(row.getString(6)),
+                MailKeys.thread(headers, UUID.fromString(id)),
+                tags));
         if (pending.size() == BATCH) {
             flush(stream);
         }
@@ -94,6 +122,12 @@ final class IndexUpdate {
         if (pending.isEmpty()) {
             return;
         }
+        long[] owns = pending.stream().mapToLong(Email::own).toArray();
+        long[] subjects = pending.stream().mapToLong(Email::subject).toArray();
+        sql.forEach("reused_add", row -> outdated.add(row.getLong(1)), shard, owns, subjects);
+        Set<Long> reused = new HashSet<>();
+        sql.forEach("reused", row -> reused.add(row.getLong(1)), shard);
+        List<long[]> keys = pending.stream().map(email -> email.keys(reused)).toList();
         sql.run(
                 "insert",
                 shard,
@@ -101,8 +135,10 @@ final class IndexUpdate {
                 pending.stream().mapToLong(Email::time).toArray(),
                 pending.stream().map(Email::id).toArray(String[]::new),
                 pending.stream().map(Email::payload).toArray(String[]::new),
-                threading.assign(pending.stream().map(Email::keys).toList()),
-                pending.stream().map(email -> literal(email.keys())).toArray(String[]::new),
+                owns,
+                subjects,
+                threading.assign(keys),
+                keys.stream().map(IndexUpdate::literal).toArray(String[]::new),
                 pending.stream().map(email -> literal(email.tags())).toArray(String[]::new));
         pending.clear();
     }

@@ -5,6 +5,7 @@ cross join lateral (
     select t from item
     where shard_key = $1 and stream = s.id::int and id = $3
       and t between mail_time($2::bigint) - interval '24 hours' and mail_time($2) + interval '24 hours'
+      and (t = mail_time($2) or attributes ? 'utcAssumed')
     order by abs(mail_millis(t) - $2)
     limit 1
 ) k

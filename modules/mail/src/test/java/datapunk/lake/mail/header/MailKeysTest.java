@@ -33,8 +33,11 @@ class MailKeysTest {
         assertFalse(connects(
                 JsonObject.of("In-Reply-To", "<a@x> from <ada@x>"),
                 JsonObject.of("In-Reply-To", "<b@x> from <ada@x>")));
-        for (String id : List.of("", "<>", "<•••@x>")) {
-            assertFalse(connects(JsonObject.of("Message-ID", id), JsonObject.of("Message-ID", id)), id);
+        for (String id :
+                "|<>|<•••@x>|<null>|<0>|<NIL>|undefined|(null)|<(null)>|<null@localhost>|<@>|< >".split("\\|", -1)) {
+            for (String header : List.of("Message-ID", "References", "In-Reply-To", "X-GM-THRID")) {
+                assertFalse(connects(JsonObject.of(header, id), JsonObject.of(header, id)), header + id);
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package datapunk.lake.media.catalogue;
 
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Queries;
 import datapunk.lake.pg.Writes;
@@ -9,7 +10,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.Row;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
@@ -48,12 +48,27 @@ public final class Catalogue {
         return Job.await(() -> update(name, _ -> true, parameters)).size();
     }
 
-    /** The locations of an item that still exists, the best one first. */
+    /** The locations of a photo, video or sound that still exists, the best one first. */
     public List<Location> locations(Owner owner, UUID item) {
-        List<Location> found = new ArrayList<>(read("locations", Location::of, owner.shard(), item));
-        found.sort(Comparator.comparing(Location::packed)
-                .thenComparing(one -> one.source().origin()));
-        return found;
+        return locations(owner, new ItemId(ItemId.NO_TIME, item));
+    }
+
+    /** The same for any item. Different emails can have the same UUID. */
+    public List<Location> locations(Owner owner, ItemId id) {
+        record Candidate(Location location, boolean isShown) {}
+        long time = id.hasTime() ? id.time() : Long.MIN_VALUE;
+        return read(
+                        "locations",
+                        row -> new Candidate(Location.of(row), row.getBoolean("is_shown")),
+                        owner.shard(),
+                        id.item(),
+                        time)
+                .stream()
+                .sorted(Comparator.comparing((Candidate one) -> !one.isShown())
+                        .thenComparing(one -> one.location().packed())
+                        .thenComparing(one -> one.location().source().origin()))
+                .map(Candidate::location)
+                .toList();
     }
 
     /** Rows as a parameter for {@code jsonb_to_recordset}. */

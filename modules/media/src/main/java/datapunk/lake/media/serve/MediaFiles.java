@@ -53,7 +53,7 @@ public final class MediaFiles {
 
     private Optional<List<Location>> find(Item item) {
         Catalogue catalogue = workspace.catalogue();
-        List<Location> own = catalogue.locations(item.owner(), item.id().item());
+        List<Location> own = catalogue.locations(item.owner(), item.id());
         if (!own.isEmpty()) {
             return Optional.of(own);
         }
@@ -145,7 +145,8 @@ public final class MediaFiles {
         var key = new FileCache.Key(
                 owner,
                 location.item(),
-                (erase ? "erased " : "whole ") + location.source().id());
+                (erase ? "erased " : "whole ") + location.source().id() + " " + location.entry() + " "
+                        + location.start());
         Path file = workspace.cache().get(key, target -> {
             try (Scratch scratch = workspace.scratch()) {
                 Path copy = scratch.path().resolve("file");

@@ -116,7 +116,7 @@ final class CopyWriter implements Closeable {
         }
         OriginalStore store = workspace.sources().stores().originals();
         Map<Source, Path> files = new LinkedHashMap<>();
-        Map<List<UUID>, JsonObject> locations = new LinkedHashMap<>();
+        Map<List<Object>, JsonObject> locations = new LinkedHashMap<>();
         for (Pending one : pending) {
             String key = OriginalKey.of(owner, new Sha256().add(one.file()).hex());
             var source = new Source(
@@ -138,9 +138,11 @@ final class CopyWriter implements Closeable {
                         false,
                         part.erased());
                 locations.put(
-                        List.of(item, source.id()),
+                        List.of(item, source.id(), part.start()),
                         location.json()
-                                .put("original", part.original().source().id().toString()));
+                                .put("original", part.original().source().id().toString())
+                                .put("original_entry", part.original().entry())
+                                .put("original_start", part.original().start()));
             }
         }
         workspace.ask(

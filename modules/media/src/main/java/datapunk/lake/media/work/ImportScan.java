@@ -11,6 +11,8 @@ import datapunk.lake.media.source.EntryWalker;
 import datapunk.lake.media.source.ItemFinder;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.Owner;
+import datapunk.lake.model.Texts;
+import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.objects.LocalCopy;
 import datapunk.lake.objects.StoreException;
 import datapunk.lake.objects.StoredObject;
@@ -217,6 +219,7 @@ final class ImportScan {
         files.add(location.json()
                 .put("feed", record.feed().name())
                 .put("kind", record.kind().code())
+                .put("digest", location.isMail() ? digest(record.texts()) : null)
                 .put(
                         "t",
                         time.isPresent()
@@ -225,6 +228,10 @@ final class ImportScan {
         if (files.size() >= ROWS_AT_ONCE) {
             flush();
         }
+    }
+
+    private static String digest(Texts email) {
+        return new Sha256().add(email.title() + "\n" + email.body()).id().toString();
     }
 
     private void flush() {

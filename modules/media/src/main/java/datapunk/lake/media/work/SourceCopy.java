@@ -122,7 +122,9 @@ final class SourceCopy {
 
     private void fail(Location location) {
         failed.add(location.name());
-        workspace.catalogue().write("copy_skip", owner.shard(), source.id(), location.item());
+        workspace
+                .catalogue()
+                .write("copy_skip", owner.shard(), source.id(), location.item(), location.entry(), location.start());
     }
 
     /** Only a failure to read is an {@link IOException}, which the walk takes for damage. */

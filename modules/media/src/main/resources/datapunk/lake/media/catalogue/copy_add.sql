@@ -1,4 +1,4 @@
--- Adds copies ($2) and their locations ($3), each made from the location of the same item in the source "original".
+-- Adds copies ($2) and their locations ($3), each made from a location of the same item in the source "original".
 with source as (
     insert into media_source (shard_key, id, origin, place, path, key, name, bytes, modified)
     select $1, s.* from jsonb_to_recordset($2::jsonb) s(
@@ -8,10 +8,13 @@ with source as (
 ), unlocked as (
     delete from original_lock where shard_key = $1 and not deleting and key in (select key from source)
 )
-insert into media_file (shard_key, stream, t, item, source, type, path, entry, start, length, packing, erased)
-select $1, o.stream, o.t, f.item, f.source, f.type, f.path, f.entry, f.start, f.length, f.packing, f.erased
+insert into media_file (shard_key, stream, t, item, source, type, path, entry, start, length, packing, erased, digest)
+select $1, o.stream, o.t, f.item, f.source, f.type, f.path, f.entry, f.start, f.length, f.packing, f.erased, o.digest
 from jsonb_to_recordset($3::jsonb) f(
         item uuid, source uuid, type text, path text, entry bigint, start bigint, length bigint, packing text,
-        zip_offset bigint, zip_bytes bigint, zip_crc bigint, erased boolean, original uuid)
+        zip_offset bigint, zip_bytes bigint, zip_crc bigint, erased boolean, original uuid, original_entry bigint,
+        original_start bigint)
 join media_file o on o.shard_key = $1 and o.item = f.item and o.source = f.original
-on conflict (shard_key, item, source) do update set erased = excluded.erased
+    and o.entry = f.original_entry and o.start = f.original_start
+on conflict (shard_key, item, source, entry, start) do update
+set erased = excluded.erased, t = excluded.t, digest = excluded.digest

@@ -6,8 +6,6 @@ join media_source s on s.shard_key = f.shard_key and s.id = f.source
 where f.shard_key = $1 and f.source = $2 and (f.entry, f.start) > ($3::bigint, $4::bigint)
   and (not $5 or f.packing = 'packed' and not f.settled)
   and exists (select from item_stored(f.shard_key, f.stream, f.t, f.item))
-  and ($6 or not exists (
-      select from media_file o join media_source c on c.shard_key = o.shard_key and c.id = o.source
-      where o.shard_key = $1 and o.item = f.item and c.origin = 'copy'))
+  and ($6 or not exists (select from media_copies(f.shard_key, f.item, f.t, f.digest)))
 order by f.entry, f.start
 limit 1000

@@ -3,9 +3,7 @@ select s.origin, s.place, s.path as source_path, s.key, s.name, s.bytes, s.modif
 from (
     select f.source, count(*) as files, sum(f.length)::bigint as length
     from media_file f
-    where f.shard_key = $1 and f.packing = 'packed' and not f.settled and not exists (
-      select from media_file o join media_source c on c.shard_key = o.shard_key and c.id = o.source
-      where o.shard_key = $1 and o.item = f.item and c.origin = 'copy')
+    where f.shard_key = $1 and f.packing = 'packed' and not f.settled and not exists (select from media_copies(f.shard_key, f.item, f.t, f.digest))
     group by f.source
 ) p
 join media_source s on s.shard_key = $1 and s.id = p.source

@@ -1,9 +1,9 @@
 -- Removes up to 5,000 locations of items that are gone, on some days ($3) of some streams ($2). Returns their items.
 with gone as (
-    select f.item, f.source
+    select f.item, f.source, f.entry, f.start
     from unnest($2::int[], $3::int[]) d(stream, day)
     cross join lateral (
-        select f.item, f.source, f.t from media_file f
+        select f.item, f.source, f.entry, f.start, f.t from media_file f
         where f.shard_key = $1 and f.stream = d.stream
           and f.t >= case when d.day = -2147483648 then '-infinity' else to_timestamp(d.day * 86400::float8) end
           and f.t <= case when d.day = -2147483648 then '-infinity' else to_timestamp((d.day + 1) * 86400::float8) end
@@ -14,5 +14,6 @@ with gone as (
     update media_source set dirty = true
     where shard_key = $1 and origin = 'copy' and id in (select source from gone)
 )
-delete from media_file f using gone g where f.shard_key = $1 and f.item = g.item and f.source = g.source
+delete from media_file f using gone g
+where f.shard_key = $1 and (f.item, f.source, f.entry, f.start) = (g.item, g.source, g.entry, g.start)
 returning f.item

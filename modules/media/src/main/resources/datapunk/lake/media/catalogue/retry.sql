@@ -5,9 +5,7 @@ with scans as (
     update media_source set scanned_by = null where shard_key = $1 and $2 and scanned_by is not null
 ), files as (
     update media_file f set settled = false
-    where f.shard_key = $1 and f.packing = 'packed' and f.settled and $2 and not exists (
-        select from media_file o join media_source c on c.shard_key = o.shard_key and c.id = o.source
-        where o.shard_key = $1 and o.item = f.item and c.origin = 'copy')
+    where f.shard_key = $1 and f.packing = 'packed' and f.settled and $2 and not exists (select from media_copies(f.shard_key, f.item, f.t, f.digest))
 ), unerased as (
     update media_file set settled = false where shard_key = $1 and $2 and packing <> 'packed' and settled and source in (
         select id from media_source where shard_key = $1 and origin = 'copy')

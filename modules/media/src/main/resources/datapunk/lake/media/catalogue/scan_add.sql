@@ -5,22 +5,48 @@ with source as (
     select $1, s.* from jsonb_to_recordset($2::jsonb) s(
         id uuid, origin text, place text, path text, key text, name text, bytes bigint, modified bigint, scanned_by uuid)
     on conflict (shard_key, id) do update set scanned_by = excluded.scanned_by
+), found as (
+    select distinct on (f.item, f.source, f.digest, case when f.digest is not null then i.t end)
+           f.*, s.id::int as stream, i.t as stored
+    from jsonb_to_recordset($3::jsonb) f(
+            item uuid, source uuid, type text, path text, entry bigint, start bigint, length bigint, packing text,
+            zip_offset bigint, zip_bytes bigint, zip_crc bigint, feed text, kind text, t timestamptz, digest uuid)
+    join stream s on s.shard_key = $1 and s.feed = f.feed and s.kind = f.kind
+    cross join lateral (
+        select t from item_stored($1, s.id::int, f.t, f.item)
+        union all
+        select t from stored_item
+        where f.feed = 'media' and shard_key = $1 and stream = s.id::int and id = f.item
+          and t between f.t - interval '27 hours' and f.t + interval '27 hours' and isfinite(f.t)
+        limit 1
+    ) i
+    order by f.item, f.source, f.digest, case when f.digest is not null then i.t end, f.entry, f.start
+), outdated as (
+    -- An email's range under its former ID, and a copy that may hold another email with the same ID.
+    delete from media_file
+    where ctid = any (array(
+        select o.ctid from found f cross join lateral (
+            select ctid from media_file
+            where shard_key = $1 and source = f.source and entry = f.entry and start = f.start and item <> f.item
+            union all
+            select ctid from media_file
+            where shard_key = $1 and item = f.item and t = f.stored and digest = '00000000-0000-0000-0000-000000000000'
+        ) o
+        where f.digest is not null))
+    returning source
+), copies as (
+    update media_source set dirty = true where shard_key = $1 and origin = 'copy' and id in (select source from outdated)
 )
 insert into media_file (
-    shard_key, stream, t, item, source, type, path, entry, start, length, packing, zip_offset, zip_bytes, zip_crc)
-select distinct on (f.item, f.source) $1, s.id, i.t, f.item, f.source, f.type, f.path, f.entry, f.start, f.length, f.packing, f.zip_offset,
-       f.zip_bytes, f.zip_crc
-from jsonb_to_recordset($3::jsonb) f(
-        item uuid, source uuid, type text, path text, entry bigint, start bigint, length bigint, packing text,
-        zip_offset bigint, zip_bytes bigint, zip_crc bigint, erased boolean, feed text, kind text, t timestamptz)
-join stream s on s.shard_key = $1 and s.feed = f.feed and s.kind = f.kind
-cross join lateral (
-    select t from item_stored($1, s.id::int, f.t, f.item)
-    union all
-    select t from stored_item
-    where f.feed = 'media' and shard_key = $1 and stream = s.id::int and id = f.item
-      and t between f.t - interval '27 hours' and f.t + interval '27 hours' and isfinite(f.t)
-    limit 1
-) i
-order by f.item, f.source, f.entry, f.start
-on conflict (shard_key, item, source) do update set t = excluded.t where media_file.t <> excluded.t
+    shard_key, stream, t, item, source, type, path, entry, start, length, packing, zip_offset, zip_bytes, zip_crc, digest)
+select $1, f.stream, f.stored, f.item, f.source, f.type, f.path, f.entry, f.start, f.length, f.packing, f.zip_offset,
+       f.zip_bytes, f.zip_crc, f.digest
+from found f
+-- One location is enough for what a source has several times.
+where (select true from media_file o
+       where o.shard_key = $1 and o.item = f.item and o.source = f.source and (o.entry, o.start) <> (f.entry, f.start)
+         and (f.digest is null or o.digest = f.digest and o.t = f.stored)
+       limit 1) is null
+on conflict (shard_key, item, source, entry, start) do update
+set t = excluded.t, digest = excluded.digest, settled = media_file.settled and excluded.digest is null
+where (media_file.t, media_file.digest) is distinct from (excluded.t, excluded.digest)

@@ -1,9 +1,11 @@
 package datapunk.lake.store.deletion;
 
 import datapunk.lake.bus.store.Observations;
+import datapunk.lake.model.FormerItem;
 import datapunk.lake.model.Item;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.store.day.Stream;
+import datapunk.lake.store.write.Statements;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -13,15 +15,37 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 
 /** Keeps the items that the user has deleted one by one out of later imports and live messages. */
 public record DeletedItems(Connection connection, int shard) {
     private record Deleted(int stream, Optional<Long> time) {
         boolean matches(Item item) {
-            boolean isTimed = item.kind().hasFixedTime() && item.span().start().isPresent();
-            long stored = isTimed ? item.span().start().getAsLong() : Long.MIN_VALUE;
+            long stored = storedTime(item, item.span().start());
             return stream == Stream.of(item.feed(), item.kind()).id() && time.orElse(stored) == stored;
+        }
+    }
+
+    private static long storedTime(Item item, OptionalLong time) {
+        return item.kind().hasFixedTime() ? time.orElse(Long.MIN_VALUE) : Long.MIN_VALUE;
+    }
+
+    /** Marks new items as hidden or deleted if their {@link FormerItem} is. Call it before they are stored. */
+    public void inheritMarks(Observations observations) throws SQLException {
+        List<List<Object>> rows = new ArrayList<>();
+        for (Item item : observations.items()) {
+            FormerItem.find(item.attributes())
+                    .ifPresent(former -> rows.add(List.of(
+                            item.id(),
+                            storedTime(item, item.span().start()),
+                            shard,
+                            Stream.of(item.feed(), item.kind()).id(),
+                            former.id(),
+                            storedTime(item, former.time()))));
+        }
+        if (!rows.isEmpty()) {
+            new Statements(connection, DeletedItems.class).updateEach("inherit_mark", rows);
         }
     }
 

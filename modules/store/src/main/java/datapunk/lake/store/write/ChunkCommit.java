@@ -147,6 +147,7 @@ final class ChunkCommit {
         for (Part part : parts) {
             Append append = part.append();
             append.devices().forEach(devices::putIfAbsent);
+            deletedItems.inheritMarks(append.observations());
             Observations wanted = deletedItems.without(append.observations());
             if (wanted.size() < append.observations().size()) {
                 deletedItems.noteSkipped(part.reading(), append.observations());

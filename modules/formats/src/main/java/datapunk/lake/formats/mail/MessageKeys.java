@@ -1,0 +1,60 @@
+package datapunk.lake.formats.mail;
+
+import datapunk.lake.model.ItemRecord;
+import datapunk.lake.model.hash.Hash64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.SequencedMap;
+
+/**
+ * Gives the emails of one file their natural keys. An email is known by its time and its {@code Message-ID}, or else by
+ * sender, date, subject and text. So the same email is one, whether it comes from several mailboxes or from a file of its
+ * own.
+ */
+final class MessageKeys {
+    /** Emails of the same second lie close together, so only this many are remembered. */
+    private static final int REMEMBERED = 10_000;
+
+    private static final List<String> LIST_HEADERS = List.of("List-Id", "List-Post", "Mailing-List", "X-BeenThere");
+
+    /** @param former the key that versions up to 3 of the readers gave */
+    record Key(String current, String former) {}
+
+    private record Slot(long key, OptionalLong time) {}
+
+    private final SequencedMap<Slot, Long> contents = new LinkedHashMap<>();
+
+    /** The key of the next email. */
+    Key next(Message message, String subject, String text, OptionalLong time) {
+        Headers headers = message.headers();
+        String id = headers.first("Message-ID");
+        String key = MessageIds.isPlaceholder(id)
+                ? ItemRecord.key(headers.first("From"), headers.first("Date"), subject, letters(text))
+                : id;
+        String former = id.isEmpty() ? key : id;
+        // A mailing list changes the subject and text of its copy, which is still the same email.
+        if (LIST_HEADERS.stream().anyMatch(name -> !headers.first(name).isEmpty())) {
+            return new Key(key, former);
+        }
+        List<String> files = message.files().stream().map(MailPart::fileName).toList();
+        long content = letters(subject + files + text);
+        Long first = contents.putIfAbsent(new Slot(Hash64.of(key), time), content);
+        if (contents.size() > REMEMBERED) {
+            contents.pollFirstEntry();
+        }
+        return new Key(first == null || first == content ? key : ItemRecord.key(key, content), former);
+    }
+
+    /** A hash that ignores the line ends and quotation marks by which mailboxes differ. */
+    private static long letters(String text) {
+        char[] letters = text.toCharArray();
+        int length = 0;
+        for (char c : letters) {
+            if (c > ' ' && c != '>') {
+                letters[length++] = c;
+            }
+        }
+        return Hash64.of(new String(letters, 0, length));
+    }
+}

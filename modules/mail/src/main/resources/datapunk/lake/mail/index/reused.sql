@@ -1,0 +1,1 @@
+select key from mail_reused where shard_key = ?
