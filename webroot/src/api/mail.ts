@@ -98,7 +98,7 @@ export interface Person {
   id: string | null
   name: string
   addresses: string[]
-  cards: { id: string; name: string; text: string; links: { url: string }[]; source: string }[]
+  cards: { id: string; name: string; text: string; earlierText: string; links: { url: string }[]; source: string }[]
   appointments: Appointment[]
   moreAppointments: boolean
 }

@@ -25,6 +25,7 @@
     const cards = person?.cards.map((card) => [...card.text.split('\n'), ...card.links.map((link) => link.url)]) ?? []
     return cards.flatMap((lines, i) => lines.filter((line) => !cards.slice(0, i).flat().some((earlier) => earlier.toLowerCase() === line.toLowerCase()))).join('\n').trim()
   })
+  const earlier = $derived([...new Set(person?.cards.flatMap((card) => card.earlierText.split('\n')))].filter((line) => !details.split('\n').includes(line)).join('\n').trim())
   const mail = $derived<Route>({ page: 'mail', options: { person: person?.id ?? id } })
   const pages = new ThreadPages(() => ({ person: person?.id ?? id }), PAGE_SIZE)
 
@@ -48,6 +49,7 @@
     <div class="columns">
       <div class="side">
         {#if details}<section data-testid="person-details"><h2>{w.people.details}</h2><LinkedText text={details} /></section>{/if}
+        {#if earlier}<section data-testid="person-earlier"><h2>{w.people.earlierDetails}</h2><LinkedText text={earlier} /></section>{/if}
         {#if person.addresses.length}
           <section>
             <h2>{w.people.appointments}</h2>

@@ -14,6 +14,7 @@ export const people: typeof en = {
   alsoKnownAs: 'Auch gespeichert als',
   noContact: 'Diese Adresse ist nicht in deinen Kontakten.',
   details: 'Kontaktdaten',
+  earlierDetails: 'Frühere Kontaktdaten',
   noMail: 'Keine E-Mails mit dieser Person.',
   noAddress: 'Dieser Kontakt hat keine E-Mail-Adresse, daher lassen sich keine E-Mails oder Termine zuordnen.',
   appointments: 'Gemeinsame Termine',

@@ -14,6 +14,7 @@ export const people = {
   alsoKnownAs: 'Also listed as',
   noContact: 'This address is not in your contacts.',
   details: 'Contact details',
+  earlierDetails: 'Earlier details',
   noMail: 'No emails with this person.',
   noAddress: 'This contact has no email address, so no emails or appointments can be matched.',
   appointments: 'Shared appointments',

@@ -21,6 +21,7 @@ import picocli.CommandLine.Command;
             RecordsBench.class,
             FilesBench.class,
             CalendarBench.class,
+            PeopleBench.class,
             MediaBench.class,
             SeriesBench.class,
             LiveBench.class,

@@ -7,6 +7,7 @@ import datapunk.lake.bus.mail.MailApi;
 import datapunk.lake.bus.monitor.HealthReporter;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.mail.index.MailIndex;
+import datapunk.lake.mail.query.Directories;
 import datapunk.lake.mail.query.People;
 import datapunk.lake.mail.query.Threads;
 import datapunk.lake.mail.render.Secrets;
@@ -57,7 +58,8 @@ final class MailVerticle extends VerticleBase {
                 database.writers(1),
                 vertx.createSharedWorkerExecutor("mail-index", 1, 1, TimeUnit.HOURS),
                 health);
-        var people = new People(pool);
+        var directories = new Directories(pool);
+        var people = new People(pool, directories);
         var threads = new Threads(pool, people);
         var reader = new MessageReader(bus, threads, secrets, parsers);
 
@@ -66,13 +68,15 @@ final class MailVerticle extends VerticleBase {
         bus.answer(MailApi.THREAD, request -> indexed(index, request.owner(), () -> threads.thread(request)));
         bus.answer(MailApi.MESSAGE, request -> json(requests, () -> reader.read(request)));
         bus.answer(MailApi.FILE, request -> requests.run(() -> reader.file(request)));
-        // These hold all contacts in memory, so they share the limit of the parsers.
-        bus.answer(MailApi.PEOPLE, request -> json(parsers, () -> secrets.mask(people.list(request))));
-        bus.answer(MailApi.PERSON, request -> json(parsers, () -> secrets.mask(people.read(request))));
+        bus.answer(MailApi.PEOPLE, request -> json(requests, () -> secrets.mask(people.list(request))));
+        bus.answer(MailApi.PERSON, request -> json(requests, () -> secrets.mask(people.read(request))));
 
         Runnable unsubscribe = bus.subscribe(StoreApi.CHANGED, change -> {
             if (change.kinds().contains(ObservationKind.MESSAGE)) {
                 index.changed(change.owner());
+            }
+            if (change.kinds().contains(ObservationKind.CONTACT)) {
+                directories.forget(change.owner());
             }
         });
         stopIndex = () -> {

@@ -20,7 +20,7 @@ public record FormerItem(UUID id, OptionalLong time) {
     /** The former item that these attributes name, if any. */
     public static Optional<FormerItem> find(String attributes) {
         Matcher found = JSON.matcher(attributes);
-        if (!found.find()) {
+        if (!attributes.contains(ATTRIBUTE) || !found.find()) {
             return Optional.empty();
         }
         return Optional.of(new FormerItem(

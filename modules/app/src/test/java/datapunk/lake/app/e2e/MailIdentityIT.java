@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Emails whose IDs are reused or missing, or whose dates are wrong. Each test uses its own year. */
+/** Emails whose IDs are reused or missing, or whose dates are wrong, and changed contacts. Each test has its own year or names. */
 class MailIdentityIT {
     @TempDir
     static Path folder;
@@ -215,5 +215,96 @@ class MailIdentityIT {
         assertThreads(2006, "Kept");
         change("restore", hidden);
         assertThreads(2006, "Hidden", "Kept");
+    }
+
+    private static String card(String uid, String name, String phone, String revision) {
+        return "BEGIN:VCARD\nVERSION:3.0\nUID:%s\nFN:%s\nTEL:%s\n%s\nEND:VCARD\n".formatted(uid, name, phone, revision);
+    }
+
+    /** The one person with this word, whom search must find too. */
+    private static JsonObject person(String word) {
+        Await.until(
+                "the index is current", () -> http.json("/api/search/status").getLong("pending") == 0);
+        List<String> listed = column(http.json("/api/people?q=" + word), "people", "id");
+        assertEquals(1, listed.size(), word);
+        JsonObject person = http.json("/api/people/" + listed.getFirst());
+        List<String> results = column(http.json("/api/search?mode=words&q=%22" + word + "%22"), "results", "id");
+        assertEquals(
+                List.of(person),
+                results.stream()
+                        .map(id -> http.json("/api/people/" + id))
+                        .distinct()
+                        .toList(),
+                word);
+        return person;
+    }
+
+    @Test
+    void theLatestRevisionOfACardIsShownInEitherImportOrder() throws IOException {
+        List<List<String>> revisions = List.of(
+                List.of("REV:20210110T120000Z", "REV:20240110T120000Z"),
+                List.of("REV:20240110T120000Z", "REV:2024-01-10T12:00:01.5Z"),
+                List.of("REV:2024-01-10T13:00:00+02:00", "REV;VALUE=timestamp:20240110T070000-0500"),
+                List.of("REV:2023-12-31", "REV:1704888000"));
+        List<StringBuilder> files = List.of(new StringBuilder(), new StringBuilder());
+        for (int i = 0; i < 8; i++) {
+            files.get(i % 2)
+                    .append(card(
+                            "r" + i,
+                            "Tova" + i,
+                            "555100" + i,
+                            revisions.get(i / 2).getFirst() + "\nBDAY:19900101"));
+            files.get(1 - i % 2)
+                    .append(card(
+                            "r" + i,
+                            "Tova" + i,
+                            "555200" + i,
+                            revisions.get(i / 2).getLast()));
+        }
+        load("first.vcf", files.getFirst().toString().getBytes(UTF_8));
+        person("5551000");
+        load("second.vcf", files.getLast().toString().getBytes(UTF_8));
+        for (int i = 0; i < 8; i++) {
+            JsonObject person = person("555200" + i);
+            assertEquals(List.of("555200" + i), column(person, "cards", "text"));
+            assertEquals(List.of("555100" + i + "\nBirthday: 1990-01-01"), column(person, "cards", "earlierText"));
+            assertEquals(
+                    "555200" + i,
+                    http.json("/api/search/record?id=" + person.getString("id")).getString("text"));
+        }
+        assertEquals(person("5552001"), person("5551001"));
+    }
+
+    @Test
+    void versionsWithoutARevisionAreAllShownAndARenamedCardIsOnePerson() throws IOException {
+        String uid = "5f1c0a7e-0000-4000-8000-00000000000";
+        load(
+                "2021.vcf",
+                (card(uid + 1, "Arne Vik", "5553001", "")
+                                + card(uid + 2, "Pia Holm", "5553002", "REV:20210101")
+                                + card(uid + 3, "Ida Sand", "5553003", "")
+                                + card(uid + 3, "Ole Sand", "5553004", ""))
+                        .getBytes(UTF_8));
+        person("5553001");
+        String later = load(
+                "2024.vcf",
+                (card(uid + 1, "Arne Vik", "5554001", "REV:soon") + card(uid + 2, "P. Berg", "5554002", "REV:20240101"))
+                        .getBytes(UTF_8));
+        assertEquals(person("5553001"), person("5554001"));
+        assertEquals(
+                List.of("5553001", "5554001"),
+                column(person("5553001"), "cards", "text")
+                        .getFirst()
+                        .lines()
+                        .sorted()
+                        .toList());
+        assertEquals("P. Berg", person("holm").getString("name"));
+        assertEquals(List.of("5554002", ""), column(person("berg"), "cards", "text"));
+        assertEquals(List.of("Ida Sand", "Ole Sand"), column(http.json("/api/people?q=sand"), "people", "name"));
+
+        change("hide", person("ida").getString("id"));
+        assertEquals(List.of("Ole Sand"), column(http.json("/api/people?q=sand"), "people", "name"));
+        lake.client.undo(later);
+        assertEquals("Pia Holm", person("holm").getString("name"));
     }
 }

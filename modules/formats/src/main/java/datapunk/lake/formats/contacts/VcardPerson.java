@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Makes a contact of one card. */
+/** Makes a contact of each card in one file. */
 final class VcardPerson {
     private static final Feed FEED = new Feed("vcf", Feed.Precision.DAY, false);
 
@@ -23,10 +23,11 @@ final class VcardPerson {
     /** Types that say nothing to a person. */
     private static final Set<String> TECHNICAL = Set.of("internet", "pref", "voice", "x-internet", "other");
 
-    private VcardPerson() {}
+    private final RepeatedKeys keys = new RepeatedKeys();
+    private final RepeatedKeys uids = new RepeatedKeys();
 
-    /** The contact. @param keys of all contacts in this file */
-    static ItemRecord item(Component card, RepeatedKeys keys) {
+    /** The contact of the file's next card. */
+    ItemRecord item(Component card) {
         Map<String, String> labels = labels(card);
         var person = new Person(name(card));
         addNames(card, person);
@@ -56,7 +57,12 @@ final class VcardPerson {
         if (!birthday.isEmpty()) {
             attributes.put("birthday", birthday);
         }
-        return person.item(FEED, card.text("UID"), keys, attributes.build(), card.position());
+        String uid = card.text("UID");
+        if (!uid.isEmpty()
+                && !uids.addition(uid, Person.withSingleBlanks(name(card))).isEmpty()) {
+            attributes.putJson("sharedUid", "true");
+        }
+        return person.item(FEED, uid, keys, attributes.build(), card.position());
     }
 
     private static String withoutScheme(String mail) {

@@ -10,7 +10,6 @@ import datapunk.lake.formats.text.TextDecoder;
 import datapunk.lake.formats.vobject.Component;
 import datapunk.lake.formats.vobject.Property;
 import datapunk.lake.formats.vobject.PropertyReader;
-import datapunk.lake.formats.vobject.RepeatedKeys;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -43,10 +42,10 @@ public final class VcardReader implements FormatReader {
         return false;
     }
 
-    /** Version 2 reads charset labels as browsers do. */
+    /** Version 3 marks a UID that the file gives to different names. */
     @Override
     public int version() {
-        return 2;
+        return 3;
     }
 
     @Override
@@ -63,7 +62,7 @@ public final class VcardReader implements FormatReader {
     @Override
     public void read(Content content, Sink sink) throws IOException {
         PropertyReader properties = PropertyReader.of(content.bytes(), new TextDecoder(content.options(), sink));
-        var keys = new RepeatedKeys();
+        var people = new VcardPerson();
         Deque<Component> open = new ArrayDeque<>();
         boolean found = false;
         boolean ended = true;
@@ -74,13 +73,13 @@ public final class VcardReader implements FormatReader {
             if (card && property.name().equals("BEGIN") || agent) {
                 boolean within = !open.isEmpty() && (agent || isAgent(open.element())) && open.size() < DEEPEST;
                 if (!within) {
-                    closeAll(open, keys, sink);
+                    closeAll(open, people, sink);
                 }
                 open.push(new Component(CARD, property.position()));
                 sink.count("cards");
                 found = true;
             } else if (card && property.name().equals("END") && !open.isEmpty()) {
-                add(open.pop(), keys, sink);
+                add(open.pop(), people, sink);
             } else if (!open.isEmpty()) {
                 count(property, sink);
                 open.element().add(property);
@@ -93,7 +92,7 @@ public final class VcardReader implements FormatReader {
             sink.partial("The address book is truncated in the contact at byte "
                     + open.element().position() + ". Everything before it was kept.");
         }
-        closeAll(open, keys, sink);
+        closeAll(open, people, sink);
     }
 
     /** Whether the last property says that its value, another person, follows as a card of its own. */
@@ -111,20 +110,20 @@ public final class VcardReader implements FormatReader {
         }
     }
 
-    private static void closeAll(Deque<Component> open, RepeatedKeys keys, Sink sink) {
+    private static void closeAll(Deque<Component> open, VcardPerson people, Sink sink) {
         while (!open.isEmpty()) {
-            add(open.pop(), keys, sink);
+            add(open.pop(), people, sink);
         }
     }
 
-    private static void add(Component card, RepeatedKeys keys, Sink sink) {
+    private static void add(Component card, VcardPerson people, Sink sink) {
         if (card.isCut()) {
             sink.reject("contact-too-long", "", card.position(), card.fragment());
         }
         if (card.properties().isEmpty()) {
             sink.reject("contact-empty", "", card.position(), card.fragment());
         } else {
-            sink.record(VcardPerson.item(card, keys));
+            sink.record(people.item(card));
         }
     }
 }

@@ -2,62 +2,80 @@ package datapunk.lake.mail.query;
 
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.mail.header.DisjointSets;
-import datapunk.lake.mail.header.Mailbox;
 import java.text.Normalizer;
-import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.UUID;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One person, with the cards that address books have of them. The most detailed card is first. */
-record Contact(List<Card> cards) {
-    private static final Pattern PHONE = Pattern.compile("(?:.*: )?(\\+?[\\d ()/.-]{6,30})");
-    private static final Pattern DATE = Pattern.compile("(?:\\d{4}|-)-\\d\\d-\\d\\d");
+/**
+ * One person, with the cards that address books have of them.
+ *
+ * @param cards the most detailed one first
+ * @param outdated the versions that a later revision has replaced
+ */
+record Contact(List<Card> cards, List<Card> outdated) {
     private static final Pattern MARKS = Pattern.compile("\\p{M}+");
-    private static final Pattern NOT_DIGITS = Pattern.compile("\\D+");
 
-    /** A contact item. {@code names} holds its names and email addresses. */
-    record Card(UUID id, String name, String text, List<String> names, List<String> links, String source) {
-        Stream<String> addresses() {
-            return names.stream().map(name -> Mailbox.parse(name).address()).filter(address -> !address.isEmpty());
-        }
-
-        /** What identifies the person: an address, or the name together with a phone number or the same details. */
-        private List<String> keys() {
-            String folded = fold(name) + "\n";
-            Stream<String> phones = text.lines()
-                    .map(PHONE::matcher)
-                    .filter(line ->
-                            line.matches() && !DATE.matcher(line.group(1)).matches())
-                    .map(line -> folded + NOT_DIGITS.matcher(line.group(1)).replaceAll(""));
-            return Stream.of(addresses(), phones, Stream.of(folded + text))
-                    .flatMap(keys -> keys)
-                    .toList();
-        }
-    }
+    /** A UID with more names than this is one that a program gives to every card. */
+    private static final int MOST_NAMES = 3;
 
     /** Merges the cards of each person. */
-    static List<Contact> merge(List<Card> cards) {
+    static List<Contact> merge(List<Card> versions) {
+        Set<String> shared = sharedUids(versions);
         var groups = new DisjointSets<String>();
-        for (Card card : cards) {
-            card.keys().forEach(key -> groups.join(key, card.id().toString()));
+        for (Card card : versions) {
+            card.uidKeys(shared.contains(card.uid()))
+                    .forEach(key -> groups.join(key, card.id().toString()));
         }
-        Map<String, List<Card>> byPerson = new LinkedHashMap<>();
-        for (Card card : cards) {
-            byPerson.computeIfAbsent(groups.root(card.id().toString()), _ -> new ArrayList<>())
-                    .add(card);
+        Map<String, Double> newest = new HashMap<>();
+        for (Card card : versions) {
+            card.revised().ifPresent(time -> newest.merge(groups.root(card.id().toString()), time, Math::max));
         }
+        Map<Boolean, List<Card>> byAge = versions.stream()
+                .collect(Collectors.partitioningBy(card -> card.revised().isPresent()
+                        && card.revised().getAsDouble()
+                                < newest.getOrDefault(groups.root(card.id().toString()), 0.0)));
+        List<Card> current = byAge.getOrDefault(false, List.of());
+        // An address that a card has lost may now be somebody else's.
+        current.forEach(
+                card -> card.keys().forEach(key -> groups.join(key, card.id().toString())));
+        Function<Card, String> person = card -> groups.root(card.id().toString());
+        Map<String, List<Card>> outdated =
+                byAge.getOrDefault(true, List.of()).stream().collect(Collectors.groupingBy(person));
         Comparator<Card> order = Comparator.comparing(
                         (Card card) -> card.name().isEmpty() || card.name().contains("@"))
                 .thenComparingInt(card -> -card.text().length());
-        return byPerson.values().stream()
-                .map(group -> new Contact(group.stream().sorted(order).toList()))
+        return current.stream()
+                .collect(Collectors.groupingBy(person, LinkedHashMap::new, Collectors.toList()))
+                .entrySet()
+                .stream()
+                .map(group -> new Contact(
+                        group.getValue().stream().sorted(order).toList(),
+                        outdated.getOrDefault(group.getKey(), List.of())))
                 .toList();
+    }
+
+    /** The UIDs that different people have. */
+    private static Set<String> sharedUids(List<Card> versions) {
+        Map<String, Set<String>> names = new HashMap<>();
+        Set<String> shared = new HashSet<>();
+        for (Card card : versions) {
+            Set<String> known = names.computeIfAbsent(card.uid(), _ -> new HashSet<>());
+            known.add(card.name());
+            if (card.sharesUid() || known.size() > MOST_NAMES) {
+                shared.add(card.uid());
+            }
+        }
+        return shared;
     }
 
     /** Lower case without accents. */
@@ -75,17 +93,19 @@ record Contact(List<Card> cards) {
         return cards.getFirst().name();
     }
 
-    List<String> addresses() {
-        return cards.stream().flatMap(Card::addresses).distinct().toList();
+    Stream<Card> versions() {
+        return Stream.concat(cards.stream(), outdated.stream());
     }
 
-    /** Whether its names, addresses and details contain all these folded words. */
-    boolean matches(List<String> words) {
-        var all = new StringBuilder();
-        cards.forEach(card -> all.append(String.join("\n", card.names()))
-                .append('\n')
-                .append(card.text())
-                .append('\n'));
-        return words.stream().allMatch(fold(all.toString())::contains);
+    /** The current addresses, then the earlier ones. */
+    List<String> addresses() {
+        return versions().flatMap(Card::addresses).distinct().toList();
+    }
+
+    /** Its names, addresses and details, folded. */
+    String searchText() {
+        return fold(versions()
+                .map(card -> String.join("\n", card.names()) + "\n" + card.text())
+                .collect(Collectors.joining("\n")));
     }
 }

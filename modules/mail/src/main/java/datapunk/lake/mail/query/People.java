@@ -4,42 +4,38 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.mail.MailApi;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.mail.header.Mailbox;
-import datapunk.lake.mail.query.Contact.Card;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Queries;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.Row;
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** Reads contacts and the appointments shared with them. Calls block, and return texts that are not yet masked. */
 public final class People {
     private final Queries queries;
+    private final Directories directories;
 
     /** Reads from this pool. */
-    public People(Pool pool) {
+    public People(Pool pool, Directories directories) {
+        this.directories = directories;
         this.queries = new Queries(pool, People.class);
     }
 
     /** A page of contacts, by name. */
     public JsonObject list(MailApi.ListPeople request) {
-        List<String> words = List.of(Contact.fold(request.query()).split("\\s+", -1));
-        List<Contact> found = Contact.merge(cards(request.owner(), List.of())).stream()
-                .filter(contact -> request.query().isEmpty() || contact.matches(words))
-                .map(contact -> Map.entry(Contact.fold(contact.name()), contact))
-                .sorted(Comparator.comparing((Map.Entry<String, Contact> entry) ->
-                                entry.getKey().isEmpty())
-                        .thenComparing(Map.Entry::getKey))
-                .map(Map.Entry::getValue)
-                .toList();
-        List<JsonObject> page = found.stream()
-                .skip(request.offset())
+        List<Contact> found = directories.read(request.owner()).search(request.query());
+        List<JsonObject> page = found.subList(Math.min(request.offset(), found.size()), found.size()).stream()
                 .limit(request.limit())
                 .map(People::summary)
                 .toList();
@@ -50,16 +46,6 @@ public final class People {
     public JsonObject read(MailApi.ReadPerson request) {
         Optional<Contact> contact = find(request.owner(), request.person());
         List<String> addresses = addresses(contact, request.person());
-        List<UUID> ids = contact.stream()
-                .flatMap(found -> found.cards().stream())
-                .map(Card::id)
-                .toList();
-        List<Card> cards = ids.isEmpty()
-                ? List.of()
-                : cards(request.owner(), ids).stream()
-                        .filter(card -> ids.contains(card.id()))
-                        .sorted(Comparator.comparingInt(card -> ids.indexOf(card.id())))
-                        .toList();
         List<Row> appointments = queries.list(
                         "appointments",
                         row -> row,
@@ -72,7 +58,7 @@ public final class People {
                 .put("id", contact.map(Contact::id).orElse(null))
                 .put("name", contact.map(Contact::name).orElse(""))
                 .put("addresses", new JsonArray(addresses))
-                .put("cards", new JsonArray(cards.stream().map(People::card).toList()))
+                .put("cards", new JsonArray(contact.map(People::cards).orElse(List.of())))
                 .put(
                         "appointments",
                         new JsonArray(
@@ -95,32 +81,15 @@ public final class People {
     /** The contact with this ID or address. Only an unknown ID is a fault. */
     private Optional<Contact> find(Owner owner, String person) {
         Optional<UUID> id = ItemId.parse(person).map(ItemId::item);
-        String address = Mailbox.parse(person).address();
-        Optional<Contact> found = Contact.merge(cards(owner, List.of())).stream()
-                .filter(contact -> id.isPresent()
-                        ? contact.cards().stream().anyMatch(card -> card.id().equals(id.get()))
-                        : contact.addresses().contains(address))
-                .findFirst();
+        Directory directory = directories.read(owner);
+        Optional<Contact> found = id.isPresent()
+                ? directory.findByCard(id.get())
+                : directory.findByAddress(Mailbox.parse(person).address());
         if (found.isEmpty() && id.isPresent()) {
             throw Fault.missing("contact-unknown", "Contact not found. It may have been removed.")
                     .exception();
         }
         return found;
-    }
-
-    private List<Card> cards(Owner owner, List<UUID> complete) {
-        return queries.list(
-                        "contacts",
-                        row -> new Card(
-                                row.getUUID(0),
-                                row.getString(1),
-                                row.getString(2),
-                                List.of(row.getArrayOfStrings(3)),
-                                List.of(row.getArrayOfStrings(4)),
-                                row.getString(5)),
-                        owner.shard(),
-                        complete.toArray(UUID[]::new))
-                .await();
     }
 
     private static JsonObject summary(Contact contact) {
@@ -130,17 +99,43 @@ public final class People {
                 .put("addresses", new JsonArray(contact.addresses()));
     }
 
-    private static JsonObject card(Card card) {
+    /** One card for all versions of an item. Versions that no revision puts in order are all current. */
+    private static List<JsonObject> cards(Contact contact) {
+        Map<UUID, Card> firsts = new LinkedHashMap<>();
+        contact.versions().forEach(card -> firsts.putIfAbsent(card.id(), card));
+        Map<UUID, List<Card>> current = contact.cards().stream().collect(Collectors.groupingBy(Card::id));
+        Map<UUID, List<Card>> outdated = contact.outdated().stream().collect(Collectors.groupingBy(Card::id));
+        return firsts.values().stream()
+                .map(card -> card(
+                        card, current.getOrDefault(card.id(), List.of()), outdated.getOrDefault(card.id(), List.of())))
+                .toList();
+    }
+
+    private static JsonObject card(Card card, List<Card> current, List<Card> outdated) {
+        Set<String> seen = new HashSet<>();
         return new JsonObject()
                 .put("id", new ItemId(ItemId.NO_TIME, card.id()).text())
                 .put("name", card.name())
-                .put("text", card.text())
+                .put("text", joinNewLines(current, seen))
+                .put("earlierText", joinNewLines(outdated, seen))
                 .put(
                         "links",
-                        new JsonArray(card.links().stream()
+                        new JsonArray(current.stream()
+                                .flatMap(version -> version.links().stream())
+                                .distinct()
                                 .map(link -> new JsonObject().put("url", link))
                                 .toList()))
                 .put("source", card.source());
+    }
+
+    /** The lines of these versions that no version before them has. Adds them to {@code seen}. */
+    private static String joinNewLines(List<Card> versions, Set<String> seen) {
+        List<String> lines = new ArrayList<>();
+        for (Card version : versions) {
+            version.text().lines().filter(line -> !seen.contains(line)).forEach(lines::add);
+            seen.addAll(lines);
+        }
+        return String.join("\n", lines);
     }
 
     private static JsonObject appointment(Row row) {

@@ -1,12 +1,11 @@
--- All contacts. Their texts are complete only for the IDs in $2.
-select i.id, coalesce(i.title, ''), coalesce(case when i.id = any ($2::uuid[]) then i.body else left(i.body, 500) end, ''),
-       coalesce(i.people, '{}'), coalesce(i.links, '{}'), s.feed
+-- All versions of all cards. A revision matters only among several with the same UID.
+select i.id, coalesce(i.title, ''), coalesce(i.body, ''), coalesce(i.people, '{}'), coalesce(i.links, '{}'), s.feed,
+       u.uid, coalesce(i.attributes ? 'sharedUid', false),
+       case when count(*) over (partition by coalesce(nullif(u.uid, ''), i.id::text)) > 1
+            then card_revision(i.attributes ->> 'REV') end
 from stream s
+join item i on i.shard_key = $1 and i.stream = s.id::int and i.t = '-infinity'
 cross join lateral (
-    select distinct on (id) *
-    from item
-    where shard_key = $1 and stream = s.id::int and t = '-infinity'
-    order by id, t_start desc nulls last, stated desc, payload desc
-) i
+    select replace(lower(coalesce(i.attributes #>> '{UID,value}', i.attributes ->> 'UID', '')), 'urn:uuid:', '') as uid) u
 where s.shard_key = $1 and s.kind = 'contact'
-order by i.id
+order by i.id, i.stated desc, i.payload desc

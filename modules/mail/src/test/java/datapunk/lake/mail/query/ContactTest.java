@@ -2,15 +2,16 @@ package datapunk.lake.mail.query;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import datapunk.lake.mail.query.Contact.Card;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** Which cards are the same person. */
 class ContactTest {
     private static Card card(String name, String text, String... addresses) {
-        return new Card(UUID.randomUUID(), name, text, List.of(addresses), List.of(), "vcf");
+        return new Card(
+                UUID.randomUUID(), name, text, List.of(addresses), List.of(), "vcf", "", false, OptionalDouble.empty());
     }
 
     private static List<String> names(Card... cards) {

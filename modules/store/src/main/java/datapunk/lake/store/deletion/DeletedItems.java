@@ -5,7 +5,6 @@ import datapunk.lake.model.FormerItem;
 import datapunk.lake.model.Item;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.store.day.Stream;
-import datapunk.lake.store.write.Statements;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -33,19 +32,20 @@ public record DeletedItems(Connection connection, int shard) {
 
     /** Marks new items as hidden or deleted if their {@link FormerItem} is. Call it before they are stored. */
     public void inheritMarks(Observations observations) throws SQLException {
-        List<List<Object>> rows = new ArrayList<>();
-        for (Item item : observations.items()) {
-            FormerItem.find(item.attributes())
-                    .ifPresent(former -> rows.add(List.of(
-                            item.id(),
-                            storedTime(item, item.span().start()),
-                            shard,
-                            Stream.of(item.feed(), item.kind()).id(),
-                            former.id(),
-                            storedTime(item, former.time()))));
-        }
-        if (!rows.isEmpty()) {
-            new Statements(connection, DeletedItems.class).updateEach("inherit_mark", rows);
+        try (var statement = connection.prepareStatement(Sql.of(DeletedItems.class, "inherit_mark"))) {
+            for (Item item : observations.items()) {
+                Optional<FormerItem> former = FormerItem.find(item.attributes());
+                if (former.isPresent()) {
+                    statement.setObject(1, item.id());
+                    statement.setLong(2, storedTime(item, item.span().start()));
+                    statement.setInt(3, shard);
+                    statement.setLong(4, Stream.of(item.feed(), item.kind()).id());
+                    statement.setObject(5, former.get().id());
+                    statement.setLong(6, storedTime(item, former.get().time()));
+                    statement.addBatch();
+                }
+            }
+            statement.executeBatch();
         }
     }
 

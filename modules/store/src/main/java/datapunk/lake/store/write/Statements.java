@@ -60,7 +60,7 @@ public final class Statements {
     }
 
     /** Runs a statement once for each list of values, in one round trip, and returns the number of changed rows. */
-    public int updateEach(String name, List<List<Object>> rows) throws SQLException {
+    int updateEach(String name, List<List<Object>> rows) throws SQLException {
         try (PreparedStatement s = prepare(name)) {
             for (List<Object> values : rows) {
                 bind(s, values.toArray());

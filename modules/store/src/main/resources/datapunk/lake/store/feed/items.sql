@@ -1,11 +1,12 @@
 -- The first 4 MB of some items. Inserted: their query, whether texts are wanted, and whether the user's stay is.
-select i.n::int, i.stream, i.day, i.start, i.id, i.payload, s.kind, s.feed,
+select i.n::int, i.stream, i.day, i.start, i.id, coalesce(v.payload, i.payload), s.kind, s.feed,
        coalesce(i.attributes ?| array['allDay', 'floating', 'utcAssumed'], false),
        case when %2$s then coalesce(i.title, case when s.kind = 'stay' then i.attributes #>> '{location,name}' end) end,
        case when %2$s then coalesce(i.body, case when s.kind = 'stay' then i.attributes #>> '{location,address}' end) end,
        case when %2$s then i.people end,
        case when %2$s then i.links end,
        case when not %2$s then null
+            when s.kind = 'contact' then v.lines
             when s.kind = 'media' then i.attributes ->> 'folder'
             when i.attributes ?| array['attachments', 'labels'] then
                 (select string_agg(name #>> '{}', ', ')
@@ -32,5 +33,14 @@ from (
     window earlier as (order by i.n, i.t, i.id rows unbounded preceding)
 ) i
 cross join lateral (select kind, feed from stream where shard_key = $1 and id = i.stream limit 1) s
+-- A contact is also found by what only its other versions say.
+left join lateral (
+    select md5(i.payload || string_agg(distinct o.payload::text, ''))::uuid as payload,
+           string_agg(distinct line, e'\n') filter (where strpos(concat(i.title, e'\n', i.body), line) = 0) as lines
+    from item o
+    left join unnest(string_to_array(o.body, e'\n') || o.people) line on true
+    where s.kind = 'contact' and o.shard_key = $1 and o.stream = i.stream and o.t = '-infinity' and o.id = i.id
+      and o.payload <> i.payload
+) v on true
 where i.bytes_before < 4000000
 order by i.n, i.t, i.id

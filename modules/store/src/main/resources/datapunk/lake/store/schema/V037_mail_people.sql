@@ -37,3 +37,51 @@ create table mail_reused (
     key       bigint not null,
     primary key (shard_key, key)
 );
+
+-- The seconds since 1970 of a vCard's REV, in any notation of ISO 8601 or as a Unix time; null for anything else.
+create function card_revision(rev text) returns float8 language plpgsql immutable strict parallel safe as $$
+declare
+    part text[];
+begin
+    if rev ~ '^1\d{9}(?:\d{3})?$' then
+        return left(rev, 10)::float8;
+    end if;
+    part := regexp_match(rev, '([0-9]{4})[-/.]?([01][0-9])[-/.]?([0-3][0-9])[Tt ]?([0-9]{2})?:?([0-9]{2})?:?'
+                              '([0-9]{2}(?:\.[0-9]{1,9})?)? ?(?:([-+])([0-9]{2}):?([0-9]{2})?)?');
+    return extract(epoch from timestamp '2000-01-01' + make_interval(
+               part[1]::int - 2000, part[2]::int - 1, 0, part[3]::int - 1,
+               coalesce(part[4]::int, 0) - coalesce((part[7] || part[8])::int, 0),
+               coalesce(part[5]::int, 0) - coalesce((part[7] || part[9])::int, 0),
+               coalesce(part[6]::float8, 0)));
+end
+$$;
+
+-- Of several versions of a card, the one with the latest REV is shown.
+create or replace function item_shown(shard int, stream int, t timestamptz, id uuid) returns setof item
+language sql stable as $$
+    select *
+    from (select * from item i
+          where $3 <> '-infinity' and i.shard_key = $1 and i.stream = $2 and i.t = $3 and i.id = $4
+          union all
+          select * from item i
+          where $3 = '-infinity' and i.shard_key = $1 and i.stream = $2 and i.t = '-infinity' and i.id = $4) i
+    order by i.t_start desc nulls last,
+             case when i.t = '-infinity' then card_revision(i.attributes ->> 'REV') end desc nulls last,
+             i.stated desc, i.payload desc
+    limit 1
+$$;
+
+-- Caches and the search index read the cards with several versions again.
+with changed as (
+    select d.shard_key, d.stream, d.day
+    from item_day d
+    join stream s on s.shard_key = d.shard_key and s.id = d.stream
+    where s.kind = 'contact' and d.n > d.keys
+), generations as (
+    update generation set gen = gen + 1 where shard_key in (select shard_key from changed) returning shard_key, gen
+), days as (
+    update day_change d set gen = g.gen
+    from changed c join generations g using (shard_key)
+    where (d.shard_key, d.stream, d.day) = (c.shard_key, c.stream, c.day)
+)
+insert into change (shard_key, gen, everything, days, cells) select shard_key, gen, true, '{}', '{}' from generations;

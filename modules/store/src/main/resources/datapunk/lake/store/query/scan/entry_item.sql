@@ -4,5 +4,5 @@ select i.id, s.kind, s.feed, coalesce(i.t_start, case when isfinite(i.t) then i.
 from stream s
 join item i on i.shard_key = $1 and i.stream = s.id and i.t in ($3::timestamptz, '-infinity') and i.id = $2::uuid
 where s.shard_key = $1
-order by i.t desc, i.t_start desc nulls last, i.stated desc, i.payload desc
+order by i.t desc, i.t_start desc nulls last, card_revision(i.attributes ->> 'REV') desc nulls last, i.stated desc, i.payload desc
 limit 1

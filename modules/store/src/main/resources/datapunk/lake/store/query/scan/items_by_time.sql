@@ -49,6 +49,8 @@ cross join lateral (
     select distinct on (i.id) i as item
     from item i
     where i.shard_key = $1 and i.stream = s.id and i.t = '-infinity'
-    order by i.id %2$s, i.t_start desc nulls last, i.stated desc, i.payload desc
+    order by i.id %2$s, i.t_start desc nulls last,
+             case when count(*) over (partition by i.id) > 1 then card_revision(i.attributes ->> 'REV') end desc nulls last,
+             i.stated desc, i.payload desc
 ) i
 where s.shard_key = $1 and $4::boolean and ($5::text[] = '{}' or s.kind = any ($5::text[])) and (i.item).t_start is null
