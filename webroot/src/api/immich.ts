@@ -6,6 +6,7 @@ export interface ImmichStatus {
   url?: string
   synced?: string
   problem?: string
+  missingPermissions?: ('stack.read' | 'asset.statistics')[]
 }
 
 const PATH = '/api/immich'

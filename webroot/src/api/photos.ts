@@ -48,6 +48,7 @@ export interface MediaAccess {
   where?: string
   url?: string
   downloadUrl?: string
+  playbackUrl?: string
   positionRemoved?: boolean
   previewOnly?: boolean
 }

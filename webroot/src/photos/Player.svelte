@@ -18,7 +18,7 @@
     try {
       const access = await mediaAccess(id, signal)
       signedAt = Date.now()
-      src = access.url ?? ''
+      src = access.playbackUrl ?? access.url ?? ''
       problem = access.available && src ? '' : [reasonOf(access.code, access.reason ?? w.photos.cannotPlay), access.where && w.photos.wasAt(access.where)].filter(Boolean).join(' ')
     } catch (e) {
       if (!signal?.aborted) problem = errorText(e)

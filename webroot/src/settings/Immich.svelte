@@ -58,6 +58,7 @@
       </div>
     {/if}
     {#if status?.state === 'failed'}<p class="wrong" lang="en">{status.problem}</p>{/if}
+    {#each status?.missingPermissions ?? [] as permission (permission)}<p class="notice dim" data-testid="immich-notice">{s.missing[permission]}</p>{/each}
     <details bind:open={isOpen} ontoggle={() => (url ||= status?.url ?? '')}>
       <summary class="link">{isConnected ? s.change : s.add}</summary>
       {#if isOpen}
@@ -112,6 +113,7 @@
 
   @media (min-width: 701px) {
     details,
+    .notice,
     .wrong {
       padding-inline: var(--s12);
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * What the lake keeps of an asset.
  *
  * @param json the fields that {@link ImmichReader} reads
- * @param isShown whether it is in Immich's timeline or archive
+ * @param isShown whether it is in Immich's timeline or archive, and not under another asset of its stack
  */
 record AssetSummary(String id, JsonObject json, boolean isShown) {
     /** The values of {@code visibility} that are synced. Locked assets and the videos of live photos are not. */
@@ -43,7 +43,7 @@ record AssetSummary(String id, JsonObject json, boolean isShown) {
     private static final int VERSION_LENGTH = 16;
 
     /** Summarises an {@code AssetResponseDto}. */
-    static AssetSummary of(JsonObject asset) {
+    static AssetSummary of(JsonObject asset, Stacks stacks) {
         if (asset.getValue("visibility") == null) {
             throw ImmichClient.failed("This Immich is too old. Update it to version 1.133 or later.");
         }
@@ -61,13 +61,21 @@ record AssetSummary(String id, JsonObject json, boolean isShown) {
         if (time(asset, "localDateTime") == time(asset, "fileCreatedAt")) {
             json.mergeIn(only(asset, List.of("fileModifiedAt")));
         }
+        String id = String.valueOf(asset.getValue("id"));
+        List<String> stacked = stacks.itemsUnder(id);
+        if (!stacked.isEmpty()) {
+            json.put("stacked", stacked);
+        }
         // updatedAt misses some changes. The checksum is not stored, so a deleted position cannot be guessed from this.
         String version =
                 new Sha256().add(json.encode() + asset.getValue("checksum")).hex();
-        return new AssetSummary(
-                String.valueOf(asset.getValue("id")),
-                json.put("version", shorten(version)),
-                VISIBLE.contains(String.valueOf(asset.getValue("visibility"))) && !isSet(asset, "isTrashed"));
+        return new AssetSummary(id, json.put("version", shorten(version)), !isRemoved(asset) && !stacks.isCovered(id));
+    }
+
+    /** Whether an asset is trashed, locked or hidden. */
+    static boolean isRemoved(JsonObject asset) {
+        return isSet(asset, "isTrashed")
+                || (asset.getValue("visibility") instanceof String visibility && !VISIBLE.contains(visibility));
     }
 
     private static boolean isSet(JsonObject object, String field) {

@@ -20,6 +20,8 @@ import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.SocketAddress;
+import io.vertx.core.parsetools.JsonEventType;
+import io.vertx.core.parsetools.JsonParser;
 import io.vertx.core.streams.Pipe;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -31,9 +33,11 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -44,34 +48,52 @@ final class ImmichClient {
     static final Fault MISSING =
             Fault.missing("immich-missing", "Immich no longer has this file, or has not made its preview yet.");
 
-    static final int PAGE_SIZE = 500;
+    static final String STACK_PERMISSION = "stack.read";
+    static final String COUNT_PERMISSION = "asset.statistics";
 
+    /** The messages with which Immich itself, and no proxy, says that it does not have an asset. */
+    private static final Pattern NO_ASSET = Pattern.compile("(?i)not found or no |asset not found");
+
+    private static final Set<Integer> UNAVAILABLE = Set.of(401, 403, 404);
+    private static final Fault RANGE_OUTSIDE = Fault.user("range-outside", "The requested range is outside the video.");
+    private static final int VIDEO_CONNECTIONS = 32;
     private static final int CONNECTIONS = 6;
     private static final int WAITING = 500;
     private static final int IDLE_SECONDS = 30;
     private static final int TOTAL_SECONDS = 90;
+    private static final int STACKS_SECONDS = 600;
     private static final int MAX_BYTES = 16 << 20;
 
     /** The owner of a key, and the server's time. */
     record User(String id, Instant now) {}
 
-    /** A page of assets. */
-    record Page(List<JsonObject> assets, boolean hasMore) {}
+    /** A page of assets, and the number or cursor of the next one. */
+    record Page(List<JsonObject> assets, Optional<String> next) {}
 
-    private record Request(HttpMethod method, String path, String permission, Buffer body) {
+    /** @param accepted the statuses other than 200 that its reader handles */
+    private record Request(HttpMethod method, String path, String permission, Buffer body, Set<Integer> accepted) {
         static Request get(String path, String permission) {
-            return new Request(HttpMethod.GET, path, permission, Buffer.buffer());
+            return get(path, permission, Set.of());
+        }
+
+        static Request get(String path, String permission, Set<Integer> accepted) {
+            return new Request(HttpMethod.GET, path, permission, Buffer.buffer(), accepted);
         }
     }
 
     private final Vertx vertx;
     private final HttpClient client;
+    /** A paused video keeps its connection idle, and must not make thumbnails wait. */
+    private final HttpClient videos;
 
     ImmichClient(Vertx vertx) {
         this.vertx = vertx;
         this.client = vertx.createHttpClient(
                 new HttpClientOptions().setConnectTimeout(10_000).setReadIdleTimeout(IDLE_SECONDS),
                 new PoolOptions().setHttp1MaxSize(CONNECTIONS).setMaxWaitQueueSize(WAITING));
+        this.videos = vertx.createHttpClient(
+                new HttpClientOptions().setConnectTimeout(10_000),
+                new PoolOptions().setHttp1MaxSize(VIDEO_CONNECTIONS).setMaxWaitQueueSize(WAITING));
     }
 
     Future<User> user(Server server) {
@@ -94,16 +116,63 @@ final class ImmichClient {
         }
     }
 
-    /** The assets that have changed since a time, including those in the trash. Pages start at 1. */
-    Future<Page> page(Server server, String visibility, Optional<Instant> since, int number) {
-        var search = JsonObject.of("visibility", visibility, "page", number, "size", PAGE_SIZE, "order", "asc")
-                .put("withExif", true)
-                .put("withPeople", true)
-                .put("withDeleted", true);
-        since.ifPresent(time -> search.put("updatedAfter", time.toString()));
+    Future<ServerVersion> version(Server server) {
+        return optional(server, "/server/version", response -> json(server, response))
+                .map(found -> found.map(version -> {
+                            if (!(version.getValue("major") instanceof Integer major
+                                    && version.getValue("minor") instanceof Integer minor)) {
+                                throw notImmich(server);
+                            }
+                            return new ServerVersion(major, minor);
+                        })
+                        .orElse(ServerVersion.OLDEST));
+    }
+
+    /** The number of the user's assets in the timeline and the archive; empty if the key may not read it. */
+    Future<Optional<Long>> count(Server server) {
+        return optional(server, "/assets/statistics", response -> json(server, response))
+                .map(found -> found.map(
+                        counts -> counts.getValue("total") instanceof Number total ? total.longValue() : null));
+    }
+
+    /** Empty if the key may not read them. The reply has all their assets in full, so it is parsed as it arrives. */
+    Future<Optional<Stacks>> stacks(Server server) {
+        return optional(server, "/stacks", response -> {
+            Promise<Stacks> result = Promise.promise();
+            var stacks = new Stacks();
+            JsonParser.newParser(response)
+                    .objectValueMode()
+                    .exceptionHandler(
+                            error -> result.tryFail(error instanceof DecodeException ? notImmich(server) : error))
+                    .endHandler(_ -> result.tryFail(notImmich(server)))
+                    .handler(event -> {
+                        if (event.isObject()) {
+                            if (!stacks.add(event.objectValue())) {
+                                result.tryFail(notImmich(server));
+                            }
+                        } else if (event.type() == JsonEventType.END_ARRAY) {
+                            result.tryComplete(stacks);
+                        }
+                    });
+            return result.future().timeout(STACKS_SECONDS, TimeUnit.SECONDS);
+        });
+    }
+
+    /** Reads a route that the sync can do without. */
+    private <T> Future<Optional<T>> optional(Server server, String path, Function<HttpClientResponse, Future<T>> read) {
         return send(
                 server,
-                new Request(HttpMethod.POST, "/search/metadata", "asset.read", search.toBuffer()),
+                Request.get(path, "", UNAVAILABLE),
+                response -> response.statusCode() == 200
+                        ? read.apply(response).map(Optional::of)
+                        : body(server, response).map(Optional.<T>empty()));
+    }
+
+    Future<Page> search(Server server, JsonObject search) {
+        String next = search.containsKey("filter") ? "nextCursor" : "nextPage";
+        return send(
+                server,
+                new Request(HttpMethod.POST, "/search/metadata", "asset.read", search.toBuffer(), Set.of()),
                 response -> json(server, response).map(result -> {
                     if (!(result.getValue("assets") instanceof JsonObject assets
                             && assets.getValue("items") instanceof JsonArray items
@@ -112,17 +181,39 @@ final class ImmichClient {
                     }
                     return new Page(
                             items.stream().map(JsonObject.class::cast).toList(),
-                            !items.isEmpty() && assets.getValue("nextPage") != null);
+                            Optional.ofNullable(items.isEmpty() ? null : assets.getValue(next))
+                                    .map(String::valueOf));
                 }));
     }
 
-    Future<JsonObject> asset(Server server, UUID id) {
-        return send(server, Request.get("/assets/" + id, "asset.read"), response -> json(server, response));
+    /** Empty only if Immich says that it is gone or locked, which it does with status 400. A proxy's error page fails. */
+    Future<Optional<JsonObject>> asset(Server server, UUID id) {
+        return send(server, Request.get("/assets/" + id, "asset.read", Set.of(400, 404)), response -> {
+            if (response.statusCode() == 200) {
+                return json(server, response).map(asset -> {
+                    if (!id.toString().equals(asset.getValue("id"))) {
+                        throw notImmich(server);
+                    }
+                    return Optional.of(asset);
+                });
+            }
+            return body(server, response).map(body -> {
+                String text = body.toString();
+                boolean isGone = response.statusCode() == 400
+                        ? text.isEmpty() || text.startsWith("{")
+                        : NO_ASSET.matcher(text).find();
+                if (!isGone) {
+                    throw notImmich(server);
+                }
+                return Optional.empty();
+            });
+        });
     }
 
     /** Only the bytes decide the type, so that nothing but a picture reaches the browser. */
     Future<ImmichApi.Image> image(Server server, UUID id, boolean preview) {
-        String path = "/assets/" + id + "/thumbnail?size=" + (preview ? "preview" : "thumbnail");
+        String path = "/assets/" + id + "/thumbnail?size=" + (preview ? "preview" : "thumbnail")
+                + (server.hasEdits() ? "&edited=true" : "");
         return send(server, Request.get(path, "asset.view"), response -> body(server, response))
                 .map(image -> {
                     String start = image.getString(0, Math.min(12, image.length()), "ISO-8859-1");
@@ -143,9 +234,39 @@ final class ImmichClient {
         });
     }
 
+    /** Returns as soon as the headers have arrived. */
+    Future<ImmichApi.Video> video(Server server, UUID id, Optional<String> range) {
+        var options = new RequestOptions().setTimeout(TimeUnit.SECONDS.toMillis(IDLE_SECONDS));
+        range.ifPresent(bytes -> options.putHeader("Range", bytes));
+        var request = Request.get("/assets/" + id + "/video/playback", "asset.view", Set.of(206, 416));
+        return send(videos, options, server, request, response -> {
+            if (response.statusCode() == 416) {
+                throw RANGE_OUTSIDE.exception();
+            }
+            String type = Objects.requireNonNullElse(response.getHeader(HttpHeaders.CONTENT_TYPE), "");
+            if (type.startsWith("text/")) {
+                throw notImmich(server);
+            }
+            return Future.succeededFuture(new ImmichApi.Video(
+                    type.matches("video/[\\w.+-]+(;.*)?") ? type : "application/octet-stream",
+                    Optional.ofNullable(response.getHeader(HttpHeaders.CONTENT_LENGTH)),
+                    Optional.ofNullable(response.getHeader(HttpHeaders.CONTENT_RANGE)),
+                    response.pipe().endOnFailure(false),
+                    () -> response.request().reset()));
+        });
+    }
+
     private <T> Future<T> send(Server server, Request request, Function<HttpClientResponse, Future<T>> read) {
-        var options = new RequestOptions()
-                .setMethod(request.method())
+        return send(client, new RequestOptions(), server, request, read);
+    }
+
+    private <T> Future<T> send(
+            HttpClient pool,
+            RequestOptions options,
+            Server server,
+            Request request,
+            Function<HttpClientResponse, Future<T>> read) {
+        options.setMethod(request.method())
                 .setAbsoluteURI(server.url() + "/api" + request.path())
                 .setFollowRedirects(false)
                 .putHeader("x-api-key", server.apiKey())
@@ -155,9 +276,10 @@ final class ImmichClient {
         }
         return vertx.executeBlocking(() -> address(server.host()), false)
                 .map(address -> SocketAddress.inetSocketAddress(new InetSocketAddress(address, options.getPort())))
-                .compose(address -> client.request(options.setServer(address)))
+                .compose(address -> pool.request(options.setServer(address)))
                 .compose(open -> (request.body().length() > 0 ? open.send(request.body()) : open.send())
                         .compose(response -> response.statusCode() == 200
+                                        || request.accepted().contains(response.statusCode())
                                 ? read.apply(response)
                                 : Future.<T>failedFuture(refused(server, request, response.statusCode())))
                         .onFailure(_ -> open.reset()))
@@ -185,7 +307,7 @@ final class ImmichClient {
     }
 
     private static FaultException refused(Server server, Request request, int status) {
-        if (request.path().startsWith("/assets/") && (status == 400 || status == 404)) {
+        if (request.path().matches("/assets/.+/.+") && (status == 400 || status == 404)) {
             return MISSING.exception();
         }
         return switch (status) {

@@ -2,10 +2,14 @@ package datapunk.lake.immich;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.immich.ImmichApi;
 import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.monitor.HealthReporter;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
+import datapunk.lake.bus.store.removal.RemovalApi;
+import datapunk.lake.formats.immich.ImmichReader;
+import datapunk.lake.model.ObservationKind;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.Purpose;
 import datapunk.lake.pg.job.Job;
@@ -16,11 +20,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** Answers the calls of {@link ImmichApi}, and runs the sync. */
 final class ImmichVerticle extends VerticleBase {
     /** Another process may have run the sync. */
     private static final long CHECK_MILLIS = 60_000;
+
+    /** How long a reply waits for the removal of its asset. */
+    private static final int REMOVAL_SECONDS = 5;
 
     private final Bus bus;
     private final Database database;
@@ -54,15 +63,23 @@ final class ImmichVerticle extends VerticleBase {
         bus.answer(ImmichApi.SYNC, asked -> change("request", asked.owner().shard(), asked.full()));
         bus.answer(ImmichApi.STATUS, asked -> servers.status(asked.owner()));
         bus.answer(ImmichApi.FIND, item -> servers.find(item).map(ImmichApi.Found::new));
+        bus.answer(ImmichApi.FIND_CURRENT, item -> servers.current(item).map(ImmichApi.Current::new));
         bus.answer(
                 ImmichApi.IMAGE,
-                asked -> servers.of(asked.asset().owner())
-                        .compose(server -> client.image(server, asked.asset().id(), asked.preview())));
+                asked -> fetch(
+                        asked.asset(),
+                        server -> client.image(server, asked.asset().id(), asked.preview())));
         bus.answer(
                 ImmichApi.DOWNLOAD,
-                asked -> servers.of(asked.asset().owner())
-                        .compose(server -> client.original(server, asked.asset().id(), asked.target()))
+                asked -> fetch(
+                                asked.asset(),
+                                server -> client.original(server, asked.asset().id(), asked.target()))
                         .map(Done.DONE));
+        bus.answer(
+                ImmichApi.PLAY,
+                asked -> fetch(
+                        asked.asset(),
+                        server -> client.video(server, asked.asset().id(), asked.range())));
         bus.subscribe(IngestApi.FINISHED, _ -> finished.release());
         job.request();
         vertx.setPeriodic(CHECK_MILLIS, _ -> checkHealth());
@@ -88,9 +105,36 @@ final class ImmichVerticle extends VerticleBase {
     private Future<Done> connect(ImmichApi.Connect asked) {
         Server server = Server.of(asked.url(), asked.apiKey());
         return client.user(server)
-                .compose(user -> client.page(server, AssetSummary.VISIBLE.getFirst(), Optional.of(user.now()), 1)
+                .compose(user -> client.version(server)
+                        .map(version ->
+                                AssetSearch.body(version, AssetSummary.VISIBLE.getFirst(), Optional.of(user.now())))
+                        .compose(search -> client.search(server, search))
                         .compose(_ ->
                                 change("connect", asked.owner().shard(), server.url(), server.apiKey(), user.id())));
+    }
+
+    private <T> Future<T> fetch(ImmichApi.Asset asset, Function<Server, Future<T>> request) {
+        return servers.of(asset.owner())
+                .compose(server -> request.apply(server).recover(error -> {
+                    boolean isMissing = error instanceof FaultException known
+                            && known.fault().equals(ImmichClient.MISSING);
+                    return (isMissing ? removeIfGone(server, asset) : Future.succeededFuture())
+                            .transform(_ -> Future.failedFuture(error));
+                }));
+    }
+
+    /** A missing file is no proof: its preview may not be ready, or a proxy may be answering in place of Immich. */
+    private Future<?> removeIfGone(Server server, ImmichApi.Asset asset) {
+        var item = new RemovalApi.Withdraw(
+                asset.owner(),
+                ImmichReader.FEED,
+                ObservationKind.MEDIA,
+                List.of(ImmichReader.itemId(asset.id().toString())));
+        return client.asset(server, asset.id())
+                .compose(found -> found.map(AssetSummary::isRemoved).orElse(true)
+                        ? client.user(server).compose(_ -> bus.ask(RemovalApi.WITHDRAW, item))
+                        : Future.succeededFuture(Done.DONE))
+                .timeout(REMOVAL_SECONDS, TimeUnit.SECONDS);
     }
 
     private Future<Done> change(String statement, Object... parameters) {

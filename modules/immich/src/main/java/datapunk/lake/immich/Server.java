@@ -6,8 +6,12 @@ import java.net.URISyntaxException;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** The address of an Immich server without {@code /api}, and the key for it. */
-record Server(String url, String apiKey) {
+/**
+ * The address of an Immich server without {@code /api}, and the key for it.
+ *
+ * @param hasEdits what {@link ServerVersion#hasEdits} was when the last sync began
+ */
+record Server(String url, String apiKey, boolean hasEdits) {
     private static final int MAX_LENGTH = 500;
     private static final Fault BAD_URL = Fault.user(
             "url-malformed",
@@ -36,7 +40,7 @@ record Server(String url, String apiKey) {
         if (!apiKey.strip().matches("[!-~]{1," + MAX_LENGTH + "}")) {
             throw BAD_KEY.exception();
         }
-        return new Server(base, apiKey.strip());
+        return new Server(base, apiKey.strip(), false);
     }
 
     String host() {

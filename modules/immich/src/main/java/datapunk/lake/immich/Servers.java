@@ -2,6 +2,7 @@ package datapunk.lake.immich;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.immich.ImmichApi;
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Queries;
 import datapunk.lake.pg.Writes;
@@ -25,8 +26,16 @@ final class Servers {
      *
      * @param revision changes whenever the user changes the connection or requests a sync
      * @param since where the sync starts; empty if it compares all assets
+     * @param fingerprint see {@link Sync}; empty if it is unknown
      */
-    record Due(Owner owner, Server server, String user, long revision, boolean removing, Optional<Instant> since) {}
+    record Due(
+            Owner owner,
+            Server server,
+            String user,
+            long revision,
+            boolean removing,
+            Optional<Instant> since,
+            String fingerprint) {}
 
     /** An asset that the lake has. */
     record Stored(UUID item, UUID asset) {}
@@ -49,7 +58,10 @@ final class Servers {
     }
 
     Future<Server> of(Owner owner) {
-        return reads.list("server", row -> new Server(row.getString(0), row.getString(1)), owner.shard())
+        return reads.list(
+                        "server",
+                        row -> new Server(row.getString(0), row.getString(1), row.getBoolean(2)),
+                        owner.shard())
                 .map(Servers::required);
     }
 
@@ -61,7 +73,8 @@ final class Servers {
                                 Optional.ofNullable(row.getString(1)),
                                 row.getLong(2),
                                 instant(row, 3),
-                                Optional.ofNullable(row.getString(4))),
+                                Optional.ofNullable(row.getString(4)),
+                                List.of(row.getArrayOfStrings(5))),
                         owner.shard())
                 .map(List::getFirst);
     }
@@ -76,19 +89,20 @@ final class Servers {
                 "due",
                 row -> new Due(
                         new Owner(row.getInteger(0)),
-                        new Server(row.getString(1), row.getString(2)),
+                        new Server(row.getString(1), row.getString(2), false),
                         row.getString(3),
                         row.getLong(4),
                         row.getBoolean(5),
-                        instant(row, 6)));
+                        instant(row, 6),
+                        row.getString(7)));
     }
 
     private static Optional<Instant> instant(Row row, int column) {
         return Optional.ofNullable(row.getOffsetDateTime(column)).map(OffsetDateTime::toInstant);
     }
 
-    /** Records the end of a sync or removal, unless the user has changed the connection since it began. */
-    Future<?> ended(String statement, Due due, Object... more) {
+    /** Records the progress of a sync or removal, unless the user has changed the connection since it began. */
+    Future<?> record(String statement, Due due, Object... more) {
         return writes.list(
                 statement,
                 _ -> true,
@@ -124,6 +138,21 @@ final class Servers {
                 assets.stream().map(AssetSummary::item).toArray(UUID[]::new),
                 assets.stream().map(AssetSummary::time).toArray(Long[]::new),
                 assets.stream().map(AssetSummary::version).toArray(String[]::new));
+    }
+
+    /** See {@link ImmichApi#FIND_CURRENT}. */
+    Future<Optional<ItemId>> current(ImmichApi.FindAsset item) {
+        return reads.list(
+                        "current",
+                        row -> new ItemId(row.getLong(0), row.getUUID(1)),
+                        item.owner().shard(),
+                        item.id().item())
+                .map(found -> found.stream().findFirst());
+    }
+
+    /** How many assets the lake has, including those that the user has hidden or deleted. */
+    Future<Long> count(Owner owner) {
+        return reads.list("count", row -> row.getLong(0), owner.shard()).map(List::getFirst);
     }
 
     /** The next stored assets, in the order of their items. */

@@ -1,1 +1,1 @@
-select url, api_key from immich_server where shard_key = $1 and not removing
+select url, api_key, has_edits from immich_server where shard_key = $1 and not removing

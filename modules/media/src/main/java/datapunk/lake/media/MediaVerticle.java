@@ -58,6 +58,9 @@ final class MediaVerticle extends VerticleBase {
     private static final Duration AFTER_CHANGE = Duration.ofSeconds(1);
     private static final Fault ABANDONED = Fault.user("media-abandoned", "The request was abandoned.");
 
+    private static final Future<MediaApi.Playback> NO_STREAM =
+            Future.succeededFuture(new MediaApi.Playback(Optional.empty()));
+
     private interface Work<T> {
         T run() throws IOException;
     }
@@ -129,6 +132,8 @@ final class MediaVerticle extends VerticleBase {
                         item,
                         asset -> Future.succeededFuture(ImmichFiles.describe(asset)),
                         () -> run(readers, () -> files.describe(item))));
+        bus.answer(
+                MediaApi.PLAY, asked -> either(asked.item(), asset -> stream(asset, asked.range()), () -> NO_STREAM));
         bus.answer(MediaApi.THUMBNAIL, this::thumbnail);
         bus.answer(MediaApi.STATUS, account -> run(readers, () -> status(account.owner())));
         bus.answer(MediaApi.LINK_KEY, account -> linkKey(account.owner()));
@@ -199,6 +204,15 @@ final class MediaVerticle extends VerticleBase {
             MediaApi.Item item, Function<ImmichApi.Asset, Future<T>> remote, Supplier<Future<T>> local) {
         return bus.ask(ImmichApi.FIND, new ImmichApi.FindAsset(item.owner(), item.id()))
                 .compose(found -> found.asset().map(remote).orElseGet(local));
+    }
+
+    /** A deleted position can be erased only from a whole file. */
+    private Future<MediaApi.Playback> stream(ImmichApi.Asset asset, Optional<String> range) {
+        if (asset.positionDeleted() || !asset.type().startsWith("video/")) {
+            return NO_STREAM;
+        }
+        return bus.ask(ImmichApi.PLAY, new ImmichApi.Play(asset, range))
+                .map(video -> new MediaApi.Playback(Optional.of(video)));
     }
 
     private Future<MediaApi.Thumbnail> thumbnail(MediaApi.ReadThumbnail request) {

@@ -31,6 +31,7 @@ import datapunk.lake.web.gallery.GalleryRoutes;
 import datapunk.lake.web.indexes.IndexRoutes;
 import datapunk.lake.web.live.LiveRoute;
 import datapunk.lake.web.mail.MailRoutes;
+import datapunk.lake.web.media.FormerImmichIds;
 import datapunk.lake.web.media.ImmichRoutes;
 import datapunk.lake.web.media.MediaRoutes;
 import datapunk.lake.web.page.PageRoutes;
@@ -97,6 +98,7 @@ final class WebRoutes {
     Router router(LiveRoute live) {
         ROUTER_LOG.setFilter(event -> event.getLevel().intValue() >= Level.FINE.intValue());
         Router router = Router.router(vertx);
+        new FormerImmichIds(bus).add(router);
         new FailureHandler().guard(router);
         router.route().handler(new RequestTracing(bus.tracing()));
         router.route().handler(Client.behind(config.edge().proxies()));

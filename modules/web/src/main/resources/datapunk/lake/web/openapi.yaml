@@ -1683,6 +1683,26 @@ paths:
           content:
             '*/*': {}
         default: {$ref: '#/components/responses/Problem'}
+  /api/media/{id}/playback:
+    get:
+      tags: [lake]
+      operationId: mediaPlayback
+      summary: Get a video for playing, or a range of it.
+      description: A video from Immich is streamed as Immich has converted it, unless it is from a deleted period. Any other file is the original.
+      parameters:
+        - {name: id, in: path, required: true, description: 'The ID of a photo, entry or search result.', schema: {type: string}}
+        - {name: link, in: query, description: 'Authorises the request in place of the header.', schema: {type: string}}
+        - {name: Range, in: header, schema: {type: string}}
+      responses:
+        '200':
+          description: The video.
+          content:
+            '*/*': {}
+        '206':
+          description: The range.
+          content:
+            '*/*': {}
+        default: {$ref: '#/components/responses/Problem'}
   /api/histogram:
     get:
       tags: [lake]
@@ -3479,6 +3499,7 @@ components:
         previewOnly: {type: boolean, description: The upload was not kept.}
         url: {type: string, description: 'Needs no header, and ends at `expires` or with the session.'}
         downloadUrl: {type: string}
+        playbackUrl: {type: string, description: 'For a video, the link to play. It can have another type and size.'}
         expires: {type: string, format: date-time}
     MediaStatus:
       type: object
@@ -4623,6 +4644,10 @@ components:
         url: {type: string}
         synced: {type: string, format: date-time, description: When a sync last succeeded.}
         problem: {type: string, description: Why the last sync failed.}
+        missingPermissions:
+          type: array
+          description: Optional permissions that the key lacks. Without `stack.read`, the photos of a stack appear separately. Without `asset.statistics`, every sync lists all assets.
+          items: {type: string}
     ItemSelection:
       type: object
       required: [ids]

@@ -43,6 +43,7 @@ class RemovalPageIT extends BrowserTestCase {
                 BrowserSession session = open(Screen.DESKTOP, "#/settings")) {
             immich.add("first.jpg", "2020-01-01T12:00:00Z");
             immich.add("<b>second</b>.jpg", "2020-01-02T12:00:00Z");
+            immich.refuse("/api/stacks");
             session.awaitText("Connect an Immich server").click();
             session.page.getByLabel("Server address").fill(immich.url());
             Locator key = session.byTestId("immich").getByLabel("API key");
@@ -53,6 +54,7 @@ class RemovalPageIT extends BrowserTestCase {
             key.fill(FakeImmich.KEY);
             key.press("Enter");
             assertThat(session.byTestId("immich")).containsText("2 photos and videos");
+            assertThat(session.byTestId("immich-notice")).containsText("Give the API key the permission stack.read");
 
             session.go("#/photos");
             assertThat(session.byTestId("photo").locator("img")).isVisible();

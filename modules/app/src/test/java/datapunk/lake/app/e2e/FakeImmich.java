@@ -17,11 +17,12 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /** A mock of the Immich routes that the lake uses. {@link ImmichSpecIT} checks it against Immich's OpenAPI document. */
@@ -32,18 +33,27 @@ public final class FakeImmich implements AutoCloseable {
     static final String USER = "7c0e5a52-3f0b-4a0c-8a37-5d1e9b0c4f10";
     static final String LONG_AGO = "2022-01-01T00:00:00.000Z";
 
+    /** What every video is converted to. */
+    static final String CONVERTED = "a video that was converted for browsers";
+
     /** A request and its reply; bodies that are not JSON are empty. */
     record Exchange(String method, URI uri, String request, int status, String reply) {}
 
-    /** Its assets by ID, in the order of its pages. */
+    /** Its assets by ID. */
     final Map<String, JsonObject> assets = Collections.synchronizedMap(new LinkedHashMap<>());
 
     final List<Exchange> exchanges = new CopyOnWriteArrayList<>();
     /** IDs that the search leaves out, as paging does while the library changes. */
     final Set<String> skipped = ConcurrentHashMap.newKeySet();
-    /** Replaces all replies while it is set. */
-    volatile HttpHandler override;
+    /** The assets of each stack, the primary one first. */
+    final List<List<JsonObject>> stacks = new CopyOnWriteArrayList<>();
+    /** Replaces the replies to the paths that begin with a key. */
+    final Map<String, HttpHandler> overrides = new ConcurrentHashMap<>();
 
+    /** Its version, such as 302 for 3.2. */
+    volatile int version = 300;
+
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final HttpServer server;
 
     /** Starts on a free local port. */
@@ -51,9 +61,15 @@ public final class FakeImmich implements AutoCloseable {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             try (exchange) {
-                Objects.requireNonNullElse(override, (HttpHandler) this::handle).handle(exchange);
+                overrides.entrySet().stream()
+                        .filter(override -> exchange.getRequestURI().getPath().startsWith(override.getKey()))
+                        .map(Map.Entry::getValue)
+                        .findAny()
+                        .orElse(this::handle)
+                        .handle(exchange);
             }
         });
+        server.setExecutor(threads);
         server.start();
     }
 
@@ -97,27 +113,100 @@ public final class FakeImmich implements AutoCloseable {
 
     private void handle(HttpExchange exchange) throws IOException {
         String request = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-        List<String> path = List.of(exchange.getRequestURI().getPath().split("/", -1));
+        URI uri = exchange.getRequestURI();
+        List<String> path = List.of(uri.getPath().split("/", -1));
         JsonObject asset = path.size() > 3 ? assets.get(path.get(3)) : null;
         int status = 200;
-        JsonObject reply = null;
+        String reply = "";
+        try {
+            reply = switch (uri.getPath()) {
+                case "/api/users/me" -> user().encode();
+                case "/api/server/version" ->
+                    JsonObject.of("major", version / 100, "minor", version % 100, "patch", 0, "prerelease", null)
+                            .encode();
+                case "/api/search/metadata" ->
+                    new FakeImmichSearch(this).answer(new JsonObject(request)).encode();
+                case "/api/assets/statistics" -> statistics().encode();
+                case "/api/stacks" ->
+                    new JsonArray(stacks.stream().map(FakeImmich::stack).toList()).encode();
+                default -> {
+                    require(
+                            asset != null && !asset.getString("visibility").equals("locked"),
+                            "Not found or no asset.read access");
+                    require(version >= 205 || !uri.toString().contains("edited"), "edited is unknown");
+                    yield path.size() == 4 ? asset.encode() : "";
+                }
+            };
+        } catch (IllegalArgumentException e) {
+            status = uri.getPath().startsWith("/api/") ? 400 : 404;
+            reply = JsonObject.of("message", e.getMessage()).encode();
+        }
         if (!KEY.equals(exchange.getRequestHeaders().getFirst("x-api-key"))) {
             status = 401;
-        } else if (path.equals(List.of("", "api", "users", "me"))) {
-            reply = user();
-        } else if (path.equals(List.of("", "api", "search", "metadata"))) {
-            reply = search(new JsonObject(request));
-        } else if (asset == null || asset.getString("visibility").equals("locked")) {
-            status = path.contains("assets") ? 400 : 404;
-        } else if (path.size() == 4) {
-            reply = asset;
+            reply = "{}";
         }
-        String text = reply == null ? "" : reply.encode();
-        exchanges.add(new Exchange(exchange.getRequestMethod(), exchange.getRequestURI(), request, status, text));
-        send(exchange, status, status == 200 && reply == null ? file(asset) : text.getBytes(StandardCharsets.UTF_8));
+        exchanges.add(new Exchange(exchange.getRequestMethod(), uri, request, status, reply));
+        if (reply.isEmpty() && path.getLast().equals("playback")) {
+            play(exchange);
+        } else {
+            send(exchange, status, reply.isEmpty() ? file(asset) : reply.getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    /** Answers with status 400 unless the condition holds. */
+    static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message);
+        }
+    }
+
+    private static void play(HttpExchange exchange) throws IOException {
+        String range = exchange.getRequestHeaders().getFirst("Range");
+        int first = range == null ? 0 : Integer.parseInt(range.replaceAll("bytes=|-$", ""));
+        if (first >= CONVERTED.length()) {
+            send(exchange, 416, new byte[0]);
+            return;
+        }
+        exchange.getResponseHeaders().add("Content-Type", "video/mp4");
+        if (range != null) {
+            exchange.getResponseHeaders()
+                    .add("Content-Range", "bytes " + first + "-" + (CONVERTED.length() - 1) + "/" + CONVERTED.length());
+        }
+        send(exchange, range == null ? 200 : 206, CONVERTED.substring(first).getBytes(StandardCharsets.UTF_8));
+    }
+
+    private JsonObject statistics() {
+        long total = List.copyOf(assets.values()).stream()
+                .filter(asset -> asset.getString("ownerId").equals(USER) && isVisible(asset))
+                .count();
+        return JsonObject.of("images", total, "videos", 0, "total", total);
+    }
+
+    private static boolean isVisible(JsonObject asset) {
+        return !asset.getBoolean("isTrashed") && !asset.getString("visibility").equals("locked");
+    }
+
+    private static JsonObject stack(List<JsonObject> assets) {
+        return JsonObject.of(
+                        "id",
+                        UUID.randomUUID().toString(),
+                        "primaryAssetId",
+                        assets.getFirst().getString("id"))
+                .put("assets", assets.stream().filter(FakeImmich::isVisible).toList());
+    }
+
+    /** Answers a route as if the key lacked its permission. */
+    public void refuse(String path) {
+        overrides.put(path, replying(403, "{\"message\":\"Missing required permission\"}"));
+    }
+
+    /** A handler that always gives this reply. */
+    static HttpHandler replying(int status, String body) {
+        return exchange -> send(exchange, status, body.getBytes(StandardCharsets.UTF_8));
     }
 
     static void send(HttpExchange exchange, int status, byte[] body) throws IOException {
+        exchange.getResponseHeaders().add("Connection", "close"); // Otherwise each reply waits for a delayed ACK.
         exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
         exchange.getResponseBody().write(body);
     }
@@ -132,31 +221,9 @@ public final class FakeImmich implements AutoCloseable {
         return user;
     }
 
-    private JsonObject search(JsonObject request) {
-        int page = request.getInteger("page");
-        int size = request.getInteger("size");
-        Instant since = Instant.parse(request.getString("updatedAfter", "1970-01-01T00:00:00Z"));
-        List<JsonObject> found = List.copyOf(assets.values()).stream()
-                .filter(asset -> asset.getString("visibility").equals(request.getString("visibility")))
-                .filter(asset -> request.getBoolean("withDeleted", false) || !asset.getBoolean("isTrashed"))
-                .filter(asset -> !Instant.parse(asset.getString("updatedAt")).isBefore(since))
-                .filter(asset -> !skipped.contains(asset.getString("id")))
-                .toList();
-        List<JsonObject> items =
-                found.stream().skip((page - 1L) * size).limit(size).toList();
-        return JsonObject.of(
-                "albums",
-                results(List.of()),
-                "assets",
-                results(items).put("nextPage", found.size() > page * size ? String.valueOf(page + 1) : null));
-    }
-
-    private static JsonObject results(List<JsonObject> items) {
-        return JsonObject.of("total", items.size(), "count", items.size(), "items", items, "facets", List.of());
-    }
-
     @Override
     public void close() {
         server.stop(0);
+        threads.shutdownNow();
     }
 }

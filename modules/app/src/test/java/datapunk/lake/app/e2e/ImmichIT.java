@@ -9,104 +9,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.drew.imaging.jpeg.JpegMetadataReader;
 import com.drew.metadata.exif.GpsDirectory;
 import com.sun.net.httpserver.HttpHandler;
-import datapunk.lake.app.client.ImmichRequests;
 import datapunk.lake.app.client.ItemClient;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A lake and a mock of Immich. */
-class ImmichIT {
-    private static LakeUnderTest lake;
-    private static MediaLake media;
-    private static ImmichRequests requests;
-
-    private FakeImmich immich;
-
-    @BeforeAll
-    static void start(@TempDir Path data) {
-        lake = LakeUnderTest.fresh(data);
-        media = new MediaLake(lake);
-        requests = new ImmichRequests(lake.client);
-    }
-
-    @AfterAll
-    static void stop() {
-        lake.close();
-    }
-
-    @BeforeEach
-    void startImmich() throws IOException {
-        immich = new FakeImmich();
-    }
-
-    @AfterEach
-    void disconnectingRemovesEverything() {
-        requests.disconnect(true);
-        assertEquals(JsonObject.of("state", "disconnected", "assets", 0), settled(requests));
-        media.http().awaitHealth("immich", "up");
-        immich.close();
-    }
-
-    static JsonObject settled(ImmichRequests requests) {
-        return Await.value(
-                "the sync has ended",
-                () -> Optional.of(requests.status())
-                        .filter(status -> !Set.of("syncing", "removing").contains(status.getString("state"))));
-    }
-
-    private long connect() {
-        assertFalse(requests.connect(immich.url() + "/api/", FakeImmich.KEY)
-                .encode()
-                .contains(FakeImmich.KEY));
-        return assets();
-    }
-
-    private static long sync(boolean full) {
-        requests.sync(full);
-        return assets();
-    }
-
-    private static long assets() {
-        JsonObject status = settled(requests);
-        assertEquals("synced", status.getString("state"), status::encode);
-        return status.getLong("assets");
-    }
-
-    private static JsonObject photos(int year) {
-        return media.http().json("/api/photos?order=oldest&from=" + year + "-01-01&to=" + (year + 1) + "-01-01");
-    }
-
-    private static List<String> titles(int year) {
-        return column(photos(year), "photos", "title");
-    }
-
-    private static String fileUrl(int year) {
-        return "/api/media/"
-                + photos(year)
-                        .getJsonArray("photos")
-                        .getJsonObject(0)
-                        .getJsonObject("file")
-                        .getString("id");
-    }
-
+/** Connecting to Immich, and what the lake shows of it. */
+class ImmichIT extends ImmichFixture {
     @Test
     void theOwnVisibleAssetsArriveInPagesAndChangesFollow() {
         for (int i = 0; i < 1100; i++) {
@@ -124,7 +42,7 @@ class ImmichIT {
         assertEquals(1104, media.http().json("/api/photos/days").getInteger("total"));
         assertEquals(List.of("edited.jpg", "trashed.jpg", "locked.jpg", "archived.jpg"), titles(2020));
         assertTrue(immich.exchanges.stream()
-                .noneMatch(exchange -> exchange.uri().getPath().contains("/assets/")));
+                .noneMatch(exchange -> exchange.uri().getPath().matches(".*/assets/.{36}.*")));
 
         long imports = media.count("import");
         assertEquals(1104, sync(true));
@@ -134,16 +52,16 @@ class ImmichIT {
                 .put("fileCreatedAt", "2021-01-01T12:00:00Z")
                 .put("localDateTime", "2021-01-01T13:00:00Z");
         FakeImmich.touch(trashed).put("isTrashed", true);
-        FakeImmich.touch(locked).put("visibility", "locked");
         immich.exchanges.clear();
         assertEquals(1103, sync(false));
         assertTrue(
                 immich.exchanges.stream().noneMatch(exchange -> exchange.reply().contains("IMG_0001")));
         assertEquals(List.of("edited.jpg"), titles(2021));
 
+        FakeImmich.touch(locked).put("visibility", "locked");
         immich.skipped.add(skipped.getString("id"));
         FakeImmich.touch(trashed).put("isTrashed", false);
-        sync(true);
+        sync(false);
         assertEquals(List.of("trashed.jpg", "archived.jpg"), titles(2020));
     }
 
@@ -164,7 +82,8 @@ class ImmichIT {
         connect();
         String url = fileUrl(2018);
         assertArrayEquals(FakeImmich.file(asset), media.bytes(url + "/thumbnail"));
-        assertEquals("size=thumbnail", immich.exchanges.getLast().uri().getQuery());
+        assertEquals(
+                "size=thumbnail&edited=true", immich.exchanges.getLast().uri().getQuery());
         var range = media.send(
                 media.anonymous(media.http().json(url).getString("url")).header("Range", "bytes=10-19"));
         assertArrayEquals(Arrays.copyOfRange(FakeImmich.file(asset), 10, 20), range.body());
@@ -179,11 +98,10 @@ class ImmichIT {
                     .containsDirectoryOfType(GpsDirectory.class));
         }
 
-        immich.override =
-                exchange -> FakeImmich.send(exchange, 200, "<svg onload=alert(1)>".getBytes(StandardCharsets.UTF_8));
+        immich.overrides.put("/", FakeImmich.replying(200, "<svg onload=alert(1)>"));
         assertEquals("502 immich-failed", media.refusal(url + "/thumbnail"));
-        immich.override = null;
-        immich.assets.clear();
+        immich.overrides.clear();
+        immich.overrides.put("/api/assets/" + asset.getString("id") + "/", FakeImmich.replying(404, "{}"));
         assertEquals("404 immich-missing", media.refusal(url + "/thumbnail"));
         requests.disconnect(false);
         assertEquals("404 immich-disconnected", media.refusal(url + "/thumbnail"));
@@ -240,7 +158,7 @@ class ImmichIT {
                     "more than 16 MB", exchange -> FakeImmich.send(exchange, 200, new byte[17 << 20]),
                     "stopped answering", exchange -> exchange.sendResponseHeaders(200, 100));
             failures.forEach((message, handler) -> {
-                immich.override = handler;
+                immich.overrides.put("/", handler);
                 requests.sync(true);
                 JsonObject status = settled(requests);
                 assertTrue(status.getString("problem", "").contains(message), status::encode);

@@ -27,6 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIfEnvironmentVariable(named = "LAKE_TEST_IMMICH_OPENAPI", matches = ".+")
 @Tag("slow")
 class ImmichSpecIT {
+    private static final Set<String> PERMISSIONS =
+            Set.of("asset.download", "asset.read", "asset.statistics", "asset.view", "stack.read", "user.read");
+
     private final ObjectMapper mapper = new ObjectMapper();
     private JsonNode spec;
 
@@ -46,14 +49,9 @@ class ImmichSpecIT {
             paths.add(path);
             permissions.add(operation.path("x-immich-permission").asText());
             if (exchange.uri().getQuery() != null) {
-                String[] parameter = exchange.uri().getQuery().split("=", -1);
-                JsonNode declared = operation
-                        .path("parameters")
-                        .valueStream()
-                        .filter(one -> one.path("name").asText().equals(parameter[0]))
-                        .findFirst()
-                        .orElseThrow();
-                check(declared.path("schema"), '"' + parameter[1] + '"');
+                for (String parameter : exchange.uri().getQuery().split("&", -1)) {
+                    checkParameter(operation, parameter.split("=", -1));
+                }
             }
             if (!exchange.request().isEmpty()) {
                 check(operation.at("/requestBody/content/application~1json/schema"), exchange.request());
@@ -65,8 +63,13 @@ class ImmichSpecIT {
                 check(operation.at("/responses/200/content/application~1json/schema"), exchange.reply());
             }
         }
-        assertEquals(5, paths.size(), paths::toString);
-        assertEquals(Set.of("asset.download", "asset.read", "asset.view", "user.read"), permissions);
+        assertEquals(9, paths.size(), paths::toString);
+        permissions.remove(""); // The version is public, and old documents name no permissions.
+        assertTrue(PERMISSIONS.containsAll(permissions), permissions::toString);
+        Stream.of("takenAfter", "takenBefore")
+                .filter(_ -> spec.at("/components/schemas/MetadataSearchDto/properties/cursor")
+                        .isMissingNode())
+                .forEach(name -> assertDeclared("MetadataSearchDto", name));
         Stream.of(
                         "description",
                         "exifImageHeight",
@@ -84,29 +87,44 @@ class ImmichSpecIT {
     private List<FakeImmich.Exchange> exchanges(Path data) throws Exception {
         try (var immich = new FakeImmich();
                 var lake = LakeUnderTest.fresh(data)) {
-            JsonObject asset = immich.add("a.jpg", "2020-01-01T12:00:00Z");
+            String[] version = spec.at("/info/version").asText().split("\\.", -1);
+            immich.version =
+                    version[0].equals("1") ? 199 : Integer.parseInt(version[0]) * 100 + Integer.parseInt(version[1]);
+            JsonObject asset = immich.add("a.jpg", "2020-01-01T12:00:00Z").put("originalMimeType", "video/mp4");
+            immich.stacks.add(List.of(asset));
             if (spec.at("/components/schemas/AssetResponseDto/properties/deviceId")
                     .isObject()) { // before Immich 3
                 asset.put("duration", "0:00:00.00000").put("deviceId", "phone").put("deviceAssetId", "1");
             }
             var requests = new ImmichRequests(lake.client);
             requests.connect(immich.url(), FakeImmich.KEY);
-            ImmichIT.settled(requests);
+            ImmichFixture.settled(requests);
             immich.skipped.add(asset.getString("id"));
             for (boolean full : List.of(false, true)) {
                 requests.sync(full);
-                assertEquals(1, ImmichIT.settled(requests).getInteger("assets"));
+                assertEquals(1, ImmichFixture.settled(requests).getInteger("assets"));
             }
             var media = new MediaLake(lake);
-            for (String path : List.of("/thumbnail", "/thumbnail?size=2048", "/original")) {
+            for (String path : List.of("/thumbnail", "/thumbnail?size=2048", "/original", "/playback")) {
                 media.bytes(media.url("immich", "a.jpg") + path);
             }
             return immich.exchanges;
         }
     }
 
+    private void checkParameter(JsonNode operation, String[] parameter) throws IOException {
+        JsonNode declared = operation
+                .path("parameters")
+                .valueStream()
+                .filter(one -> one.path("name").asText().equals(parameter[0]))
+                .findFirst()
+                .orElseThrow();
+        check(declared.path("schema"), parameter[1].equals("true") ? "true" : '"' + parameter[1] + '"');
+    }
+
     private void assertDeclared(String schema, String field) {
-        assertTrue(spec.at("/components/schemas/" + schema + "/properties").has(field), field);
+        JsonNode declared = spec.at("/components/schemas/" + schema + "/properties/" + field);
+        assertTrue(declared.isObject() && !declared.path("deprecated").asBoolean(), field);
     }
 
     private void check(JsonNode schema, String json) throws IOException {

@@ -6,9 +6,12 @@ import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.Owner;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.streams.Pipe;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -36,6 +39,12 @@ public final class ImmichApi {
 
     /** Writes the original of an asset to a new file. */
     public static final Call<Download, Done> DOWNLOAD = new Call<>("immich.original.download", Duration.ofMinutes(10));
+
+    /** Starts to read a video in the form that Immich has prepared for browsers. */
+    public static final Call<Play, Video> PLAY = new Call<>("immich.video.play", SHORT);
+
+    /** Returns the ID of an asset whose time has changed, or that of the primary asset of its stack. */
+    public static final Call<FindAsset, Current> FIND_CURRENT = new Call<>("immich.current.find", SHORT);
 
     private ImmichApi() {}
 
@@ -70,9 +79,14 @@ public final class ImmichApi {
         REMOVING
     }
 
-    /** The connection, and how many of its photos and videos the lake has. */
+    /** The connection, how many of its photos and videos the lake has, and which optional permissions its key lacks. */
     public record Status(
-            State state, Optional<String> url, long assets, Optional<Instant> synced, Optional<String> problem)
+            State state,
+            Optional<String> url,
+            long assets,
+            Optional<Instant> synced,
+            Optional<String> problem,
+            List<String> missingPermissions)
             implements BusMessage {}
 
     /** A photo or video in Immich. Its size is 0 if it is unknown. */
@@ -89,6 +103,21 @@ public final class ImmichApi {
 
     /** Requests the thumbnail, or the larger preview. */
     public record ReadImage(Asset asset, boolean preview) implements BusMessage {}
+
+    /** The ID that replaces an earlier one. */
+    public record Current(Optional<ItemId> id) implements BusMessage {}
+
+    /** Requests a video, with the value of a {@code Range} header. */
+    public record Play(Asset asset, Optional<String> range) implements BusMessage {}
+
+    /**
+     * A video or a range of it, with the values of Immich's headers.
+     *
+     * @param cancel must be run unless all the bytes are read
+     */
+    public record Video(
+            String type, Optional<String> length, Optional<String> range, Pipe<Buffer> bytes, Runnable cancel)
+            implements BusMessage {}
 
     /** Requests an original. */
     public record Download(Asset asset, Path target) implements BusMessage {}

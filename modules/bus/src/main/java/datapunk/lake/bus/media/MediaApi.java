@@ -5,6 +5,7 @@ import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.immich.ImmichApi;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.Owner;
 import java.nio.file.Path;
@@ -19,6 +20,9 @@ public final class MediaApi {
 
     /** Returns the bytes of a photo, video or sound, or those of an email without its mbox separator line. */
     public static final Call<Item, MediaFile> OPEN = new Call<>("media.file.open", Duration.ofMinutes(10));
+
+    /** Starts to stream a video that Immich has prepared for browsers. Other files are played from {@link #OPEN}. */
+    public static final Call<Play, Playback> PLAY = new Call<>("media.video.play", Duration.ofMinutes(3));
 
     /** Returns an upright JPEG without metadata, of a photo or of the start of a video. */
     public static final Call<ReadThumbnail, Thumbnail> THUMBNAIL =
@@ -55,6 +59,12 @@ public final class MediaApi {
 
     /** Requests one of the {@link #SIZES}. It is not made if the request is abandoned while it waits for its turn. */
     public record ReadThumbnail(Item item, int size, BooleanSupplier abandoned) implements BusMessage {}
+
+    /** Requests a video, with the value of a {@code Range} header. */
+    public record Play(Item item, Optional<String> range) implements BusMessage {}
+
+    /** The stream of a video, if it has one. */
+    public record Playback(Optional<ImmichApi.Video> video) implements BusMessage {}
 
     /** A JPEG, or a WebP from Immich. */
     public record Thumbnail(Body image, String type) implements BusMessage {

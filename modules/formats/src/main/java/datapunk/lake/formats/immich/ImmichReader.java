@@ -153,6 +153,12 @@ public final class ImmichReader implements FormatReader {
         if (asset.get("isFavorite").booleanValue().orElse(false)) {
             attributes.putJson("isFavorite", "true");
         }
+        List<String> stacked = asset.get("stacked").items().stream()
+                .flatMap(item -> item.text().filter(ID.asMatchPredicate()).stream())
+                .toList();
+        if (!stacked.isEmpty()) {
+            attributes.putJson("stacked", "[\"" + String.join("\",\"", stacked) + "\"]");
+        }
         return attributes.build();
     }
 

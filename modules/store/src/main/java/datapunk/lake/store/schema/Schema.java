@@ -50,7 +50,8 @@ public final class Schema {
             "V035_dense_days",
             "V036_erasure",
             "V037_mail_people",
-            "V038_photo_groups");
+            "V038_photo_groups",
+            "V039_immich_sync");
 
     private Schema() {}
 

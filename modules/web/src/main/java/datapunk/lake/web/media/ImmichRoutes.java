@@ -64,6 +64,9 @@ public record ImmichRoutes(Bus bus, Owner owner) {
                 .ifPresent(time ->
                         json.put("synced", time.truncatedTo(ChronoUnit.SECONDS).toString()));
         status.problem().ifPresent(problem -> json.put("problem", problem));
+        if (!status.missingPermissions().isEmpty()) {
+            json.put("missingPermissions", status.missingPermissions());
+        }
         return json;
     }
 }

@@ -20,12 +20,16 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /** The routes under {@code /api/media}. Requests name items, never paths. */
 public final class MediaRoutes {
     private static final Duration LINK_TIME = Duration.ofMinutes(15);
+    private static final Pattern ONE_RANGE = Pattern.compile("bytes=(\\d{1,18}-\\d{0,18}|-\\d{1,18})");
     private static final Fault LINK_INVALID =
             Fault.user("media-link-invalid", "This link has expired or is invalid. Open the photo or video again.");
 
@@ -40,19 +44,22 @@ public final class MediaRoutes {
         this.clock = clock;
     }
 
-    /** Adds the route that a link authorises. Without a link, its request continues to the sign-in. */
+    /** Adds the routes that a link authorises. Without a link, their requests continue to the sign-in. */
     public void addPublic(Router router) {
-        router.get("/api/media/:id/original").handler(ctx -> {
-            String token = ctx.queryParams().get("link");
-            if (token == null) {
-                ctx.next();
-            } else {
-                ItemId id = id(ctx);
-                linkOwner(token, id)
-                        .compose(owner -> original(ctx, new Item(owner, id)))
-                        .onFailure(ctx::fail);
-            }
-        });
+        router.get("/api/media/:id/original").handler(ctx -> sendLinked(ctx, item -> original(ctx, item)));
+        router.get("/api/media/:id/playback").handler(ctx -> sendLinked(ctx, item -> play(ctx, item)));
+    }
+
+    private void sendLinked(RoutingContext ctx, Function<Item, Future<Void>> send) {
+        String token = ctx.queryParams().get("link");
+        if (token == null) {
+            ctx.next();
+        } else {
+            ItemId id = id(ctx);
+            linkOwner(token, id)
+                    .compose(owner -> send.apply(new Item(owner, id)))
+                    .onFailure(ctx::fail);
+        }
     }
 
     /** Adds the routes that need sign-in. */
@@ -64,6 +71,8 @@ public final class MediaRoutes {
         router.get("/api/media/:id/thumbnail").handler(this::thumbnail);
         router.get("/api/media/:id/original")
                 .handler(ctx -> original(ctx, item(ctx)).onFailure(ctx::fail));
+        router.get("/api/media/:id/playback")
+                .handler(ctx -> play(ctx, item(ctx)).onFailure(ctx::fail));
     }
 
     private static MediaApi.Account account(RoutingContext ctx) {
@@ -83,10 +92,7 @@ public final class MediaRoutes {
     private Future<Owner> linkOwner(String token, ItemId id) {
         Owner owner = MediaLink.ownerOf(token).orElseThrow(LINK_INVALID::exception);
         return bus.ask(MediaApi.LINK_KEY, new MediaApi.Account(owner))
-                .recover(error -> Future.failedFuture(
-                        error instanceof FaultException known && known.fault().category() == Fault.Category.MISSING
-                                ? LINK_INVALID.exception()
-                                : error))
+                .recover(error -> Future.failedFuture(isMissing(error) ? LINK_INVALID.exception() : error))
                 .map(key -> MediaLink.open(token, key.bytes(), id)
                         .filter(link -> link.isValidAt(clock.instant()))
                         .orElseThrow(LINK_INVALID::exception))
@@ -98,6 +104,25 @@ public final class MediaRoutes {
     private Future<Void> original(RoutingContext ctx, Item item) {
         boolean download = "true".equals(ctx.queryParams().get("download"));
         return bus.ask(MediaApi.OPEN, item).compose(file -> FileSender.send(ctx, file, download));
+    }
+
+    /** If Immich has no video to stream, the original is tried. If that fails too, the first reason is given. */
+    private Future<Void> play(RoutingContext ctx, Item item) {
+        Optional<String> range =
+                Optional.ofNullable(ctx.request().getHeader("Range")).filter(ONE_RANGE.asMatchPredicate());
+        return bus.ask(MediaApi.PLAY, new MediaApi.Play(item, range))
+                .compose(
+                        playback -> playback.video()
+                                .map(video -> FileSender.stream(ctx, video))
+                                .orElseGet(() -> original(ctx, item)),
+                        error -> isMissing(error)
+                                ? original(ctx, item)
+                                        .recover(second -> Future.failedFuture(isMissing(second) ? error : second))
+                                : Future.failedFuture(error));
+    }
+
+    private static boolean isMissing(Throwable error) {
+        return error instanceof FaultException known && known.fault().category() == Fault.Category.MISSING;
     }
 
     private void thumbnail(RoutingContext ctx) {
@@ -146,7 +171,11 @@ public final class MediaRoutes {
         var link = new MediaLink(
                 caller.owner(), clock.instant().plus(LINK_TIME).truncatedTo(ChronoUnit.SECONDS), caller.secretHash());
         return bus.ask(MediaApi.LINK_KEY, new MediaApi.Account(caller.owner())).map(key -> {
-            String url = "/api/media/" + id.text() + "/original?link=" + link.seal(key.bytes(), id);
+            String query = "?link=" + link.seal(key.bytes(), id);
+            String url = "/api/media/" + id.text() + "/original" + query;
+            if (json.getString("type").startsWith("video/")) {
+                json.put("playbackUrl", "/api/media/" + id.text() + "/playback" + query);
+            }
             return json.put("url", url)
                     .put("downloadUrl", url + "&download=true")
                     .put("expires", link.expires().toString());

@@ -4,6 +4,7 @@ import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.client.ImmichRequests;
 import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.model.program.CommandName;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -35,7 +36,8 @@ public final class ImmichCommand implements Callable<Integer> {
             name = "connect",
             description = {
                 "Connect a server. The API key is read from the terminal or from standard input.",
-                "It needs the permissions asset.read, asset.view, asset.download and user.read."
+                "It needs the permissions asset.read, asset.view, asset.download and user.read,",
+                "and should have stack.read and asset.statistics."
             })
     int connect(
             @Mixin GlobalOptions options,
@@ -46,7 +48,7 @@ public final class ImmichCommand implements Callable<Integer> {
     @Command(name = "sync", description = "Retrieve the changes now, instead of within the hour.")
     int sync(
             @Mixin GlobalOptions options,
-            @Option(names = "--full", description = "Compare all assets, which also finds locked and deleted ones.")
+            @Option(names = "--full", description = "Compare all assets, which also finds renamed and hidden people.")
                     boolean full) {
         return run(options, lake -> lake.sync(full));
     }
@@ -65,9 +67,19 @@ public final class ImmichCommand implements Callable<Integer> {
                 System.out.println(status.encode());
             } else {
                 options.terminal().say(TextFormat.printable(text(status)));
+                for (Object permission : status.getJsonArray("missingPermissions", JsonArray.of())) {
+                    options.terminal().say(notice(permission.toString()));
+                }
             }
         }
         return 0;
+    }
+
+    private static String notice(String permission) {
+        return (permission.equals("stack.read")
+                        ? "Stacks cannot be read, so their photos appear separately."
+                        : "Assets cannot be counted, so every sync has to list them all.")
+                + " Give the API key the permission " + permission + " in Immich.";
     }
 
     private static String text(JsonObject status) {
