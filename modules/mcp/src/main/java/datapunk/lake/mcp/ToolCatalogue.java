@@ -9,6 +9,7 @@ import datapunk.lake.mcp.tool.PlaceTools;
 import datapunk.lake.mcp.tool.SearchTools;
 import datapunk.lake.mcp.tool.StatisticsTool;
 import datapunk.lake.mcp.tool.Tool;
+import datapunk.lake.mcp.tool.WorkoutsTool;
 import io.modelcontextprotocol.common.McpTransportContext;
 import io.modelcontextprotocol.json.McpJsonMapper;
 import io.modelcontextprotocol.server.McpStatelessServerFeatures.AsyncToolSpecification;
@@ -33,6 +34,7 @@ final class ToolCatalogue {
             PlaceTools.VISITS,
             PlaceTools.TRIPS,
             MeasurementsTool.TOOL,
+            WorkoutsTool.TOOL,
             StatisticsTool.TOOL);
 
     private final McpJsonMapper json;

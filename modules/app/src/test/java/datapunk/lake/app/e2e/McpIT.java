@@ -4,12 +4,14 @@ import static datapunk.lake.app.e2e.TwoAccounts.column;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.client.SearchClient;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -30,6 +32,21 @@ class McpIT {
     private static final Pattern WHEREABOUTS = Pattern.compile(
             "Tokyo|Japan|Leipzig|Europe/|\\+0[29]:00|35\\.69|139\\.69|\"(lat|lon|town|country|place_id)\"");
 
+    private static final String IN_TOKYO = """
+            <HealthData locale="en_GB">
+            <Record type="HKCategoryTypeIdentifierSleepAnalysis" value="HKCategoryValueSleepAnalysisAsleepCore"
+             startDate="2019-04-23 23:10:00 +0900" endDate="2019-04-23 23:50:00 +0900"/>
+            <Record type="HKCategoryTypeIdentifierSleepAnalysis" value="HKCategoryValueSleepAnalysisAsleepREM"
+             startDate="2019-04-23 23:50:00 +0900" endDate="2019-04-24 01:00:00 +0900"/>
+            <Workout workoutActivityType="HKWorkoutActivityTypeRunning" totalDistance="21.1" totalDistanceUnit="km"
+             startDate="2019-04-24 06:00:00 +0900" endDate="2019-04-24 08:00:00 +0900"/>
+            <Workout workoutActivityType="HKWorkoutActivityTypeCycling" totalDistance="40" totalDistanceUnit="km"
+             startDate="2019-04-03 10:00:00 +0200" endDate="2019-04-03 11:30:00 +0200"/>
+            <Workout workoutActivityType="HKWorkoutActivityTypeTraditionalStrengthTraining"
+             startDate="2019-04-04 10:00:00 +0200" endDate="2019-04-04 13:00:00 +0200"/>
+            </HealthData>
+            """;
+
     private static TwoAccounts accounts;
     private static McpClient client;
     private static String all;
@@ -39,6 +56,9 @@ class McpIT {
         client = new McpClient();
         accounts = new TwoAccounts(folder, false);
         all = accounts.fullKey();
+        List<Path> health = new ArrayList<>(HealthExports.write(folder));
+        health.add(Files.writeString(folder.resolve("tokyo.xml"), IN_TOKYO));
+        accounts.lake.load(health.toArray(Path[]::new));
     }
 
     @AfterAll
@@ -78,7 +98,7 @@ class McpIT {
     void aKeyIsOfferedOnlyTheToolsThatItCanUse() {
         JsonObject listed = client.run(command(all));
         assertEquals("datapunk-lake", listed.getJsonObject("server").getString("name"));
-        assertEquals(8, listed.getJsonArray("tools").size());
+        assertEquals(9, listed.getJsonArray("tools").size());
         for (Object tool : listed.getJsonArray("tools")) {
             assertTrue(assertInstanceOf(JsonObject.class, tool)
                     .getJsonObject("annotations")
@@ -225,6 +245,67 @@ class McpIT {
         assertEquals(json("{'week':'2019-04-22','count':2,'average':75.5,'min':60,'max':91}"), week);
     }
 
+    @Test
+    void sleepAndStepsHaveTheFiguresOfTheHealthPage() {
+        JsonObject day = call(all, "get_day", "{'date':'2024-03-04','kinds':['sleep'],'zone':'Europe/Berlin'}");
+        day.getJsonArray("items").forEach(item -> assertNotNull(((JsonObject) item).remove("id")));
+        assertEquals(
+                JsonArray.of(
+                        json("{'kind':'sleep','start':'2024-03-03T22:30:00+01:00','end':'2024-03-04T07:00:00+01:00',"
+                                + "'title':'Sleep','asleep_seconds':25200,'light_seconds':10800,'deep_seconds':14400,"
+                                + "'awake_seconds':1800,'counts_on':'2024-03-04'}"),
+                        json("{'kind':'sleep','start':'2024-03-04T23:00:00+01:00','end':'2024-03-05T07:00:00+01:00',"
+                                + "'title':'In bed','in_bed_only_seconds':28800,'counts_on':'2024-03-05'}")),
+                day.getJsonArray("items"));
+        String march = "'from':'2024-03-01','to':'2024-03-31','zone':'Europe/Berlin'";
+        assertEquals(
+                List.of("25200", "28800"),
+                column(call(all, "get_measurements", "{'kind':'sleep'," + march + "}"), "rows", "total"));
+        assertEquals(
+                List.of("27000"),
+                column(
+                        call(all, "get_measurements", "{'kind':'sleep','by':'month'," + march + "}"),
+                        "rows",
+                        "average"));
+        assertEquals(
+                List.of("3100", "1340", "9000", "6000", "4000", "7953"),
+                column(call(all, "get_measurements", "{'kind':'steps'," + march + "}"), "rows", "total"));
+    }
+
+    @Test
+    void aNightCountsOnTheLocalDayOnlyForAKeyWithPlaces() {
+        String april = "{'kind':'sleep','from':'2019-04-01','to':'2019-04-30'}";
+        assertEquals(List.of("2019-04-24"), column(call(all, "get_measurements", april), "rows", "day"));
+        assertEquals(
+                List.of("2019-04-23"), column(call(accounts.key("health"), "get_measurements", april), "rows", "day"));
+        assertEquals(
+                List.of("6600"),
+                column(call(all, "get_day", "{'date':'2019-04-24','kinds':['sleep']}"), "items", "asleep_seconds"));
+        assertError("may not read sleep", accounts.key("devices"), "get_measurements", april);
+        assertEquals(
+                List.of(), column(call(accounts.key("mail"), "get_day", "{'date':'2024-03-04'}"), "items", "kind"));
+    }
+
+    @Test
+    void theLongestRunTakesOneCall() {
+        String longest = "{'sport':'run','sort':'distance','limit':1}";
+        JsonObject runs = call(all, "list_workouts", longest);
+        assertEquals(HealthExports.RUNS + 1, runs.getInteger("total_workouts"));
+        assertEquals(List.of("21100.0"), column(runs, "workouts", "distanceMeters"));
+        assertEquals(List.of("7200"), column(runs, "workouts", "durationSeconds"));
+        assertEquals(List.of("2019-04-24T06:00:00+09:00"), column(runs, "workouts", "start"));
+        assertEquals(
+                json("{'other':{'workouts':1,'durationSeconds':10800,'distanceMeters':0},"
+                        + "'ride':{'workouts':1,'durationSeconds':5400,'distanceMeters':40000}}"),
+                call(all, "list_workouts", "{'to':'2019-04-23'}").getJsonObject("totals_by_sport"));
+        assertEquals(List.of("other"), column(call(all, "list_workouts", "{'query':'Strength'}"), "workouts", "sport"));
+        assertEquals(
+                List.of("2019-04-23T21:00:00Z"),
+                column(call(accounts.key("health"), "list_workouts", longest), "workouts", "start"));
+        assertError("It may read: devices.", accounts.key("devices"), "list_workouts", "{}");
+        assertEquals(0, call(TwoAccounts.OTHER, "list_workouts", "{}").getInteger("total_workouts"));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             get_day          | {'date':'2019-02-30'}                   | Invalid date "2019-02-30"
@@ -234,6 +315,7 @@ class McpIT {
             search           | {'query':'a\\u0000'}                    | NUL
             search           | {'query':'ramen','cursor':'x'}          | next
             list_trips       | {'from':'2020-01-02','to':'2020-01-01'} | must not be before
+            get_measurements | {'kind':'sleep','from':'2019-01-01','to':'2019-01-02','by':'hour'} | by hour
             get_visits       | {'place_id':'My home'}                  | list_places
             get_measurements | {'kind':'steps','from':'2019-01-01','to':'2019-12-31','by':'hour'} | at most 31 days
             """)

@@ -33,8 +33,9 @@ public final class DayTool {
             """
             List what happened on a day, in order of time: where the user stayed and how they moved, and their emails, \
             appointments, photos, notes, workouts, sleep and web history, as far as the key may read them. Texts are \
-            excerpts; get_record takes an item's id. If the result has next_offset, there are more. Use days and kinds \
-            for questions such as a month's sleep or workouts.""",
+            excerpts; get_record takes an item's id. If the result has next_offset, there are more. Sleep has the time \
+            asleep and its phases, and counts on the day when it ends (counts_on); in_bed_only_seconds means that no \
+            sleep was recorded. For longer periods, use get_measurements and list_workouts.""",
             KINDS.stream().map(KindGroup::of).collect(Collectors.toUnmodifiableSet()),
             new InputSchema()
                     .text("date", "The day, as YYYY-MM-DD.")
@@ -104,9 +105,12 @@ public final class DayTool {
                     .filter(note -> note.getString("subject").equals("day"))
                     .forEach(note -> items.add(note(note)));
         }
-        Results.objects(view.query(new EntryQuestions.Entries(view.owner(), period, zone.getId())), "entries").stream()
-                .filter(entry -> wanted.test(entry.getString("kind")))
-                .forEach(entry -> items.add(entry(entry)));
+        List<JsonObject> entries =
+                Results.objects(view.query(new EntryQuestions.Entries(view.owner(), period, zone.getId())), "entries");
+        (wanted.test("sleep") ? withNights(entries) : entries)
+                .stream()
+                        .filter(entry -> wanted.test(entry.getString("kind")))
+                        .forEach(entry -> items.add(entry(entry)));
         items.sort(Comparator.comparing(Item::start));
 
         var counts = new TreeMap<String, Integer>();
@@ -116,6 +120,33 @@ public final class DayTool {
                 .put("zone", zone.getId())
                 .put("total_by_kind", new JsonObject(new TreeMap<>(counts)));
         return PAGING.add(result, "items", items.stream().map(Item::json).toList(), arguments);
+    }
+
+    /** Gives each sleep entry the figures of its night. A night that began on an earlier day may have no entry. */
+    private List<JsonObject> withNights(List<JsonObject> entries) {
+        List<JsonObject> all = new ArrayList<>(entries);
+        for (JsonObject night :
+                SleepFigures.read(view, Period.days(dates.firstDay() - 1, dates.endDay() + 2), requestedZone)) {
+            long start = night.getLong("start");
+            long end = night.getLong("end");
+            if (start >= period.to() || end <= period.from()) {
+                continue;
+            }
+            List<JsonObject> parts = entries.stream()
+                    .filter(entry -> entry.getString("kind").equals("sleep")
+                            && entry.getLong("start") < end
+                            && entry.getLong("end", start) > start)
+                    .toList();
+            all.removeAll(parts);
+            all.add((parts.isEmpty()
+                            ? JsonObject.of("kind", "sleep")
+                            : parts.getFirst().copy())
+                    .put("start", start)
+                    .put("end", end)
+                    .put("title", night.getDouble("asleep") > 0 ? "Sleep" : "In bed")
+                    .put("night", SleepFigures.describe(List.of(night)).put("counts_on", night.getString("date"))));
+        }
+        return all;
     }
 
     private Item stay(JsonObject stay) {
@@ -151,8 +182,8 @@ public final class DayTool {
                 ? allDay(entry.getString("kind"), start, end)
                 : timed(entry.getString("kind"), start, end, zoneOf(entry, "zone"));
         json.mergeIn(Results.pick(entry, "id", "title", "text", "person"))
-                .mergeIn(Results.pick(
-                        entry, "distanceMeters", "movingSeconds", "energyKcal", "averageHeartRate", "ascentMeters"));
+                .mergeIn(WorkoutsTool.figures(entry))
+                .mergeIn(entry.getJsonObject("night", new JsonObject()));
         if (view.allows(KindGroup.PLACES) && entry.getValue("at") instanceof JsonArray position) {
             json.put("lat", position.getValue(1)).put("lon", position.getValue(0));
         }

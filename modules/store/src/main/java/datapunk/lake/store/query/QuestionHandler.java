@@ -58,6 +58,7 @@ public final class QuestionHandler {
             entry(VitalQuestions.Kinds.class, VitalAnswers::kinds),
             entry(VitalQuestions.Days.class, VitalAnswers::days),
             entry(VitalQuestions.Values.class, VitalAnswers::values),
+            entry(VitalQuestions.Sleep.class, VitalAnswers::sleep),
             entry(VitalQuestions.Workouts.class, WorkoutsAnswer::of),
             entry(Question.Overview.class, OverviewAnswer::of),
             entry(Question.PlaceVisits.class, PlaceAnswer::of),

@@ -2,9 +2,10 @@ package datapunk.lake.timeline.entry;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Kinds of sport, as far as sources agree on them. */
-enum Sport {
+public enum Sport {
     RUN("run", "jog", "lauf", "cour", "corr", "hardlopen"),
     RIDE("cycl", "bik", "ride", "rad", "vélo", "cicl", "bici", "fiets"),
     WALK("walk", "hik", "geh", "wander", "march", "randonn", "camin", "wandel", "trek"),
@@ -14,6 +15,9 @@ enum Sport {
     /** Anything else, or not stated. */
     OTHER;
 
+    /** Words that only happen to contain the name of a sport. */
+    private static final Pattern UNRELATED = Pattern.compile("tradition|skipping|throw|crunch|trunk");
+
     private final List<String> beginnings;
 
     Sport(String... beginnings) {
@@ -21,8 +25,8 @@ enum Sport {
     }
 
     /** The sport that a source names so, in its own language. */
-    static Sport of(String name) {
-        String words = name.toLowerCase(Locale.ROOT);
+    public static Sport of(String name) {
+        String words = UNRELATED.matcher(name.toLowerCase(Locale.ROOT)).replaceAll(" ");
         for (Sport sport : values()) {
             if (sport.beginnings.stream().anyMatch(words::contains)) {
                 return sport;

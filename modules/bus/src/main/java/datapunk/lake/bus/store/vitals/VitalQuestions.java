@@ -68,9 +68,16 @@ public final class VitalQuestions {
      * The values of one kind, or of all kinds.
      *
      * @param dates the local days, given as the UTC days with the same dates
+     * @param followsUser false if all days are in {@code zone}, so that they reveal nothing of where the user was
      */
-    public record Values(Owner owner, Optional<ObservationKind> kind, Period dates, Interval by, String zone)
+    public record Values(
+            Owner owner, Optional<ObservationKind> kind, Period dates, Interval by, String zone, boolean followsUser)
             implements Question {
+        /** The values of the user's local days. */
+        public Values(Owner owner, Optional<ObservationKind> kind, Period dates, Interval by, String zone) {
+            this(owner, kind, dates, by, zone, true);
+        }
+
         @Override
         public Scope scope() {
             return SCOPE;
@@ -80,6 +87,19 @@ public final class VitalQuestions {
         public String words() {
             return kind.map(ObservationKind::code).orElse("health data") + " by local "
                     + by.name().toLowerCase(Locale.ROOT) + ", " + dates.words();
+        }
+    }
+
+    /** The nights and naps that end on some days, oldest first. The parameters are those of {@link Values}. */
+    public record Sleep(Owner owner, Period dates, String zone, boolean followsUser) implements Question {
+        @Override
+        public Scope scope() {
+            return SCOPE;
+        }
+
+        @Override
+        public String words() {
+            return "sleep, " + dates.words();
         }
     }
 

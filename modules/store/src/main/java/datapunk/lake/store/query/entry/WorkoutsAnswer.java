@@ -12,6 +12,7 @@ import datapunk.lake.store.query.scan.ItemScan.Wanted;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.timeline.entry.Entry;
 import datapunk.lake.timeline.entry.EntryMerger;
+import datapunk.lake.timeline.entry.Sport;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
 import java.time.OffsetDateTime;
@@ -19,6 +20,7 @@ import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -55,6 +57,7 @@ public final class WorkoutsAnswer {
             for (List<Told> workout : workouts.subList(0, Math.min(workouts.size(), question.limit()))) {
                 out.writeStartObject();
                 EntriesAnswer.brief(out, workout, answer.around(workout.getFirst()), positions);
+                out.writeStringField("sport", sport(workout).name().toLowerCase(Locale.ROOT));
                 out.writeEndObject();
             }
             out.writeEndArray();
@@ -63,6 +66,14 @@ public final class WorkoutsAnswer {
                 out.writeStringField("next", Cursor.of(last.start(), last.id()).text());
             }
         });
+    }
+
+    private static Sport sport(List<Told> workout) {
+        return workout.stream()
+                .map(told -> Sport.of(told.entry().title()))
+                .filter(sport -> sport != Sport.OTHER)
+                .findFirst()
+                .orElse(Sport.OTHER);
     }
 
     /** Reads records until the page is full and older ones can no longer belong to its workouts. */

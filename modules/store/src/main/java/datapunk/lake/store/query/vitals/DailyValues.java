@@ -113,17 +113,40 @@ final class DailyValues {
         }
     }
 
-    /** Seconds of sleep, on the day when each night ends. */
-    private NavigableMap<Integer, DayValue> sleep(Period period) {
+    /** The nights that end on the days from {@code from} to before {@code to}. */
+    List<Nights.Night> nights(int from, int to) {
+        List<Nights.Night> nights = new ArrayList<>();
+        for (int first = from; first < to; first += DAYS_AT_ONCE) {
+            int end = Math.min(to, first + DAYS_AT_ONCE);
+            for (Nights.Night night : nights(Period.days(first - MARGIN, end + MARGIN))) {
+                if (dayOf(night) >= first && dayOf(night) < end) {
+                    nights.add(night);
+                }
+            }
+        }
+        return nights;
+    }
+
+    private List<Nights.Night> nights(Period period) {
         List<Nights.Span> spans = new ArrayList<>();
         for (Row row : snapshot.rows("vital_sleep", ItemScan.time(period.from()), ItemScan.time(period.to()))) {
             spans.add(new Nights.Span(row.getLong(0), row.getLong(1), Nights.State.of(row.getString(2))));
         }
+        return Nights.of(spans);
+    }
+
+    /** A night counts on the day when it ends. */
+    int dayOf(Nights.Night night) {
+        return calendar.dayOf(night.end() - 1);
+    }
+
+    /** Seconds of sleep. */
+    private NavigableMap<Integer, DayValue> sleep(Period period) {
         NavigableMap<Integer, DayValue> days = new TreeMap<>();
-        for (Nights.Night night : Nights.of(spans)) {
-            int day = calendar.dayOf(night.end() - 1);
+        for (Nights.Night night : nights(period)) {
+            int day = dayOf(night);
             DayValue earlier = days.getOrDefault(day, DayValue.of(0));
-            double seconds = earlier.value() + night.millis() / 1000.0;
+            double seconds = earlier.value() + night.counted() / 1000.0;
             days.put(day, new DayValue(seconds, seconds, seconds, earlier.isInBed() || night.isInBed()));
         }
         return days;

@@ -14,8 +14,9 @@ final class Nights {
 
     /** What a record says about its time. Where records overlap, the first constant wins. */
     enum State {
-        /** Light, deep or REM sleep. */
-        PHASE,
+        DEEP,
+        REM,
+        LIGHT,
         AWAKE,
         /** Sleep without a phase, or a whole session, which may include waking time. */
         ASLEEP,
@@ -24,7 +25,9 @@ final class Nights {
         /** The state for the title that the readers give a sleep record. */
         static State of(String title) {
             return switch (title.toLowerCase(Locale.ROOT)) {
-                case "light sleep", "deep sleep", "rem sleep" -> PHASE;
+                case "deep sleep" -> DEEP;
+                case "rem sleep" -> REM;
+                case "light sleep" -> LIGHT;
                 case "awake", "sleep awake", "out of bed" -> AWAKE;
                 case "in bed" -> IN_BED;
                 default -> ASLEEP;
@@ -35,8 +38,26 @@ final class Nights {
     /** A sleep record. Times are UTC milliseconds. */
     record Span(long start, long end, State state) {}
 
-    /** A night or nap. With {@code isInBed}, no sleep was recorded and {@code millis} is time in bed. */
-    record Night(long end, long millis, boolean isInBed) {}
+    /** A night or nap, with the milliseconds that it has of each state. */
+    record Night(long start, long end, Map<State, Long> states) {
+        long millis(State state) {
+            return states.getOrDefault(state, 0L);
+        }
+
+        long asleep() {
+            return millis(State.DEEP) + millis(State.REM) + millis(State.LIGHT) + millis(State.ASLEEP);
+        }
+
+        /** Whether no sleep was recorded. */
+        boolean isInBed() {
+            return asleep() == 0;
+        }
+
+        /** The time that counts: asleep, or else in bed. */
+        long counted() {
+            return isInBed() ? millis(State.IN_BED) : asleep();
+        }
+    }
 
     private record Edge(long time, State state, int change) {}
 
@@ -52,7 +73,7 @@ final class Nights {
             }
             nights.add(night(spans.subList(first, next), end));
         }
-        nights.removeIf(night -> night.millis() == 0);
+        nights.removeIf(night -> night.counted() == 0);
         return nights;
     }
 
@@ -74,7 +95,6 @@ final class Nights {
             open.remove(edge.state(), 0);
             previous = edge.time();
         }
-        long asleep = millis.getOrDefault(State.PHASE, 0L) + millis.getOrDefault(State.ASLEEP, 0L);
-        return asleep > 0 ? new Night(end, asleep, false) : new Night(end, millis.getOrDefault(State.IN_BED, 0L), true);
+        return new Night(spans.getFirst().start(), end, millis);
     }
 }

@@ -8,14 +8,17 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.store.query.json.JsonAnswer;
 import datapunk.lake.store.query.scan.ItemScan;
 import datapunk.lake.store.query.scan.LakeSnapshot;
+import datapunk.lake.timeline.entry.DayZones;
 import io.vertx.sqlclient.Row;
 import java.io.IOException;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -36,6 +39,12 @@ public final class VitalAnswers {
     private record Extent(long first, long last) {
         Extent with(Extent other) {
             return new Extent(Math.min(first, other.first), Math.max(last, other.last));
+        }
+
+        /** Those of some dates on which records between these instants can count. */
+        Period within(Period dates) {
+            int from = Math.max(dates.firstDay(), LocalCalendar.utcDay(first) - 1);
+            return Period.days(from, Math.max(from, Math.min(dates.endDay(), LocalCalendar.utcDay(last) + 3)));
         }
     }
 
@@ -113,9 +122,10 @@ public final class VitalAnswers {
         extents.keySet().removeIf(isWanted.negate());
         var reported = reported(snapshot, question.dates());
         Extent all = extents.values().stream().reduce(Extent::with).orElse(new Extent(0, 0));
-        int from = Math.max(question.dates().firstDay(), LocalCalendar.utcDay(all.first()) - 1);
-        int to = Math.max(from, Math.min(question.dates().endDay(), LocalCalendar.utcDay(all.last()) + 3));
-        var values = new DailyValues(snapshot, LocalCalendar.of(snapshot, from, to, question.zone()));
+        Period dates = all.within(question.dates());
+        int from = dates.firstDay();
+        int to = dates.endDay();
+        DailyValues values = dailyValues(snapshot, dates, question.zone(), question.followsUser());
         Map<ObservationKind, NavigableMap<Integer, DayValue>> series = new EnumMap<>(ObservationKind.class);
         for (ObservationKind kind : ObservationKind.values()) {
             if (isWanted.test(kind)) {
@@ -124,6 +134,39 @@ public final class VitalAnswers {
             }
         }
         return series;
+    }
+
+    private static DailyValues dailyValues(LakeSnapshot snapshot, Period dates, String zone, boolean followsUser) {
+        return new DailyValues(
+                snapshot,
+                followsUser
+                        ? LocalCalendar.of(snapshot, dates.firstDay(), dates.endDay(), zone)
+                        : new LocalCalendar(new DayZones(List.of()), ZoneId.of(zone)));
+    }
+
+    /** Each night with the date on which it counts, and its seconds in each state. */
+    public static Answer sleep(LakeSnapshot snapshot, VitalQuestions.Sleep question) {
+        Period dates = extents(snapshot)
+                .getOrDefault(ObservationKind.SLEEP, new Extent(0, 0))
+                .within(question.dates());
+        DailyValues values = dailyValues(snapshot, dates, question.zone(), question.followsUser());
+        List<Nights.Night> nights = values.nights(dates.firstDay(), dates.endDay());
+        return JsonAnswer.of(snapshot, 1 << 12, out -> {
+            out.writeArrayFieldStart("nights");
+            for (Nights.Night night : nights) {
+                out.writeStartObject();
+                out.writeStringField("date", date(values.dayOf(night)));
+                out.writeNumberField("start", night.start());
+                out.writeNumberField("end", night.end());
+                number(out, "counted", night.counted() / 1000.0);
+                number(out, "asleep", night.asleep() / 1000.0);
+                for (var state : List.of(Nights.State.LIGHT, Nights.State.DEEP, Nights.State.REM, Nights.State.AWAKE)) {
+                    number(out, state.name().toLowerCase(Locale.ROOT), night.millis(state) / 1000.0);
+                }
+                out.writeEndObject();
+            }
+            out.writeEndArray();
+        });
     }
 
     private static void write(

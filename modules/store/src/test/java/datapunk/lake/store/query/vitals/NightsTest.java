@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import datapunk.lake.store.query.vitals.Nights.Night;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class NightsTest {
@@ -22,14 +23,22 @@ class NightsTest {
                 span(2, 8, "Asleep"),
                 span(4, 5, "Awake"),
                 span(5, 8, "Deep sleep")));
-        assertEquals(List.of(new Night(10 * HOUR, 7 * HOUR, false)), nights);
+        assertEquals(List.of(7 * HOUR), nights.stream().map(Night::counted).toList());
+        assertEquals(
+                List.of(3 * HOUR, 3 * HOUR, HOUR),
+                Stream.of(Nights.State.LIGHT, Nights.State.DEEP, Nights.State.AWAKE)
+                        .map(nights.getFirst()::millis)
+                        .toList());
     }
 
     @Test
     void timeInBedCountsOnlyIfNoSleepWasRecorded() {
+        List<Night> nights = Nights.of(List.of(span(0, 8, "In bed"), span(1, 9, "In bed"), span(14, 15, "Asleep")));
         assertEquals(
-                List.of(new Night(9 * HOUR, 9 * HOUR, true), new Night(15 * HOUR, HOUR, false)),
-                Nights.of(List.of(span(0, 8, "In bed"), span(1, 9, "In bed"), span(14, 15, "Asleep"))));
+                List.of(9 * HOUR, 15 * HOUR), nights.stream().map(Night::end).toList());
+        assertEquals(
+                List.of(9 * HOUR, HOUR), nights.stream().map(Night::counted).toList());
+        assertEquals(List.of(true, false), nights.stream().map(Night::isInBed).toList());
     }
 
     @Test
