@@ -54,7 +54,9 @@ final class ImmichClient {
     /** The messages with which Immich itself, and no proxy, says that it does not have an asset. */
     private static final Pattern NO_ASSET = Pattern.compile("(?i)not found or no |asset not found");
 
-    private static final Set<Integer> UNAVAILABLE = Set.of(401, 403, 404);
+    /** How a server or a proxy refuses a route, or says that it does not have it. */
+    private static final Set<Integer> UNAVAILABLE = Set.of(400, 401, 403, 404, 405, 501);
+
     private static final Fault RANGE_OUTSIDE = Fault.user("range-outside", "The requested range is outside the video.");
     private static final int VIDEO_CONNECTIONS = 32;
     private static final int CONNECTIONS = 6;
@@ -238,8 +240,11 @@ final class ImmichClient {
     Future<ImmichApi.Video> video(Server server, UUID id, Optional<String> range) {
         var options = new RequestOptions().setTimeout(TimeUnit.SECONDS.toMillis(IDLE_SECONDS));
         range.ifPresent(bytes -> options.putHeader("Range", bytes));
-        var request = Request.get("/assets/" + id + "/video/playback", "asset.view", Set.of(206, 416));
+        var request = Request.get("/assets/" + id + "/video/playback", "asset.view", Set.of(206, 403, 416));
         return send(videos, options, server, request, response -> {
+            if (response.statusCode() == 403) { // The key may still be allowed to download it.
+                throw MISSING.exception();
+            }
             if (response.statusCode() == 416) {
                 throw RANGE_OUTSIDE.exception();
             }

@@ -4056,6 +4056,7 @@ components:
         energyKcal: {type: number}
         averageHeartRate: {type: number}
         ascentMeters: {type: number}
+        sport: {type: string, enum: [run, ride, walk, swim, ski, row, other], description: Only in the list of workouts.}
         sources: {type: array, items: {type: string}}
         statements:
           type: array
@@ -5607,6 +5608,7 @@ components:
         id: {type: string}
         name: {type: string}
         text: {type: string}
+        earlierText: {type: string, description: The lines that only older revisions of the card have.}
         links: {type: array, items: {type: object, required: [url], properties: {url: {type: string}}}}
         source: {type: string}
     SharedAppointment:

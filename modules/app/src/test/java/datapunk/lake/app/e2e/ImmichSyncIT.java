@@ -93,7 +93,7 @@ class ImmichSyncIT extends ImmichFixture {
 
         immich.overrides.clear();
         immich.refuse("/api/assets/statistics");
-        immich.overrides.put("/api/server/version", replying(404, ""));
+        immich.overrides.put("/api/server/version", replying(400, ""));
         assertEquals(1, sync(false));
         assertEquals(JsonArray.of("asset.statistics"), requests.status().getJsonArray("missingPermissions"));
     }
@@ -150,7 +150,7 @@ class ImmichSyncIT extends ImmichFixture {
     }
 
     @Test
-    void anUpgradeCorrectsWhatWasSyncedBefore() {
+    void anUpgradeCorrectsWhatWasSyncedBefore() throws Exception {
         List<JsonObject> messages =
                 List.of(withoutExif("shown.jpg", 3), withoutExif("hidden.jpg", 2), withoutExif("deleted.jpg", 1));
         var person = JsonObject.of("name", "Former Friend");
@@ -195,6 +195,7 @@ class ImmichSyncIT extends ImmichFixture {
                     media.http().json(route + raw + "?zone=Europe/Berlin").getString("title"));
         }
         assertEquals("a.jpg", media.http().json("/api/media/" + raw).getString("name"));
+        assertArrayEquals(FakeImmich.file(jpeg), media.bytes("/api/media/" + raw + "/original"));
         assertEquals("404 entry-unknown", media.refusal("/api/entries/" + hidden));
     }
 
@@ -232,6 +233,8 @@ class ImmichSyncIT extends ImmichFixture {
         assertArrayEquals(FakeImmich.file(asset), media.bytes(file.getString("downloadUrl")));
 
         immich.overrides.put("/api/assets/" + asset.getString("id") + "/video", replying(404, ""));
+        assertArrayEquals(FakeImmich.file(asset), media.bytes(url));
+        immich.refuse("/api/assets/" + asset.getString("id") + "/video");
         assertArrayEquals(FakeImmich.file(asset), media.bytes(url));
 
         immich.overrides.clear();

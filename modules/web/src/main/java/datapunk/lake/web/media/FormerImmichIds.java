@@ -13,8 +13,13 @@ import java.util.Set;
 
 /** Keeps the ID of an Immich asset working after its time has changed, or after it has become part of a stack. */
 public record FormerImmichIds(Bus bus) {
-    private static final List<String> PATHS =
-            List.of("/api/entries/:id", "/api/photos/:id", "/api/media/:id", "/api/media/:id/thumbnail");
+    private static final List<String> PATHS = List.of(
+            "/api/entries/:id",
+            "/api/photos/:id",
+            "/api/media/:id",
+            "/api/media/:id/thumbnail",
+            "/api/media/:id/original",
+            "/api/media/:id/playback");
     private static final Set<String> UNKNOWN = Set.of("entry-unknown", "photo-unknown", "media-unknown");
     private static final String REROUTED = FormerImmichIds.class.getName();
 
@@ -27,7 +32,8 @@ public record FormerImmichIds(Bus bus) {
         Optional<ItemId> id = ItemId.parse(String.valueOf(ctx.pathParam("id")));
         boolean isUnknown = ctx.failure() instanceof FaultException known
                 && UNKNOWN.contains(known.fault().code());
-        if (!isUnknown || id.isEmpty() || ctx.get(REROUTED, false)) {
+        // A link is valid for one ID only.
+        if (!isUnknown || id.isEmpty() || ctx.queryParams().contains("link") || ctx.get(REROUTED, false)) {
             ctx.next();
             return;
         }
