@@ -1,5 +1,6 @@
 /** The purposes of the indexes, by name. The English ones come from the server. */
 export const purposes = {
+  hidden_item_id: 'Findet ein ausgeblendetes Foto, dessen Zeit korrigiert wurde.',
   hidden_item_time: 'Findet die ausgeblendeten Datensätze eines Tages.',
   immich_server_pkey: 'Findet den Immich-Server eines Kontos.',
   map: 'Zählt die Punkte je Kartenzelle, für Kacheln und Abfragen nach Gebiet.',
@@ -75,6 +76,7 @@ export const purposes = {
   original_lock_pkey: 'Sperrt eine hochgeladene Datei beim Speichern oder Löschen.',
   outlier_time: 'Findet die ignorierten Punkte eines Zeitraums.',
   pending_pkey: 'Ordnet die Punkte, die noch nicht im Kartenindex sind.',
+  photo_part_item: 'Findet ein Foto über eine ID aus der Zeit vor der Korrektur seines Datums.',
   photo_part_photo: 'Findet die Bestandteile eines Fotos.',
   photo_part_pkey: 'Findet das Foto, zu dem ein Datensatz gehört.',
   photo_pkey: 'Findet die Fotos eines Zeitraums.',

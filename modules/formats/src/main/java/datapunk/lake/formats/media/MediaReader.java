@@ -53,10 +53,10 @@ abstract sealed class MediaReader implements FormatReader permits PhotoReader, S
         return Set.of(Option.ZONE);
     }
 
-    /** Copies of a file that had no time were told apart by their names. */
+    /** Earlier versions took the thumbnails of other programs for photos. */
     @Override
     public int oldestCorrectVersion() {
-        return 2;
+        return 3;
     }
 
     @Override
@@ -69,6 +69,9 @@ abstract sealed class MediaReader implements FormatReader permits PhotoReader, S
 
     @Override
     public final void read(Content content, Sink sink) throws IOException {
+        if (MediaFolders.skip(content, sink)) {
+            return;
+        }
         var bytes = new MediaBytes(content.bytes());
         var facts = new MediaFacts();
         MediaType type = MediaType.of(new ContentHead(bytes.head())).orElse(MediaType.JPEG);
@@ -95,10 +98,7 @@ abstract sealed class MediaReader implements FormatReader permits PhotoReader, S
     private static ItemRecord item(Content content, MediaType type, long size, byte[] head, MediaFacts facts) {
         String name = Content.alike(content.name());
         var attributes = new AttributesBuilder();
-        attributes.put("fileName", name);
-        if (!content.folder().isEmpty()) {
-            attributes.put("folder", content.folder());
-        }
+        MediaFolders.addLocation(content, MediaFolders.hasSidecar(content), attributes);
         attributes.put("type", type.mime());
         attributes.putJson("bytes", Long.toString(size));
         facts.addTo(attributes);

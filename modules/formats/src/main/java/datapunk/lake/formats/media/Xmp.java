@@ -26,13 +26,19 @@ final class Xmp {
                 || (text.contains("GPSLatitude") && facts.position().isEmpty())
                 || (text.contains(":description") && facts.text().isEmpty());
         if (isUseful) {
-            var metadata = new Metadata();
-            // Padding and leftovers of a longer packet may follow the XML.
-            int close = text.indexOf(END);
-            int end = close < 0 ? text.lastIndexOf('>') + 1 : close + END.length();
-            new XmpReader().extract(packet, 0, end, metadata, null);
-            add(metadata, facts);
+            add(parse(packet), facts);
         }
+    }
+
+    /** Parses a packet. If it is damaged, the directory in the result has errors. */
+    static Metadata parse(byte[] packet) {
+        String text = new String(packet, StandardCharsets.ISO_8859_1);
+        var metadata = new Metadata();
+        // Padding and leftovers of a longer packet may follow the XML.
+        int close = text.indexOf(END);
+        int end = close < 0 ? text.lastIndexOf('>') + 1 : close + END.length();
+        new XmpReader().extract(packet, 0, end, metadata, null);
+        return metadata;
     }
 
     /** Adds the packets that have been parsed. */
@@ -44,27 +50,24 @@ final class Xmp {
             times.add(Source.XMP_ORIGINAL, values.getOrDefault("photoshop:DateCreated", ""));
             times.add(Source.XMP_DIGITIZED, values.getOrDefault("xmp:CreateDate", ""));
             times.add(Source.XMP_DIGITIZED, values.getOrDefault("exif:DateTimeDigitized", ""));
-            facts.position(
-                    degrees(values.getOrDefault("exif:GPSLongitude", "")),
-                    degrees(values.getOrDefault("exif:GPSLatitude", "")),
-                    0);
+            facts.position(degrees(values, "exif:GPSLongitude"), degrees(values, "exif:GPSLatitude"), 0);
             facts.maker(values.getOrDefault("tiff:Make", ""));
             facts.model(values.getOrDefault("tiff:Model", ""));
             facts.text(values.getOrDefault("dc:description[1]", ""));
         }
     }
 
-    private static double degrees(String text) {
-        Matcher parts = COORDINATE.matcher(text.strip());
+    /** Apple Photos writes the hemisphere into a field of its own, as in Exif. */
+    private static double degrees(Map<String, String> values, String name) {
+        Matcher parts = COORDINATE.matcher(values.getOrDefault(name, "").strip());
         if (!parts.matches()) {
             return Double.NaN;
         }
         double degrees = Math.abs(Double.parseDouble(parts.group(1)))
                 + (parts.group(2) == null ? 0 : Double.parseDouble(parts.group(2)) / 60)
                 + (parts.group(3) == null ? 0 : Double.parseDouble(parts.group(3)) / 3600);
-        boolean isNegative = parts.group(1).startsWith("-")
-                || parts.group(4).equals("S")
-                || parts.group(4).equals("W");
+        String hemisphere = parts.group(4).isEmpty() ? values.getOrDefault(name + "Ref", "") : parts.group(4);
+        boolean isNegative = parts.group(1).startsWith("-") || hemisphere.equals("S") || hemisphere.equals("W");
         return isNegative ? -degrees : degrees;
     }
 }

@@ -108,6 +108,10 @@ public final class PhotosReader implements FormatReader {
             person.get("name").nonBlankText().ifPresent(people::add);
             sink.count("people");
         }
+        if (JsonTreeWriter.toText(photo.get("trashed")).equals("true")) {
+            sink.count("trashed");
+            sink.assumed("Photos from the trash of Google Photos are stored, but not shown.");
+        }
         Optional<String> address = photo.get("url").nonBlankText();
         String name = title.isBlank() ? files.getFirst() : title;
         return ItemRecord.of(FEED, ObservationKind.MEDIA, 0)

@@ -3,18 +3,22 @@ package datapunk.lake.model.media;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * The name of a media file, split into the parts that Google Takeout adds: {@code IMG_1-edited(2).jpg}.
+ * The name of a media file, split into the parts that Google Takeout adds: {@code IMG_1-edited(2).jpg}. The marks of
+ * phones and downloaders are removed too, as in {@code IMG_E0001.JPG}, {@code A.MP.jpg} and {@code A_HEVC.MOV}.
  *
  * @param stem the name without the other parts, cut as in the name of a sidecar
  * @param number such as {@code (2)}, which marks another photo with the same name; or empty
  * @param extension in lower case, without the dot; or empty
  * @param isEdited whether it is an edited copy
+ * @param isMotion whether the name marks it as the video of a live or motion photo
  */
-public record TakeoutName(String stem, String number, String extension, boolean isEdited) {
+public record TakeoutName(String stem, String number, String extension, boolean isEdited, boolean isMotion) {
     /** Takeout cuts a sidecar's name to this length before {@code .json}, and a photo's to about the same. */
     public static final int LONGEST_STEM = 46;
 
@@ -49,6 +53,16 @@ public record TakeoutName(String stem, String number, String extension, boolean 
             "-已編輯",
             "-编辑");
 
+    private static final Set<String> VIDEOS = Set.of("mp4", "mov", "mp", "mv", "m4v", "3gp", "avi");
+    private static final String LIVE_VIDEO = "_HEVC";
+    /** The extension of a photo in the name of its XMP sidecar, as in {@code A.jpg.xmp}. */
+    private static final Pattern INNER_EXTENSION = Pattern.compile(
+            "(?i)(?<=.)\\.(?:jpe?g|hei[cf]|hif|png|tiff?|webp|avif"
+                    + "|gif|jxl|bmp|dng|cr[23]|nef|nrw|arw|orf|raf|rw2|pef|srw|mp4|mov|m4v|avi|3gp|m2?ts|mkv|mpe?g|wmv)$");
+
+    private static final Pattern LIVE = Pattern.compile("(?i)(?<=.)(?:" + LIVE_VIDEO + "|\\.(?:heic|heif|jpe?g))$");
+    private static final Pattern MOTION = Pattern.compile("(?<=.)\\.M[PV](?=(?:~\\d)?$)");
+    private static final Pattern APPLE = Pattern.compile("IMG_(E?)(\\d{4})");
     private static final Pattern NUMBER = Pattern.compile("\\(\\d{1,6}\\)$");
     private static final Pattern EXTENSION = Pattern.compile("(?<=.)\\.([^. ]{1,4})$");
     /** A word or two in any script, without capitals: Takeout's own creations end in {@code -EFFECTS} and the like. */
@@ -69,16 +83,48 @@ public record TakeoutName(String stem, String number, String extension, boolean 
         Matcher dot = EXTENSION.matcher(rest);
         String extension = dot.find() ? dot.group(1) : "";
         rest = extension.isEmpty() ? rest : rest.substring(0, dot.start());
+        if (extension.equalsIgnoreCase("xmp")) {
+            return split(INNER_EXTENSION.matcher(rest).find() ? rest : rest + ".jpg", anySuffix);
+        }
+        // The video of A.MP~2.jpg is A.MP~2.
+        if (extension.startsWith("MP~")) {
+            return split(name + ".mp", anySuffix);
+        }
         String number = numberOf(rest);
         rest = rest.substring(0, rest.length() - number.length());
         int suffix = startOfSuffix(rest, anySuffix);
         if (suffix > 0) {
             rest = rest.substring(0, suffix);
         }
+        String type = extension.toLowerCase(Locale.ROOT);
+        String marked = rest;
+        rest = MOTION.matcher(VIDEOS.contains(type) ? LIVE.matcher(rest).replaceFirst("") : rest)
+                .replaceFirst("");
+        boolean isMotion = VIDEOS.contains(type) && (!rest.equals(marked) || type.length() == 2);
+        Matcher apple = APPLE.matcher(rest);
+        boolean isAppleEdit = apple.matches() && !apple.group(1).isEmpty();
+        rest = isAppleEdit ? "IMG_" + apple.group(2) : rest;
         // The original may have had a number before Takeout added the suffix or another number.
         String inner = numberOf(rest);
         rest = rest.substring(0, Math.min(rest.length() - inner.length(), LONGEST_STEM));
-        return new TakeoutName(rest, inner + number, extension.toLowerCase(Locale.ROOT), suffix > 0);
+        return new TakeoutName(rest, inner + number, type, suffix > 0 || isAppleEdit, isMotion);
+    }
+
+    /** Whether its extension is that of a video. */
+    public boolean isVideo() {
+        return VIDEOS.contains(extension);
+    }
+
+    /** How the names with this stem can begin. A dot, a hyphen or a bracket follows, unless the stem was cut. */
+    public Stream<String> beginnings() {
+        Stream<String> stems =
+                APPLE.matcher(stem).matches() ? Stream.of(stem, stem.replace("_", "_E")) : Stream.of(stem);
+        // Of A~2, the names are A.MP~2 and A.MP~2.jpg.
+        return stems.flatMap(start -> Stream.of(
+                        start,
+                        start + LIVE_VIDEO,
+                        start.substring(0, start.lastIndexOf('~') > 0 ? start.lastIndexOf('~') : start.length())))
+                .distinct();
     }
 
     private static String numberOf(String stem) {

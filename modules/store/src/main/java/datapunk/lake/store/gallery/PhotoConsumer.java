@@ -27,7 +27,7 @@ public final class PhotoConsumer implements ChangeConsumer {
     /** Its name. */
     public static final String NAME = "photos";
 
-    static final int VERSION = 1;
+    static final int VERSION = 2;
     /** A stay decides the zone of its local days, and a stored time can be wall-clock time. */
     private static final long REACH = 2 * Fix.DAY;
     /** After more changed rows the planner gets new statistics at once. */
@@ -87,6 +87,13 @@ public final class PhotoConsumer implements ChangeConsumer {
             if (correction instanceof Delete(long start, long end)) {
                 place(connection, shard, shown, List.of(new Period(start, end)));
                 advance(connection, shard, shown);
+                // A position from a sidecar without a time is not among the changed items.
+                update(
+                        connection,
+                        shard,
+                        shown,
+                        (database, table) ->
+                                new Regrouping(database, table).runLocated(new Period(start - REACH, end + REACH)));
             }
         }
     }

@@ -50,8 +50,9 @@ final class PhotoTable {
         return new ItemId(row.getLong(0), row.getUUID(1));
     }
 
-    /** Adds photos, none of whose items belongs to a stored one. */
-    void add(List<Photo> photos) throws SQLException {
+    /** Adds photos, none of whose items belongs to a stored one. Of those that are not shown, only the items are kept. */
+    void add(List<Photo> all) throws SQLException {
+        List<Photo> photos = all.stream().filter(Photo::isShown).toList();
         List<Placement> placements =
                 Placement.of(database, photos.stream().map(Photo::capture).toList());
         var rows = new CopyWriter(database.connection(), "copy photo from stdin (format binary)");
@@ -63,7 +64,7 @@ final class PhotoTable {
         var parts = new CopyWriter(
                 database.connection(),
                 "copy photo_part (shard_key, stored, id, photo_stored, photo_id) from stdin (format binary)");
-        for (Photo photo : photos) {
+        for (Photo photo : all) {
             for (ItemId part : photo.parts()) {
                 write(parts.row(5).int4(database.shard()), part);
                 write(parts, photo.parts().getFirst());
@@ -92,7 +93,7 @@ final class PhotoTable {
             row.nullValue().nullValue().text("").int8(0).int4(0).int4(0).int8(0);
         }
         Capture capture = photo.capture();
-        row.int8(capture.time()).bool(capture.isWallClock()).bool(capture.isPositionDeleted());
+        row.int8(capture.time()).bool(capture.isWallClock()).bool(capture.forbidsInference());
         write(row, capture.recordedZone().map(ZoneId::getId));
     }
 

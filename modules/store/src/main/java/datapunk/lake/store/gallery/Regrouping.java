@@ -20,6 +20,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.logging.Logger;
+import java.util.stream.Collectors;
 
 /**
  * Groups the media items of changed days into photos again. A photo's items can be on any days, so replacing it can
@@ -72,6 +73,13 @@ final class Regrouping {
         if (!orphans.isEmpty()) {
             LOG.warning("event=photos-ambiguous items=" + orphans.size());
         }
+    }
+
+    /** Regroups the days of a period on which photos have a position of their own. */
+    void runLocated(Period period) throws SQLException {
+        run(database.own("located_days", period.from(), period.to()).stream()
+                .map(row -> row.getInteger(0))
+                .collect(Collectors.toCollection(TreeSet::new)));
     }
 
     /** Periods that cover some days, which are in ascending order. */
@@ -134,6 +142,8 @@ final class Regrouping {
                 .toList();
         Set<ItemId> items = new HashSet<>(known);
         photos.forEach(photo -> items.addAll(photo.parts()));
+        // A sidecar that is shared now may have belonged to one photo.
+        photos.forEach(photo -> items.addAll(photo.sharedItems()));
         if (!items.isEmpty()) {
             orphans.addAll(table.remove(items));
             table.add(photos);

@@ -10,6 +10,10 @@ with asked as (
         select left(i.title, 300) as title, i.stated from hidden_item i
         where i.shard_key = a.shard and i.stream = r.stream and i.t = r.t and i.id = r.id
         union all
+        -- Re-reading may have corrected its time.
+        select left(i.title, 300), i.stated from hidden_item i
+        where r.any_time and not r.deleted and i.shard_key = a.shard and i.stream = r.stream and i.id = r.id
+        union all
         select left(i.title, 300), i.stated from item_shown(a.shard, r.stream, r.t, r.id) i where a.entry is not null
     ) i on true
     group by r.entry

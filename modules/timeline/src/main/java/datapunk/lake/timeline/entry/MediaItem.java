@@ -7,7 +7,7 @@ import java.util.UUID;
 /**
  * A photo or video file, or a sidecar that describes one.
  *
- * @param id equal for items that are certainly the same photo
+ * @param id equal for files with the same content, and for sidecars with the same web address
  * @param time as stored, milliseconds; a camera's time may be wall-clock time
  * @param title the name that the photo had when it was uploaded
  * @param locations everywhere it was found, such as in a year and in an album; for a sidecar, where its photo is

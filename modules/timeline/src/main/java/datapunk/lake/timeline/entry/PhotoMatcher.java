@@ -5,6 +5,7 @@ import datapunk.lake.timeline.entry.MediaItem.Location;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -29,10 +30,10 @@ public final class PhotoMatcher {
     /** Two programs record the time of one photo this closely; a live photo's video starts a little earlier. */
     private static final long TOLERANCE = 3_000;
 
-    private static final Set<String> VIDEOS = Set.of("mp4", "mov", "mp", "m4v", "3gp", "avi");
     private static final Comparator<MediaItem> ORDER = Comparator.comparingLong(
                     (MediaItem item) -> item.time().orElse(Long.MAX_VALUE))
-            .thenComparing(MediaItem::id);
+            .thenComparing(MediaItem::id)
+            .thenComparing(item -> item.locations().getFirst().name());
 
     /** Why a file belongs to another item, the strongest reason first. */
     private enum Reason {
@@ -93,41 +94,82 @@ public final class PhotoMatcher {
 
     /** The stems under which the relatives of a file can be found in its folder. */
     public static Stream<String> stems(String fileName) {
-        return Stream.of(
-                        TakeoutName.of(fileName).stem(),
-                        TakeoutName.withAnySuffix(fileName).stem())
+        return Stream.of(TakeoutName.of(fileName), TakeoutName.withAnySuffix(fileName))
+                .distinct()
+                .flatMap(TakeoutName::beginnings)
                 .distinct();
     }
 
     private void joinAll() {
         Map<UUID, Integer> byId = new HashMap<>();
+        Set<Integer> described = new HashSet<>();
         for (int i = 0; i < items.size(); i++) {
-            // The same file or photo with two times: read by two versions, or exported before and after a correction.
-            Integer same = byId.putIfAbsent(items.get(i).id(), i);
-            if (same != null) {
-                join(same, i);
-            }
             if (!items.get(i).isSidecar()) {
-                int file = i;
-                bestMatch(file).ifPresent(match -> join(match.item(), file));
+                // The same file with two times was read by two versions.
+                join(byId.merge(items.get(i).id(), i, Math::min), i);
+                for (Match match : bestMatches(i)) {
+                    join(match.item(), i);
+                    described.add(match.item());
+                }
             }
+        }
+        joinSidecars(described);
+    }
+
+    /**
+     * Joins the sidecars with one address: those in albums, and those exported before and after a correction. The
+     * address alone does not join two that each have a file.
+     */
+    private void joinSidecars(Set<Integer> withFile) {
+        Map<List<?>, Integer> first = new HashMap<>();
+        List<Integer> sidecars = IntStream.range(0, items.size())
+                .boxed()
+                .filter(i -> items.get(i).isSidecar())
+                .sorted(Comparator.comparing(i -> !withFile.contains(i)))
+                .toList();
+        for (int i : sidecars) {
+            MediaItem item = items.get(i);
+            int sameName =
+                    first.merge(List.of(item.id(), item.locations().getFirst().name(), 0), i, (a, _) -> a);
+            int sameTitleAndTime = first.merge(List.of(item.id(), item.title(), item.time()), i, (a, _) -> a);
+            int sameTitle = first.merge(List.of(item.id(), item.title()), i, (a, _) -> a);
+            int sameTime = first.merge(List.of(item.id(), item.time()), i, (a, _) -> a);
+            boolean isCopy = !withFile.contains(i) || !shareFolder(item, items.get(sameTitleAndTime));
+            Stream<Integer> same = Stream.of(sameName, isCopy ? sameTitleAndTime : i);
+            Stream.concat(same, withFile.contains(i) ? Stream.of() : Stream.of(sameTitle, sameTime))
+                    .filter(other -> other != i)
+                    .findFirst()
+                    .ifPresent(other -> join(other, i));
         }
     }
 
-    private Optional<Match> bestMatch(int index) {
+    private static boolean shareFolder(MediaItem a, MediaItem b) {
+        return a.locations().stream()
+                .anyMatch(here ->
+                        b.locations().stream().anyMatch(there -> there.folder().equals(here.folder())));
+    }
+
+    /** The item that a file belongs to, and the sidecars that its copies in other folders have for the same time. */
+    private List<Match> bestMatches(int index) {
         MediaItem file = items.get(index);
         List<Match> matches = new ArrayList<>();
         for (Location location : file.locations()) {
             addNeighbours(index, location, matches);
             addFromOtherFolders(file, location, matches);
         }
-        return matches.stream()
+        Optional<Match> best = matches.stream()
                 .min(Comparator.comparing(
                                 (Match match) -> !items.get(match.item()).isSidecar())
                         .thenComparing(Match::reason)
                         .thenComparing(match -> !agree(file, items.get(match.item())))
                         .thenComparingLong(match -> distance(file, items.get(match.item())))
                         .thenComparingInt(Match::item));
+        return best.stream()
+                .flatMap(chosen -> matches.stream()
+                        .filter(other -> other.equals(chosen)
+                                || (other.reason() == Reason.SAME_NAME
+                                        && distance(items.get(other.item()), items.get(chosen.item())) == 0)))
+                .toList();
     }
 
     private void addNeighbours(int index, Location location, List<Match> matches) {
@@ -152,8 +194,8 @@ public final class PhotoMatcher {
     private Optional<Reason> reason(Place own, Place other, List<Place> neighbours) {
         MediaItem file = items.get(own.item());
         MediaItem target = items.get(other.item());
-        boolean sameMedium = VIDEOS.contains(own.name().extension())
-                == VIDEOS.contains(other.name().extension());
+        boolean sameMedium = own.name().isVideo() == other.name().isVideo();
+        boolean isFar = distance(file, target) > ZONES_APART && distance(file, target) < Long.MAX_VALUE;
         if (target.isSidecar() && isSameFile(own, other)) {
             // Two exports can use one name for two photos.
             boolean isTaken = file.time().isPresent()
@@ -167,11 +209,14 @@ public final class PhotoMatcher {
                     : Optional.of(own.fileName().equals(other.fileName()) ? Reason.SAME_NAME : Reason.SHORTENED_NAME);
         }
         if (own.name().isEdited() && !other.name().isEdited() && sameMedium) {
-            return Optional.of(Reason.EDITED_COPY);
+            // Apple's edited copies keep their time, and its numbers repeat.
+            return isFar && own.fileName().startsWith("IMG_E") ? Optional.empty() : Optional.of(Reason.EDITED_COPY);
         }
-        boolean isLiveVideo = !sameMedium && VIDEOS.contains(own.name().extension()) && agree(file, target);
-        boolean isCompanion =
-                target.isSidecar() ? target.companions().contains(own.fileName()) || agree(file, target) : isLiveVideo;
+        boolean isLiveVideo = !sameMedium
+                && own.name().isVideo()
+                && (agree(file, target) || (own.name().isMotion() && !isFar));
+        boolean isCompanion = isLiveVideo
+                || (target.isSidecar() && (target.companions().contains(own.fileName()) || agree(file, target)));
         return isCompanion ? Optional.of(Reason.COMPANION) : Optional.empty();
     }
 
@@ -236,7 +281,7 @@ public final class PhotoMatcher {
 
     private static boolean isVideo(MediaItem item) {
         return item.locations().stream()
-                .anyMatch(at -> VIDEOS.contains(TakeoutName.of(at.name()).extension()));
+                .anyMatch(at -> TakeoutName.of(at.name()).isVideo());
     }
 
     private void join(int a, int b) {

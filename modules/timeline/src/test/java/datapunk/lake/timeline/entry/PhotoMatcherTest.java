@@ -1,6 +1,7 @@
 package datapunk.lake.timeline.entry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.model.media.TakeoutName;
 import datapunk.lake.timeline.entry.MediaItem.Location;
@@ -138,6 +139,48 @@ final class PhotoMatcherTest {
     void aLivePhotoNeedsNoSidecar() {
         assertOne(file(CAMERA, "y/a.HEIC"), file("2019-06-02T10:00:05", "y/a.MOV"));
         assertApart(file(CAMERA, "y/a.HEIC"), file(LATER, "y/a.MOV"));
+    }
+
+    @Test
+    void aVideoThatIsMarkedAsMotionNeedsNoTime() {
+        for (String names : List.of(
+                "a.MP.jpg a.MP",
+                "a.MP.jpg a.MP.mp4",
+                "a.MP(1).jpg a(1).MP",
+                "a.MP~2.jpg a.MP~2",
+                "a.MP-edited.jpg a.MP",
+                "a.HEIC a_HEVC.MOV",
+                "a.JPG a.JPG.mov")) {
+            String[] pair = names.split(" ", -1);
+            for (String time : List.of("", TAKEN, LATER)) {
+                if (!names.contains("edited") || time.isEmpty()) {
+                    assertGroups(List.of(List.of(file(CAMERA, "y/" + pair[0]), file(time, "y/" + pair[1]))));
+                }
+            }
+            assertApart(file(CAMERA, "y/" + pair[0]), file(WRONG, "y/" + pair[1]));
+            assertTrue(PhotoMatcher.stems(pair[0]).anyMatch(stem -> pair[1].matches(stem + "[.(].*")), names);
+            assertTrue(PhotoMatcher.stems(pair[1]).anyMatch(stem -> pair[0].matches(stem + "[.(].*")), names);
+        }
+        assertApart(file(CAMERA, "y/a.jpg"), file("", "y/a.mp4"));
+    }
+
+    @Test
+    void applesEditedCopyBelongsToTheOriginalOfItsTime() {
+        assertGroups(List.of(List.of(file(CAMERA, "y/IMG_4120.HEIC"), file(CAMERA, "y/IMG_E4120.JPG"))));
+        assertApart(file(CAMERA, "y/IMG_4120.JPG"), file(WRONG, "y/IMG_E4120.JPG"));
+    }
+
+    @Test
+    void aSharedAddressDoesNotJoinDifferentFiles() {
+        for (String time : List.of(TAKEN, LATER)) {
+            for (String name : List.of("b.jpg", "a(1).jpg")) {
+                MediaItem one = sidecar(TAKEN, "y/a.jpg");
+                MediaItem two = sidecar(time, "y/" + name);
+                String title = name.startsWith("a") ? one.title() : name;
+                var shared = new MediaItem(one.id(), true, two.time(), title, two.locations(), List.of());
+                assertGroups(List.of(List.of(one, file("", "y/a.jpg")), List.of(shared, file("", "y/" + name))));
+            }
+        }
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param numbers those of {@link #NUMBERS} that a workout has
  * @param isPositionDeleted whether the user has deleted its position
  * @param isWallClock whether the stored time is what a clock showed, not UTC
+ * @param hasWeakTime whether a photo's time is only from its name, or only the creation time in its sidecar
+ * @param isDateOnly whether a photo has a date but no time of day
  * @param recordedZone the zone or offset that a photo or workout was recorded in, if the source has it
  * @param alternatives other instants that its time can mean, because the name of its zone is ambiguous
  * @param file the media file that it stands for; a sidecar has none
@@ -37,6 +40,8 @@ record Details(
         Map<String, Double> numbers,
         boolean isPositionDeleted,
         boolean isWallClock,
+        boolean hasWeakTime,
+        boolean isDateOnly,
         Optional<ZoneId> recordedZone,
         List<Long> alternatives,
         Optional<MediaFile> file) {
@@ -45,6 +50,7 @@ record Details(
     static final List<String> NUMBERS =
             List.of("distanceMeters", "movingSeconds", "energyKcal", "averageHeartRate", "ascentMeters");
 
+    private static final List<String> SIDECARS = List.of(Photos.SIDECARS, Photos.XMP);
     private static final int BRIEF = 300;
     private static final JsonObject NONE = new JsonObject(Map.of());
 
@@ -68,11 +74,46 @@ record Details(
                 kind == ObservationKind.WORKOUT ? numbers(attributes) : Map.of(),
                 json != null && json.contains("\"positionDeleted\": true"),
                 isSet(attributes, "utcAssumed") || isSet(attributes, "floating"),
+                kind == ObservationKind.MEDIA && attributes.containsKey("timeFrom"),
+                kind == ObservationKind.MEDIA && isSet(attributes, "dateOnly"),
                 isRecorded ? recordedZone(attributes) : Optional.empty(),
                 alternatives(attributes),
-                kind == ObservationKind.MEDIA && !row.getString(ItemScan.FEED).equals(Photos.SIDECARS)
+                kind == ObservationKind.MEDIA && !SIDECARS.contains(row.getString(ItemScan.FEED))
                         ? Optional.of(MediaFile.of(id, attributes))
                         : Optional.empty());
+    }
+
+    /** The same with the first text and the first position that any of these have. */
+    Details with(List<Details> sources) {
+        return with(first(sources, Details::text), first(sources, Details::point), isPositionDeleted);
+    }
+
+    /** The same with its position deleted. */
+    Details withoutPosition() {
+        return with(text, "", true);
+    }
+
+    private Details with(String otherText, String otherPoint, boolean isDeleted) {
+        return new Details(
+                otherText,
+                person,
+                otherPoint,
+                numbers,
+                isDeleted,
+                isWallClock,
+                hasWeakTime,
+                isDateOnly,
+                recordedZone,
+                alternatives,
+                file);
+    }
+
+    private static String first(List<Details> sources, Function<Details, String> field) {
+        return sources.stream()
+                .map(field)
+                .filter(value -> !value.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     /** The beginning of a text. */

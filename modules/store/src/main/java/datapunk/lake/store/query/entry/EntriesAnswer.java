@@ -66,6 +66,7 @@ public final class EntriesAnswer {
     private static boolean needsPosition(List<Told> thing) {
         return thing.getFirst().entry().kind() == ObservationKind.MEDIA
                 && !isPositionDeleted(thing)
+                && !thing.getFirst().details().isDateOnly()
                 && first(thing, told -> told.details().point()).isEmpty();
     }
 

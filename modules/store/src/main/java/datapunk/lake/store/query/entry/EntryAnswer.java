@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.EntryQuestions;
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.store.query.json.JsonAnswer;
@@ -25,15 +26,14 @@ public final class EntryAnswer {
     public static Answer of(LakeSnapshot snapshot, EntryQuestions.Entry question) {
         ItemScan.Cursor cursor = ItemScan.Cursor.parse(question.id());
         OffsetDateTime start = cursor.start();
-        long at = start == null ? 0 : start.toInstant().toEpochMilli();
-        var period = new Period(at, at + 1);
-        var whereabouts = new Whereabouts(snapshot, period, ZoneId.of(question.zone()));
-        List<Told> thing = around(snapshot, period, whereabouts).stream()
-                .filter(all -> all.stream().anyMatch(told -> told.entry().id().equals(cursor.id())))
-                .findFirst()
+        ZoneId viewer = ZoneId.of(question.zone());
+        var id = new ItemId(start == null ? ItemId.NO_TIME : start.toInstant().toEpochMilli(), cursor.id());
+        List<Told> thing = Things.find(snapshot, id, viewer)
                 .orElseThrow(
                         () -> Fault.missing("entry-unknown", "Entry not found. List entries with GET /api/entries.")
                                 .exception());
+        long at = thing.getFirst().entry().start();
+        var whereabouts = new Whereabouts(snapshot, new Period(at, at + 1), viewer);
         return JsonAnswer.of(snapshot, 1 << 12, out -> {
             EntriesAnswer.brief(out, thing, whereabouts, EntriesAnswer.positions(snapshot, List.of(thing)));
             out.writeArrayFieldStart("statements");
@@ -49,12 +49,6 @@ public final class EntryAnswer {
             }
             out.writeEndArray();
         });
-    }
-
-    private static List<List<Told>> around(LakeSnapshot snapshot, Period period, Whereabouts whereabouts) {
-        try (var budget = new EntryBudget()) {
-            return Things.in(snapshot, period, whereabouts, budget);
-        }
     }
 
     /** The stored times, with wall-clock time converted. A file without a time has that of its entry. */

@@ -15,8 +15,16 @@ import java.util.Set;
  *
  * @param parts its items at their stored times; the one whose time counts is first
  * @param file the one to show; empty if only a sidecar was imported
+ * @param isShown see {@link PhotoGroup#isShown}
+ * @param sharedItems see {@link PhotoGroup#sharedItems}
  */
-public record Photo(List<ItemId> parts, String title, Optional<MediaFile> file, Capture capture) {
+public record Photo(
+        List<ItemId> parts,
+        String title,
+        Optional<MediaFile> file,
+        Capture capture,
+        boolean isShown,
+        List<ItemId> sharedItems) {
     private static final Set<String> DEVELOPED =
             Set.of("image/jpeg", "image/png", "image/webp", "image/gif", "image/heic", "image/heif", "image/avif");
 
@@ -25,16 +33,18 @@ public record Photo(List<ItemId> parts, String title, Optional<MediaFile> file, 
      *
      * @param time milliseconds, or {@link ItemId#NO_TIME}
      * @param isWallClock whether the time is what a clock showed, not UTC
+     * @param forbidsInference whether its position was deleted, or its time of day is unknown
      */
     public record Capture(
             long time,
             boolean isWallClock,
             Optional<Position> position,
-            boolean isPositionDeleted,
+            boolean forbidsInference,
             Optional<ZoneId> recordedZone) {}
 
     /** The photo that consists of these items, which are at their stored times. */
-    static Photo of(List<Told> items) {
+    static Photo of(PhotoGroup group) {
+        List<Told> items = group.items();
         Told first = items.getFirst();
         long stored = first.stored().orElse(ItemId.NO_TIME);
         boolean isWallClock = first.details().isWallClock() && first.stored().isPresent();
@@ -47,12 +57,17 @@ public record Photo(List<ItemId> parts, String title, Optional<MediaFile> file, 
                         .filter(_ -> !isDeleted)
                         .flatMap(item -> item.details().position().stream())
                         .findFirst(),
-                isDeleted,
+                isDeleted || first.details().isDateOnly(),
                 items.stream()
                         .flatMap(item -> item.details().recordedZone().stream())
                         .findFirst());
         return new Photo(
-                items.stream().map(Told::storedId).toList(), first.entry().title(), file(items), capture);
+                items.stream().map(Told::storedId).toList(),
+                first.entry().title(),
+                file(items),
+                capture,
+                group.isShown(),
+                group.sharedItems());
     }
 
     /** The file to show: a still before a video or raw file, the original before an edited copy, a local one first. */
@@ -66,7 +81,7 @@ public record Photo(List<ItemId> parts, String title, Optional<MediaFile> file, 
                 .flatMap(item -> item.details().file());
     }
 
-    private static int rank(Told item) {
+    static int rank(Told item) {
         String type = item.details().file().orElseThrow().type();
         if (DEVELOPED.contains(type)) {
             return 0;

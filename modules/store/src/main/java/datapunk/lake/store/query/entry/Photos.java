@@ -2,20 +2,17 @@ package datapunk.lake.store.query.entry;
 
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.media.TakeoutName;
+import datapunk.lake.store.query.entry.StoredMedia.Copy;
 import datapunk.lake.store.query.scan.ItemScan;
-import datapunk.lake.timeline.entry.MediaItem;
 import datapunk.lake.timeline.entry.MediaItem.Location;
 import datapunk.lake.timeline.entry.PhotoMatcher;
-import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Row;
-import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
@@ -24,15 +21,16 @@ import java.util.UUID;
 public final class Photos {
     static final String SIDECARS = "google.photos";
     static final String IMMICH = "immich";
+    static final String FILES = "media";
+    static final String XMP = "xmp";
 
-    private static final int STATED = 13;
-    private static final int PAYLOAD = 14;
     /** A relative found by name may be in further folders, where it has further relatives. */
     private static final int ROUNDS = 2;
 
     private static final int NAMES_AT_ONCE = 1_000;
 
-    private record Key(UUID id, OptionalLong time) {}
+    /** The name is set for the sidecars of Google Photos, because those of different files can share an ID. */
+    private record Key(UUID id, OptionalLong time, String name) {}
 
     private record Stem(String folder, String stem) {
         /** The first name after all that have this stem: in a name it is followed by a dot, a hyphen or a bracket. */
@@ -42,22 +40,10 @@ public final class Photos {
         }
     }
 
-    /** An item with all its locations, and the one of its payloads that is shown. */
-    private static final class Found {
-        final List<Location> locations = new ArrayList<>(1);
-        final List<String> companions = new ArrayList<>(0);
-        Told shown;
-        String rank = "";
-
-        Found(Told shown) {
-            this.shown = shown;
-        }
-    }
-
     private final RowSource source;
     private final Period period;
     private final EntryBudget budget;
-    private final Map<Key, Found> found = new HashMap<>();
+    private final Map<Key, StoredMedia> found = new HashMap<>();
     private final Set<Stem> known = new HashSet<>();
     private final List<Stem> unsearched = new ArrayList<>();
 
@@ -71,7 +57,7 @@ public final class Photos {
      * The photos that have any item in a period, at their stored times. The item whose time counts is first; it may be
      * outside the period.
      */
-    static List<List<Told>> around(RowSource source, Period period, EntryBudget budget) {
+    static List<PhotoGroup> around(RowSource source, Period period, EntryBudget budget) {
         var photos = new Photos(source, period, budget);
         photos.loadPeriod();
         return photos.groups();
@@ -86,12 +72,15 @@ public final class Photos {
 
     /** The photos that have any of these items, which have no time. */
     public static List<Photo> withUndated(RowSource source, List<UUID> items) {
+        return groupUndated(source, items).stream().map(Photo::of).toList();
+    }
+
+    static List<PhotoGroup> groupUndated(RowSource source, List<UUID> items) {
         try (var budget = new EntryBudget()) {
             var photos = new Photos(source, new Period(0, 0), budget);
-            for (Row row : source.rows("entry_media_undated", (Object) items.toArray(UUID[]::new))) {
-                photos.add(row, locationOf(row));
-            }
-            return photos.groups().stream().map(Photo::of).toList();
+            source.rows("entry_media_undated", (Object) items.toArray(UUID[]::new))
+                    .forEach(photos::add);
+            return photos.groups();
         }
     }
 
@@ -104,10 +93,10 @@ public final class Photos {
         do {
             page = source.rows("entry_media", from, ItemScan.time(period.to()), time, id, payload, EntryBudget.PAGE);
             for (Row row : page) {
-                add(row, locationOf(row));
+                add(row);
                 time = row.getOffsetDateTime(ItemScan.START);
                 id = row.getUUID(ItemScan.ID);
-                payload = row.getUUID(PAYLOAD);
+                payload = row.getUUID(StoredMedia.PAYLOAD);
             }
         } while (page.size() == EntryBudget.PAGE);
     }
@@ -132,26 +121,14 @@ public final class Photos {
             // A range also holds other names, such as IMG-20190602.jpg for the stem IMG.
             Set<UUID> related = new HashSet<>();
             for (Row row : rows) {
-                if (stems(locationOf(row)).stream().anyMatch(known::contains)) {
+                if (stems(Copy.of(row).location()).stream().anyMatch(known::contains)) {
                     related.add(row.getUUID(ItemScan.ID));
                 }
             }
             rows.stream()
                     .filter(row -> related.contains(row.getUUID(ItemScan.ID)))
-                    .forEach(row -> add(row, locationOf(row)));
+                    .forEach(this::add);
         }
-    }
-
-    private static Location locationOf(Row row) {
-        var attributes = new JsonObject(Objects.requireNonNullElse(row.getString(ItemScan.ATTRIBUTES), "{}"));
-        String title = Objects.requireNonNullElse(row.getString(ItemScan.TITLE), "");
-        // An Immich asset has no relatives by name, so it gets a folder of its own.
-        if (row.getString(ItemScan.FEED).equals(IMMICH)) {
-            return new Location(row.getUUID(ItemScan.ID).toString(), title);
-        }
-        return new Location(
-                attributes.getValue("folder") instanceof String folder ? folder.intern() : "",
-                attributes.getValue("fileName") instanceof String name ? name : title);
     }
 
     private static List<Stem> stems(Location location) {
@@ -161,76 +138,31 @@ public final class Photos {
                 .toList();
     }
 
-    private void add(Row row, Location location) {
+    private void add(Row row) {
         Told told = Told.of(row);
-        Found item = found.computeIfAbsent(new Key(told.entry().id(), told.stored()), _ -> {
-            budget.add(told.length() + 2 * location.name().length());
-            return new Found(told);
-        });
-        // The order of the database: the payload that says most, then the highest hash.
-        String rank =
-                (char) row.getShort(STATED).shortValue() + row.getUUID(PAYLOAD).toString();
-        if (rank.compareTo(item.rank) > 0) {
-            item.rank = rank;
-            item.shown = told;
-        }
-        if (!item.locations.contains(location)) {
-            item.locations.add(location);
-            if (!told.entry().source().equals(IMMICH)) {
-                stems(location).stream().filter(known::add).forEach(unsearched::add);
-            }
-        }
-        String[] files = row.getArrayOfStrings(ItemScan.MEDIA);
-        for (int i = 1; files != null && i < files.length; i++) {
-            item.companions.add(files[i]);
+        Copy copy = Copy.of(row);
+        String source = told.entry().source();
+        String name = source.equals(SIDECARS) ? copy.location().name() : "";
+        found.computeIfAbsent(new Key(told.entry().id(), told.stored(), name), _ -> {
+                    budget.add(told.length() + 2 * copy.location().name().length());
+                    return new StoredMedia(told);
+                })
+                .add(row, told, copy);
+        if (!source.equals(IMMICH)) {
+            stems(copy.location()).stream().filter(known::add).forEach(unsearched::add);
         }
     }
 
-    /** An Immich asset with the name and size of an imported file is the same photo. */
-    private Map<List<?>, UUID> localFiles() {
-        Map<List<?>, UUID> files = new HashMap<>();
-        if (found.values().stream().anyMatch(item -> item.shown.entry().source().equals(IMMICH))) {
-            found.forEach((key, item) -> {
-                if (!item.shown.entry().source().equals(IMMICH)
-                        && item.shown.details().file().isPresent()) {
-                    files.merge(nameAndSize(item.shown), key.id(), (a, b) -> a.compareTo(b) <= 0 ? a : b);
-                }
-            });
-        }
-        return files;
-    }
-
-    private static List<?> nameAndSize(Told file) {
-        return List.of(
-                file.entry().title(),
-                file.details().file().map(MediaFile::bytes).orElse(0L));
-    }
-
-    private List<List<Told>> groups() {
+    private List<PhotoGroup> groups() {
         for (int round = 0; round < ROUNDS; round++) {
             loadRelatives();
         }
-        Map<MediaItem, Told> shown = new HashMap<>();
-        Map<List<?>, UUID> files = localFiles();
-        found.forEach((key, item) -> {
-            boolean isSidecar = item.shown.entry().source().equals(SIDECARS);
-            // Without a web address, a sidecar is identified by its title, which other photos may have too.
-            UUID id = isSidecar && item.shown.entry().link().isEmpty()
-                    ? UUID.nameUUIDFromBytes(key.toString().getBytes(StandardCharsets.UTF_8))
-                    : item.shown.entry().source().equals(IMMICH)
-                            ? files.getOrDefault(nameAndSize(item.shown), key.id())
-                            : key.id();
-            shown.put(
-                    new MediaItem(
-                            id, isSidecar, key.time(), item.shown.entry().title(), item.locations, item.companions),
-                    item.shown);
-        });
-        found.clear();
         known.clear();
-        return PhotoMatcher.match(List.copyOf(shown.keySet())).stream()
-                .map(group -> group.stream()
-                        .map(item -> Objects.requireNonNull(shown.get(item)))
-                        .toList())
-                .toList();
+        List<Row> deleted = found.values().stream().anyMatch(item -> item.isFrom(XMP))
+                ? source.rows("entry_deleted_periods")
+                : List.of();
+        return PhotoGrouping.group(
+                found.values(),
+                time -> deleted.stream().anyMatch(row -> time >= row.getLong(0) && time < row.getLong(1)));
     }
 }

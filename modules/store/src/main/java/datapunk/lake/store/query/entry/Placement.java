@@ -73,7 +73,7 @@ public record Placement(
         Optional<ZoneId> userZone = isFloating ? Optional.empty() : whereabouts.at(time);
         Optional<Position> own = capture.position();
         Optional<Position> position =
-                own.or(() -> isFloating || capture.isPositionDeleted() ? Optional.empty() : positions.at(time));
+                own.or(() -> isFloating || capture.forbidsInference() ? Optional.empty() : positions.at(time));
         return new Placement(
                 time,
                 isFloating,

@@ -1,5 +1,6 @@
 package datapunk.lake.store.query.entry;
 
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.store.query.scan.ItemScan;
@@ -10,6 +11,7 @@ import datapunk.lake.timeline.entry.Entry;
 import datapunk.lake.timeline.entry.EntryMerger;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -61,10 +63,49 @@ final class Things {
                 .toList();
     }
 
+    /** The thing that has an item, also if an earlier release returned its ID as an entry of its own. */
+    static Optional<List<Told>> find(LakeSnapshot snapshot, ItemId id, ZoneId viewer) {
+        return around(snapshot, id, 0, viewer)
+                .filter(thing ->
+                        thing.stream().anyMatch(told -> told.entry().id().equals(id.item())))
+                .findFirst()
+                .or(() -> PhotoFiles.find(snapshot, id).flatMap(photo -> shown(snapshot, photo, viewer)))
+                .or(() -> around(snapshot, id, CONTEXT, viewer)
+                        .filter(thing -> thing.stream().anyMatch(told -> isAt(told, id)))
+                        .findFirst());
+    }
+
+    private static Optional<List<Told>> shown(LakeSnapshot snapshot, PhotoGroup photo, ZoneId viewer) {
+        ItemId first = photo.items().getFirst().storedId();
+        return around(snapshot, first, CONTEXT, viewer)
+                .filter(thing -> thing.getFirst().storedId().equals(first))
+                .findFirst();
+    }
+
+    private static boolean isAt(Told told, ItemId id) {
+        return told.entry().id().equals(id.item())
+                && (told.entry().start() == id.time()
+                        || (told.entry().kind() != ObservationKind.EVENT
+                                && told.storedId().equals(id)));
+    }
+
+    private static Stream<List<Told>> around(LakeSnapshot snapshot, ItemId id, long margin, ZoneId viewer) {
+        if (!id.hasTime()) {
+            return Stream.of();
+        }
+        var period = new Period(id.time() - margin, id.time() + margin + 1);
+        try (var budget = new EntryBudget()) {
+            return in(snapshot, period, new Whereabouts(snapshot, period, viewer), budget).stream();
+        }
+    }
+
     /** The photos and videos of a period, in no order. */
     static List<List<Told>> photos(LakeSnapshot snapshot, Period period, Whereabouts whereabouts, EntryBudget budget) {
         Period wide = widened(period);
-        List<List<Told>> photos = Photos.around(RowSource.of(snapshot), wide, budget);
+        List<List<Told>> photos = Photos.around(RowSource.of(snapshot), wide, budget).stream()
+                .filter(PhotoGroup::isShown)
+                .map(PhotoGroup::items)
+                .toList();
         Set<String> ofOthers = snapshot.ofOthers(
                 photos.stream().map(photo -> photo.getFirst().entry().source()).toList());
         return photos.stream()

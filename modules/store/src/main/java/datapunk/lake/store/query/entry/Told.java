@@ -8,6 +8,7 @@ import datapunk.lake.timeline.entry.Entry;
 import io.vertx.sqlclient.Row;
 import java.time.ZoneId;
 import java.util.OptionalLong;
+import java.util.UUID;
 
 /**
  * What a source states of something that happened.
@@ -46,6 +47,12 @@ record Told(Entry entry, OptionalLong stored, Details details, boolean wholeDay)
     Told at(long start, long end, boolean isWholeDay) {
         var moved = new Entry(entry.id(), entry.source(), entry.kind(), start, end, entry.title(), entry.link());
         return new Told(moved, stored, details, isWholeDay);
+    }
+
+    /** The same with another ID and title. */
+    Told named(UUID id, String title) {
+        var named = new Entry(id, entry.source(), entry.kind(), entry.start(), entry.end(), title, entry.link());
+        return new Told(named, stored, details, wholeDay);
     }
 
     /** The same with a wall-clock time converted. Only older readers left one that has a position unconverted. */

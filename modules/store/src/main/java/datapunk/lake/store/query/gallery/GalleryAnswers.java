@@ -10,6 +10,7 @@ import datapunk.lake.bus.store.gallery.PhotoFilter;
 import datapunk.lake.geo.Gazetteer;
 import datapunk.lake.geo.WallClock;
 import datapunk.lake.store.query.entry.MediaFile;
+import datapunk.lake.store.query.entry.PhotoFiles;
 import datapunk.lake.store.query.entry.Positions;
 import datapunk.lake.store.query.json.JsonAnswer;
 import datapunk.lake.store.query.scan.GalleryScan;
@@ -112,12 +113,14 @@ public final class GalleryAnswers {
 
     /** One photo, with its town; fault {@code photo-unknown}. */
     public static Answer single(LakeSnapshot snapshot, GalleryQuestions.Single question) {
-        Row row = new GalleryScan(snapshot, PhotoFilter.all(question.zone()))
-                .single(ItemId.parse(question.id()).orElseThrow()).stream()
-                        .findFirst()
-                        .orElseThrow(() -> Fault.missing(
-                                        "photo-unknown", "Photo not found. List photos with GET /api/photos.")
-                                .exception());
+        var scan = new GalleryScan(snapshot, PhotoFilter.all(question.zone()));
+        ItemId id = ItemId.parse(question.id()).orElseThrow();
+        Row row = scan.single(id).stream()
+                .findFirst()
+                .or(() -> PhotoFiles.findPhoto(snapshot, id)
+                        .flatMap(photo -> scan.single(photo).stream().findFirst()))
+                .orElseThrow(() -> Fault.missing("photo-unknown", "Photo not found. List photos with GET /api/photos.")
+                        .exception());
         return JsonAnswer.of(snapshot, PHOTO_BYTES, out -> {
             photo(out, row, ZoneId.of(question.zone()));
             if (row.getInteger(GalleryScan.LON) != null) {

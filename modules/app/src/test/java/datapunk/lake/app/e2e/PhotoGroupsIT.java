@@ -1,0 +1,261 @@
+package datapunk.lake.app.e2e;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import datapunk.lake.testkit.TestPhoto;
+import io.vertx.core.json.JsonObject;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.ZipEntry;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One photo is one item, whatever lies beside it. Each test uses the July of its own year. */
+class PhotoGroupsIT {
+    private static final String BEACH = "exif:GPSLatitude='54,10.8N' exif:GPSLongitude='12,4.8E'";
+
+    @TempDir
+    static Path folder;
+
+    private static LakeUnderTest lake;
+    private static MediaLake media;
+    private static LakeHttp http;
+
+    @BeforeAll
+    static void start() {
+        lake = LakeUnderTest.fresh(folder.resolve("data"));
+        media = new MediaLake(lake);
+        http = media.http();
+    }
+
+    @AfterAll
+    static void stop() {
+        lake.close();
+    }
+
+    /** Imports a zip of name, content, name, content and so on. */
+    private static JsonObject load(Object... files) throws IOException {
+        Map<String, byte[]> entries = new HashMap<>();
+        for (int i = 0; i < files.length; i += 2) {
+            entries.put(
+                    (String) files[i],
+                    files[i + 1] instanceof byte[] bytes
+                            ? bytes
+                            : files[i + 1].toString().getBytes(UTF_8));
+        }
+        return lake.load(
+                Files.write(Files.createTempFile(folder, "photos", ".zip"), MediaLake.zip(ZipEntry.STORED, entries)));
+    }
+
+    private static byte[] camera(String time) throws IOException {
+        return TestPhoto.at(time + ":00Z").bytes();
+    }
+
+    /** A picture without metadata. */
+    private static byte[] plain(int width) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        ImageIO.write(new BufferedImage(width, 8, BufferedImage.TYPE_INT_RGB), "jpeg", bytes);
+        return bytes.toByteArray();
+    }
+
+    private static String xmp(String attributes, String caption) {
+        return """
+                <x:xmpmeta xmlns:x='adobe:ns:meta/'><rdf:RDF xmlns:rdf='http://www.w3.org/1999/02/22-rdf-syntax-ns#'>
+                <rdf:Description rdf:about='' xmlns:exif='http://ns.adobe.com/exif/1.0/'
+                 xmlns:xmp='http://ns.adobe.com/xap/1.0/' xmlns:dc='http://purl.org/dc/elements/1.1/' %s>
+                <dc:description><rdf:Alt><rdf:li xml:lang='x-default'>%s</rdf:li></rdf:Alt></dc:description>
+                <dc:subject><rdf:Bag><rdf:li>seaweed</rdf:li></rdf:Bag></dc:subject>
+                </rdf:Description></rdf:RDF></x:xmpmeta>""".formatted(attributes, caption);
+    }
+
+    private static JsonObject sidecar(String title, String time) {
+        String seconds = Long.toString(Instant.parse(time + ":00Z").getEpochSecond());
+        return JsonObject.of("title", title, "url", "https://photos.example/" + seconds)
+                .put("photoTakenTime", JsonObject.of("timestamp", seconds));
+    }
+
+    private static List<JsonObject> list(String path, String field) {
+        return http.json(path).getJsonArray(field).stream()
+                .map(JsonObject.class::cast)
+                .toList();
+    }
+
+    private static List<JsonObject> gallery(int year) {
+        return list("/api/photos?zone=UTC&from=" + year + "-07-01&to=" + year + "-08-01", "photos");
+    }
+
+    private static String describe(JsonObject photo) {
+        return photo.getString("title") + " "
+                + Instant.ofEpochMilli(photo.getLong("start")).toString().substring(8, 16)
+                + (photo.containsKey("at")
+                        ? " "
+                                + photo.getJsonArray("at")
+                                        .encode()
+                                        .replace(".0,", ",")
+                                        .replace(".0]", "]")
+                        : "");
+    }
+
+    /** Asserts the photos of a year in the gallery and among the entries, each as title, day, time and position. */
+    private static void assertPhotos(int year, String... expected) {
+        List<JsonObject> entries =
+                list("/api/entries?zone=UTC&from=" + year + "-07-01&to=" + year + "-08-01", "entries");
+        for (List<JsonObject> photos : List.of(gallery(year), entries)) {
+            assertEquals(
+                    List.of(expected),
+                    photos.stream().map(PhotoGroupsIT::describe).sorted().toList());
+        }
+        assertEquals(ids(entries), ids(gallery(year)));
+    }
+
+    private static List<String> ids(List<JsonObject> items) {
+        return items.stream().map(item -> item.getString("id")).sorted().toList();
+    }
+
+    private static JsonObject photo(int year, String title) {
+        return gallery(year).stream()
+                .filter(photo -> photo.getString("title").equals(title))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static void change(String action, String id) {
+        var response = http.post("/api/items/" + action, JsonObject.of("ids", List.of(id)));
+        assertEquals(200, response.statusCode(), response::body);
+    }
+
+    @Test
+    void anXmpSidecarCorrectsItsOwnPhotoOnly() throws IOException {
+        String real = "exif:DateTimeOriginal='2001-07-18T14:30:00+02:00' ";
+        load(
+                "1998/07/a.jpg", camera("2020-04-05T15:00"),
+                "1998/07/a.xmp", xmp(real + BEACH, "At the sandcastle"),
+                "2001/07/a.jpg", camera("2001-07-02T10:00"),
+                "2001/07/b.jpg", camera("2001-07-03T10:00"),
+                "2001/07/b.jpg.xmp", xmp(BEACH, "Moved"),
+                "2001/07/c.jpg", camera("2001-07-04T10:00"),
+                "2001/07/c.XMP", xmp("xmp:CreateDate='2001-07-30T08:00:00Z'", "Rated"),
+                "2001/07/d.v2.jpg", plain(8),
+                "2001/07/d.v2.xmp", xmp("xmp:CreateDate='2001-07-05T12:00:00' " + BEACH, "Local time"),
+                "2001/07/lost.xmp", xmp(real, "No file"));
+        assertPhotos(
+                2001,
+                "a.jpg 02T10:00 [13,52]",
+                "a.jpg 18T12:30 [12.08,54.18]",
+                "b.jpg 03T10:00 [12.08,54.18]",
+                "c.jpg 04T10:00 [13,52]",
+                "d.v2.jpg 05T10:00 [12.08,54.18]");
+        assertEquals(
+                "Moved",
+                http.json("/api/entries/" + photo(2001, "b.jpg").getString("id"))
+                        .getString("text"));
+        change("hide", photo(2001, "d.v2.jpg").getString("id"));
+        load(
+                "07/d.v2.xmp", xmp(real, "Edited later"),
+                "07/c.xmp", xmp("xmp:MetadataDate='2024-01-01T00:00:00Z' " + real, "Newer"));
+        var period = JsonObject.of("kind", "delete", "start", "2001-07-03T09:00:00Z", "end", "2001-07-03T11:00:00Z");
+        assertEquals(
+                201,
+                http.post("/api/corrections", JsonObject.of("corrections", List.of(period)))
+                        .statusCode());
+        assertPhotos(
+                2001,
+                "a.jpg 02T10:00 [13,52]",
+                "a.jpg 18T12:30 [12.08,54.18]",
+                "b.jpg 03T10:00",
+                "c.jpg 18T12:30 [13,52]");
+    }
+
+    @Test
+    void theIdOfAMergedEntryStillResolves() throws IOException {
+        byte[] video = ByteBuffer.allocate(24)
+                .putInt(24)
+                .put("ftypisom".getBytes(UTF_8))
+                .array();
+        load(
+                "p/PXL_20020702_100002000.MP",
+                video,
+                "p/IMG_E0001.JPG",
+                camera("2002-07-03T10:15"),
+                "p/scan.jpg",
+                plain(9));
+        List<String> before = new ArrayList<>(ids(gallery(2002)));
+        before.addAll(ids(list("/api/photos?undated=true", "photos")));
+        byte[] original = camera("2002-07-03T10:00");
+        load(
+                "p/PXL_20020702_100002000.MP.jpg", camera("2002-07-02T10:00"),
+                "p/IMG_0001 copy.JPG", original,
+                "p/IMG_0001.JPG", original,
+                "p/IMG_0001 (1).JPG", original,
+                "p/scan.xmp", xmp("exif:DateTimeOriginal='2002-07-04T10:00:00Z'", ""));
+        assertPhotos(
+                2002,
+                "IMG_0001.JPG 03T10:00 [13,52]",
+                "PXL_20020702_100002000.MP.jpg 02T10:00 [13,52]",
+                "scan.jpg 04T10:00");
+        for (String route : List.of("/api/entries/", "/api/photos/")) {
+            assertEquals(
+                    ids(gallery(2002)),
+                    ids(before.stream().map(id -> http.json(route + id)).toList()),
+                    route);
+        }
+        before.forEach(id -> change("hide", id));
+        assertPhotos(2002);
+    }
+
+    @Test
+    void whatWasTrashedOrCachedIsNotShown() throws IOException {
+        byte[] kept = camera("2003-07-03T10:00");
+        load("Bin/a.jpg", camera("2003-07-02T10:00"), "Backup/b.jpg", kept);
+        assertPhotos(2003, "a.jpg 02T10:00 [13,52]", "b.jpg 03T10:00 [13,52]");
+        load(
+                "Bin/a.jpg.json", sidecar("a.jpg", "2003-07-02T10:00").put("trashed", true),
+                "Bin/b.jpg", kept,
+                "Bin/b.jpg.json", sidecar("b.jpg", "2003-07-03T10:00").put("trashed", true),
+                "Trash/c.jpg", plain(10),
+                "Trash/c.jpg.json",
+                        sidecar("c.jpg", "2003-07-04T10:00")
+                                .put("archived", true)
+                                .put("trashed", false),
+                "nas/#recycle/d.jpg", camera("2003-07-05T10:00"),
+                "nas/@eaDir/e.jpg/SYNOPHOTO_THUMB_M.jpg", camera("2003-07-06T10:00"),
+                "DCIM/.thumbnails/1.jpg", camera("2003-07-07T10:00"));
+        assertPhotos(2003, "b.jpg 03T10:00 [13,52]", "c.jpg 04T10:00");
+    }
+
+    @Test
+    void filesThatShareAnAddressStayApart() throws IOException {
+        List<Object> files = new ArrayList<>();
+        for (int i = 1; i <= 3; i++) {
+            JsonObject sidecar = sidecar(i + ".jpg", "2004-07-02T10:00").put("description", "Gopher" + i);
+            for (String album : List.of("Photos from 2004/", "Gophers/")) {
+                files.addAll(List.of(album + i + ".jpg", plain(20 + i), album + i + ".jpg.json", sidecar));
+            }
+        }
+        load(files.toArray());
+        assertPhotos(2004, "1.jpg 02T10:00", "2.jpg 02T10:00", "3.jpg 02T10:00");
+        JsonObject second = http.json("/api/entries/" + photo(2004, "2.jpg").getString("id"));
+        assertEquals(22, second.getJsonObject("file").getInteger("width"));
+        assertEquals(
+                "Gopher2", second.getJsonArray("statements").getJsonObject(0).getString("text"));
+        change("hide", second.getString("id"));
+        assertPhotos(2004, "1.jpg 02T10:00", "3.jpg 02T10:00");
+        change("hide", photo(2004, "1.jpg").getString("id"));
+        assertPhotos(2004, "3.jpg 02T10:00");
+        change("restore", second.getString("id"));
+        assertPhotos(2004, "2.jpg 02T10:00", "3.jpg 02T10:00");
+    }
+}
