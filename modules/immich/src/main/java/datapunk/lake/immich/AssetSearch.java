@@ -78,8 +78,10 @@ final class AssetSearch {
         Instant from = Instant.MIN;
         ImmichClient.Page page = request(search);
         while (page.next().isPresent()) {
-            List<Instant> times = orderedTimes(page.assets(), from);
-            if (times.isEmpty()) {
+            List<Instant> times = times(page, "fileCreatedAt");
+            if (times.isEmpty()
+                    || times.getFirst().isBefore(from)
+                    || !times.equals(times.stream().sorted().toList())) {
                 listByNumber(search);
                 return;
             }
@@ -87,20 +89,47 @@ final class AssetSearch {
             if (from.equals(times.getFirst())) {
                 search.put("takenAfter", from.toString());
                 from = from.plusMillis(1);
-                listByNumber(search.copy().put("takenBefore", from.toString()));
+                listEqualTimes(search.copy().put("takenBefore", from.toString()).put("size", MAX_PAGE_SIZE));
             }
             page = request(search.put("takenAfter", from.toString()));
         }
     }
 
-    /** Empty unless all times are valid, in order and not before {@code from}. */
-    private static List<Instant> orderedTimes(List<JsonObject> assets, Instant from) {
+    /**
+     * Halves a search by the time of change or upload until each part fits on one page. Numbered pages are the last
+     * resort, because PostgreSQL's sort can leave the same row off all of them.
+     */
+    private void listEqualTimes(JsonObject search) throws IOException {
+        ImmichClient.Page page = request(search);
+        if (page.next().isEmpty()) {
+            return;
+        }
+        for (String event : List.of("updated", "created")) {
+            Instant after = search.getInstant(event + "After", Instant.MIN);
+            Instant before = search.getInstant(event + "Before", Instant.MAX);
+            List<Instant> times =
+                    times(page, event + "At").stream().distinct().sorted().toList();
+            if (times.size() > 1
+                    && !times.getFirst().isBefore(after)
+                    && !times.getLast().isAfter(before)) {
+                // Both halves include the middle, because Immich stores finer times than it sends.
+                Instant middle = times.get(times.size() / 2).minusMillis(1);
+                if (middle.isAfter(after)) {
+                    listEqualTimes(search.copy().put(event + "Before", middle.toString()));
+                    listEqualTimes(search.copy().put(event + "After", middle.toString()));
+                    return;
+                }
+            }
+        }
+        listByNumber(search);
+    }
+
+    /** Empty unless all are valid. */
+    private static List<Instant> times(ImmichClient.Page page, String field) {
         try {
-            List<Instant> times = assets.stream()
-                    .map(asset -> Instant.parse(String.valueOf(asset.getValue("fileCreatedAt"))))
+            return page.assets().stream()
+                    .map(asset -> Instant.parse(String.valueOf(asset.getValue(field))))
                     .toList();
-            boolean isOrdered = times.equals(times.stream().sorted().toList());
-            return isOrdered && !times.getFirst().isBefore(from) ? times : List.of();
         } catch (DateTimeException _) {
             return List.of();
         }

@@ -21,10 +21,16 @@ final class FakeImmichSearch {
             "order",
             "withDeleted",
             "updatedAfter",
+            "updatedBefore",
+            "createdAfter",
+            "createdBefore",
             "takenAfter",
             "takenBefore");
     private static final Set<String> NEW_FIELDS =
             Set.of("size", "withExif", "withPeople", "filter", "orderBy", "cursor");
+
+    /** An asset with this name is displaced from all pages of a long result, as PostgreSQL can do with one row. */
+    static final String STARVED = "starved.jpg";
 
     /** Smaller than requested, so that a few assets need a cursor. */
     private static final int CURSOR_PAGE_SIZE = 20;
@@ -46,6 +52,11 @@ final class FakeImmichSearch {
         List<JsonObject> found = matching(isNew ? flatten(request.getJsonObject("filter")) : request);
         if (!isNew) {
             Collections.shuffle(found, new Random(offset)); // Equal times have another order on each page.
+            if (found.size() > size) {
+                JsonObject repeated =
+                        Collections.min(found, Comparator.comparing(asset -> asset.getString("originalFileName")));
+                found.replaceAll(asset -> asset.getString("originalFileName").equals(STARVED) ? repeated : asset);
+            }
         }
         found.sort(Comparator.comparing(asset -> asset.getInstant("fileCreatedAt")));
         boolean hasMore = found.size() > offset + size;
@@ -70,11 +81,16 @@ final class FakeImmichSearch {
         return new ArrayList<>(List.copyOf(immich.assets.values()).stream()
                 .filter(asset -> asset.getString("visibility").equals(request.getString("visibility")))
                 .filter(asset -> request.getBoolean("withDeleted", false) || !asset.getBoolean("isTrashed"))
-                .filter(asset -> isInOrder(request.getString("updatedAfter"), asset.getString("updatedAt")))
-                .filter(asset -> isInOrder(request.getString("takenAfter"), asset.getString("fileCreatedAt")))
-                .filter(asset -> isInOrder(asset.getString("fileCreatedAt"), request.getString("takenBefore")))
+                .filter(asset -> isWithin(request, "updated", asset.getString("updatedAt")))
+                .filter(asset -> isWithin(request, "created", asset.getString("createdAt")))
+                .filter(asset -> isWithin(request, "taken", asset.getString("fileCreatedAt")))
                 .filter(asset -> !immich.skipped.contains(asset.getString("id")))
                 .toList());
+    }
+
+    private static boolean isWithin(JsonObject request, String event, String time) {
+        return isInOrder(request.getString(event + "After"), time)
+                && isInOrder(time, request.getString(event + "Before"));
     }
 
     private static boolean isInOrder(@Nullable String first, @Nullable String second) {

@@ -66,7 +66,7 @@ class ImmichSpecIT {
         assertEquals(9, paths.size(), paths::toString);
         permissions.remove(""); // The version is public, and old documents name no permissions.
         assertTrue(PERMISSIONS.containsAll(permissions), permissions::toString);
-        Stream.of("takenAfter", "takenBefore")
+        Stream.of("takenAfter", "takenBefore", "updatedBefore", "createdAfter", "createdBefore")
                 .filter(_ -> spec.at("/components/schemas/MetadataSearchDto/properties/cursor")
                         .isMissingNode())
                 .forEach(name -> assertDeclared("MetadataSearchDto", name));

@@ -30,10 +30,21 @@ import org.junit.jupiter.api.Test;
 class ImmichSyncIT extends ImmichFixture {
     @Test
     void noAssetIsLostAmongEqualTimes() {
-        for (int i = 0; i < 1300; i++) {
-            immich.add("scan.jpg", "2001-01-01T00:00:0" + (i < 100 ? 0 : i < 1290 ? 1 : 2) + "Z");
+        immich.add("before.jpg", "2000-01-01T00:00:00Z");
+        immich.add("after.jpg", "2002-01-01T00:00:00Z");
+        for (int i = 0; i < 1100; i++) {
+            immich.add("scan.jpg", "2001-01-01T00:00:00Z");
         }
-        assertEquals(1300, connect());
+        assertEquals(1102, connect());
+
+        // Now they were uploaded at different times, and one is on no numbered page.
+        immich.add(FakeImmichSearch.STARVED, "2001-01-01T00:00:00Z");
+        Instant uploaded = Instant.parse(FakeImmich.LONG_AGO);
+        for (JsonObject asset : immich.assets.values()) {
+            uploaded = uploaded.plusMillis(1);
+            asset.put("createdAt", uploaded.toString());
+        }
+        assertEquals(1103, sync(true));
     }
 
     @Test
