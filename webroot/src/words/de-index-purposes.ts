@@ -76,6 +76,8 @@ export const purposes = {
   original_lock_pkey: 'Sperrt eine hochgeladene Datei beim Speichern oder Löschen.',
   outlier_time: 'Findet die ignorierten Punkte eines Zeitraums.',
   pending_pkey: 'Ordnet die Punkte, die noch nicht im Kartenindex sind.',
+  photo_change_gen: 'Findet die Tage, deren Fotos der Suchindex noch nicht gelesen hat.',
+  photo_change_pkey: 'Findet, wann sich die Fotos eines Tages zuletzt geändert haben.',
   photo_part_item: 'Findet ein Foto über eine ID aus der Zeit vor der Korrektur seines Datums.',
   photo_part_photo: 'Findet die Bestandteile eines Fotos.',
   photo_part_pkey: 'Findet das Foto, zu dem ein Datensatz gehört.',

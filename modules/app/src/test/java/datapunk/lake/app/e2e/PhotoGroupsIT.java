@@ -8,6 +8,7 @@ import io.vertx.core.json.JsonObject;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,6 +120,16 @@ class PhotoGroupsIT {
                     photos.stream().map(PhotoGroupsIT::describe).sorted().toList());
         }
         assertEquals(ids(entries), ids(gallery(year)));
+        assertEquals(ids(entries), ids(search("photos July " + year)));
+        int total = http.json("/api/photos/days").getInteger("total");
+        assertEquals(total, http.json("/api/search?q=photos").getInteger("total"));
+        assertEquals(total, http.json("/api/summary").getJsonObject("features").getInteger("media", 0));
+    }
+
+    private static List<JsonObject> search(String query) {
+        Await.until(
+                "the index is current", () -> http.json("/api/search/status").getLong("pending") == 0);
+        return list("/api/search?zone=UTC&q=" + URLEncoder.encode(query, UTF_8), "results");
     }
 
     private static List<String> ids(List<JsonObject> items) {
@@ -162,6 +173,8 @@ class PhotoGroupsIT {
                 "Moved",
                 http.json("/api/entries/" + photo(2001, "b.jpg").getString("id"))
                         .getString("text"));
+        assertEquals(List.of(photo(2001, "b.jpg").getString("id")), ids(search("moved")));
+        assertEquals(4, search("seaweed").size());
         change("hide", photo(2001, "d.v2.jpg").getString("id"));
         load(
                 "07/d.v2.xmp", xmp(real, "Edited later"),
@@ -237,6 +250,39 @@ class PhotoGroupsIT {
     }
 
     @Test
+    void aPhotoIsFoundInEachOfItsAlbumsByTheirTitles() throws IOException {
+        List<Object> files = new ArrayList<>();
+        for (String album : List.of("Photos from 2005/", "Nora_s reg/", "Lighthouses/")) {
+            files.addAll(
+                    List.of(album + "a.jpg", plain(30), album + "a.jpg.json", sidecar("a.jpg", "2005-07-02T10:00")));
+        }
+        load(files.toArray());
+        assertPhotos(2005, "a.jpg 02T10:00");
+        load("Nora_s reg/metadata.json", JsonObject.of("albumData", JsonObject.of("title", "Nora's regatta")));
+        assertEquals(ids(gallery(2005)), ids(search("photos lighthouses")));
+        assertEquals(ids(gallery(2005)), ids(search("photos regatta")));
+        assertEquals(List.of(), search("photos \"reg\""));
+    }
+
+    @Test
+    void thePositionOfAPhotoIsAPlace() throws IOException {
+        String castle = "exif:GPSLatitude='34,50.3N' exif:GPSLongitude='134,41.6E'";
+        String cape = "exif:GPSLatitude='33.92' exif:GPSLatitudeRef='S' exif:GPSLongitude='18.42'";
+        load(
+                "a.jpg", camera("2006-07-02T10:00"),
+                "a.xmp", xmp(castle, ""),
+                "b.jpg", camera("2006-07-09T10:00"),
+                "b.xmp", xmp(cape, ""),
+                "Japan.jpg", camera("2006-07-10T10:00"));
+        for (String query : List.of("photos in Japan", "Himeji", "Fotos in Himeji")) {
+            assertEquals(List.of(photo(2006, "a.jpg").getString("id")), ids(search(query)), query);
+        }
+        for (String query : List.of("photos in South Africa", "cape town")) {
+            assertEquals(List.of(photo(2006, "b.jpg").getString("id")), ids(search(query)), query);
+        }
+    }
+
+    @Test
     void filesThatShareAnAddressStayApart() throws IOException {
         List<Object> files = new ArrayList<>();
         for (int i = 1; i <= 3; i++) {
@@ -251,6 +297,7 @@ class PhotoGroupsIT {
         assertEquals(22, second.getJsonObject("file").getInteger("width"));
         assertEquals(
                 "Gopher2", second.getJsonArray("statements").getJsonObject(0).getString("text"));
+        assertEquals(List.of(second.getString("id")), ids(search("gopher2")));
         change("hide", second.getString("id"));
         assertPhotos(2004, "1.jpg 02T10:00", "3.jpg 02T10:00");
         change("hide", photo(2004, "1.jpg").getString("id"));

@@ -1,6 +1,8 @@
 package datapunk.lake.search.index;
 
 import datapunk.lake.bus.store.feed.FeedItem;
+import datapunk.lake.geo.Gazetteer;
+import datapunk.lake.model.Locality;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Texts;
 import datapunk.lake.search.index.TokenBuffer.Role;
@@ -10,7 +12,10 @@ import datapunk.lake.search.text.Language;
 import datapunk.lake.search.text.Stems;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.apache.lucene.document.Field;
 import org.apache.lucene.document.FieldType;
 import org.apache.lucene.document.StringField;
@@ -35,13 +40,17 @@ public final class Documents {
     /** The words of names and addresses, with positions. */
     public static final String PEOPLE = "people";
 
+    /** The whole names of the town, region and country in which a photo was taken. */
+    public static final String AREAS = "areas";
+
     /** Raise the number when the same records would give other documents. An index of another format is rebuilt. */
-    static final String FORMAT = "2 " + String.join(",", Kinds.CODES);
+    static final String FORMAT = "3 " + String.join(",", Kinds.CODES);
 
     private static final String DAY = "day";
     private static final FieldType RANKED = type(IndexOptions.DOCS_AND_FREQS, true);
     private static final FieldType POSITIONED = type(IndexOptions.DOCS_AND_FREQS_AND_POSITIONS, false);
 
+    private final Map<Locality, Set<String>> areas = new HashMap<>();
     private final TokenBuffer tokens = new TokenBuffer();
     private final Field english = new Field(STEMS, Stems.of(tokens.stream(View.RANKED), Language.EN), RANKED);
     private final Field german = new Field(STEMS, Stems.of(tokens.stream(View.RANKED), Language.DE), RANKED);
@@ -100,6 +109,10 @@ public final class Documents {
         }
         fields.add(
                 new StringField(DAY, day(item.key().stream(), item.key().day()).bytes(), Field.Store.NO));
+        if (item.kind() == ObservationKind.MEDIA && item.cell() != FeedItem.NO_CELL) {
+            areas.computeIfAbsent(Gazetteer.load().localityOfCell(item.cell()), AreaNames::of)
+                    .forEach(name -> fields.add(new StringField(AREAS, name, Field.Store.NO)));
+        }
         Columns.add(fields, item, language, EmbeddingText.hash(embeddingText(item)));
         return fields;
     }

@@ -1,5 +1,6 @@
 package datapunk.lake.search.index;
 
+import datapunk.lake.bus.store.feed.FeedApi;
 import datapunk.lake.bus.store.feed.FeedApi.Head;
 import datapunk.lake.bus.store.feed.FeedApi.ItemKey;
 import datapunk.lake.bus.store.feed.FeedApi.Presence;
@@ -9,10 +10,12 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.MultiReader;
@@ -100,12 +103,21 @@ public final class IndexSnapshot implements Closeable {
                 byVersion.put(columns.version(), doc);
             }
         }
+        keys.sort(Comparator.comparing(key -> key.stream() == FeedApi.PHOTOS));
         account.feed().items(keys, interactive, item -> {
             Integer doc = byVersion.remove(item.version());
             if (doc != null) {
                 consumer.accept(doc, item);
             }
         });
+    }
+
+    /** The key of the photo that has a file or sidecar with this time and ID. */
+    public Optional<ItemKey> findPhoto(long time, UUID item) throws IOException {
+        List<ItemKey> found = new ArrayList<>();
+        account.feed()
+                .items(List.of(new ItemKey(FeedApi.PHOTOS, 0, time, item)), true, photo -> found.add(photo.key()));
+        return found.stream().findFirst();
     }
 
     @Override

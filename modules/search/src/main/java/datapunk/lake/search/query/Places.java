@@ -5,10 +5,13 @@ import datapunk.lake.bus.store.feed.FeedItem;
 import datapunk.lake.geo.Gazetteer;
 import datapunk.lake.model.Locality;
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.search.index.AreaNames;
 import datapunk.lake.search.index.DerivedRecords;
 import datapunk.lake.search.index.DerivedRecords.Derived;
 import datapunk.lake.search.index.IndexSnapshot;
 import datapunk.lake.search.text.Tokens;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -20,21 +23,13 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /** Turns the name of a place into the times when the user was there. For one search. */
 final class Places {
     /** Between two stays in one area, the user is taken to have remained in it for at most this long. */
     private static final long MAX_GAP = Duration.ofDays(2).toMillis();
 
-    private static final Map<String, List<String>> ALIASES = Map.of(
-            "US", List.of("USA", "US", "America"),
-            "GB", List.of("UK", "Britain", "Great Britain", "Großbritannien"),
-            "NL", List.of("Holland", "Niederlanden"),
-            "CZ", List.of("Czech Republic"),
-            "TR", List.of("Turkey"),
-            "KR", List.of("Korea"));
-
+    private final Matcher visible;
     private final IndexSnapshot snapshot;
     private final Map<Long, Set<String>> namesByCell = new HashMap<>();
     private final Map<Locality, Set<String>> namesByLocality = new HashMap<>();
@@ -57,15 +52,24 @@ final class Places {
         }
     }
 
-    Places(IndexSnapshot snapshot) {
-        this.snapshot = snapshot;
+    Places(Matcher visible) {
+        this.visible = visible;
+        this.snapshot = visible.snapshot();
     }
 
     boolean isArea(String name) {
         String wanted = Tokens.normalise(name);
         // "In us" is no country.
         return (!wanted.equals("us") || name.equals("US"))
-                && snapshot.track().stream().anyMatch(presence -> isIn(cell(presence), wanted));
+                && (hasPhotos(wanted) || snapshot.track().stream().anyMatch(presence -> isIn(cell(presence), wanted)));
+    }
+
+    private boolean hasPhotos(String area) {
+        try {
+            return visible.exists(WordQuery.photosIn(area));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     boolean isPlace(String name) {
@@ -128,17 +132,6 @@ final class Places {
     /** The normalised names of a cell's town, region and country, and the country's code in capitals. */
     private Set<String> names(long cell) {
         return namesByCell.computeIfAbsent(
-                cell, _ -> namesByLocality.computeIfAbsent(Gazetteer.load().localityOfCell(cell), Places::names));
-    }
-
-    private static Set<String> names(Locality at) {
-        Stream<String> names = Stream.of(
-                        Stream.of(at.town(), at.region(), at.country()),
-                        DerivedRecords.countryNames(at.countryCode()),
-                        ALIASES.getOrDefault(at.countryCode(), List.of()).stream())
-                .flatMap(some -> some.map(Tokens::normalise));
-        return Stream.concat(names, Stream.of(at.countryCode()))
-                .filter(name -> !name.isEmpty())
-                .collect(Collectors.toSet());
+                cell, _ -> namesByLocality.computeIfAbsent(Gazetteer.load().localityOfCell(cell), AreaNames::of));
     }
 }

@@ -2,12 +2,14 @@ package datapunk.lake.search.query;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.bus.store.feed.FeedApi.ItemKey;
 import datapunk.lake.bus.store.feed.FeedItem;
 import datapunk.lake.model.Fix;
 import datapunk.lake.search.index.Kinds;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.apache.lucene.search.MatchAllDocsQuery;
 
@@ -28,6 +30,19 @@ record ResultId(long time, UUID item) {
 
     /** Its record; fault {@code record-unknown} if that is gone or not visible. */
     Found find(Matcher visible) throws IOException {
+        Optional<Found> found = findIndexed(visible);
+        if (found.isEmpty()) {
+            Optional<ItemKey> photo = visible.snapshot().findPhoto(time, item);
+            if (photo.isPresent()) {
+                found = new ResultId(photo.get().start(), photo.get().id()).findIndexed(visible);
+            }
+        }
+        return found.orElseThrow(
+                () -> Fault.missing("record-unknown", "Record not found. It may have been removed; search again.")
+                        .exception());
+    }
+
+    private Optional<Found> findIndexed(Matcher visible) throws IOException {
         List<Integer> docs = new ArrayList<>();
         visible.forEach(MatchAllDocsQuery.INSTANCE, (doc, columns, _) -> {
             long stored = columns.time(0);
@@ -42,10 +57,6 @@ record ResultId(long time, UUID item) {
         });
         List<Found> found = new ArrayList<>();
         visible.snapshot().load(docs, true, (doc, record) -> found.add(new Found(doc, record)));
-        return found.stream()
-                .findFirst()
-                .orElseThrow(() -> Fault.missing(
-                                "record-unknown", "Record not found. It may have been removed; search again.")
-                        .exception());
+        return found.stream().findFirst();
     }
 }

@@ -57,7 +57,7 @@ public final class Search {
     public Search(SearchRequest request, IndexSnapshot snapshot) throws IOException {
         this.request = request;
         var visible = new Matcher(snapshot, RecordFilter.visible(request.allowed(), request.zone()));
-        var places = new Places(snapshot);
+        var places = new Places(visible);
         original = request.like().isEmpty()
                 ? Optional.empty()
                 : Optional.of(ResultId.parse(request.like().get()).find(visible));
@@ -73,7 +73,7 @@ public final class Search {
                         Stream.of(request.filters().person()).filter(name -> !name.isBlank()),
                         parsed.values(ParsedQuery.PERSON).stream())
                 .toList();
-        words = new WordQuery(parsed, people, visible);
+        words = new WordQuery(parsed, people, visible, showsPlaces());
         int excluded = original.map(ResultId.Found::doc).orElse(-1);
         matcher = new Matcher(snapshot, visible.filter().and(request, parsed, places), excluded);
     }

@@ -19,6 +19,7 @@ import org.apache.lucene.search.BooleanClause;
 import org.apache.lucene.search.BooleanClause.Occur;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.BoostQuery;
+import org.apache.lucene.search.ConstantScoreQuery;
 import org.apache.lucene.search.DisjunctionMaxQuery;
 import org.apache.lucene.search.MatchAllDocsQuery;
 import org.apache.lucene.search.PhraseQuery;
@@ -39,6 +40,9 @@ final class WordQuery {
     /** Below the score of all but the most common whole words. */
     static final float PREFIX_SCORE = 0.05f;
 
+    /** The photos of a town come after the records that name it. */
+    private static final float AREA_SCORE = 2 * PREFIX_SCORE;
+
     private static final float EXACT_BOOST = 0.5f;
     private static final float OTHER_SUGGESTION_BOOST = 0.3f;
 
@@ -48,6 +52,7 @@ final class WordQuery {
     private final List<BooleanClause> required = new ArrayList<>();
     private final Set<BytesRef> markedStems = new HashSet<>();
     private final Set<String> markedWords = new HashSet<>();
+    private final Set<String> areaWords = new HashSet<>();
     private final List<String> markedPrefixes = new ArrayList<>();
     private final List<Correction> corrections = new ArrayList<>();
     private final boolean hasText;
@@ -55,8 +60,11 @@ final class WordQuery {
     /** A word of the query, whether it ends with a star, and whether the user may still be typing it. */
     private record Word(String text, boolean hasStar, boolean isLast) {}
 
-    /** Builds the queries. {@code visible} has everything that the caller may read, for correcting typos. */
-    WordQuery(ParsedQuery query, List<String> people, Matcher visible) throws IOException {
+    /**
+     * Builds the queries. {@code visible} has everything that the caller may read, for correcting typos. With
+     * {@code showsPlaces}, the name of an area also finds the photos that were taken there.
+     */
+    WordQuery(ParsedQuery query, List<String> people, Matcher visible, boolean showsPlaces) throws IOException {
         this.visible = visible;
         this.language = Language.of(Tokens.of(query.meaning()));
         this.hasText = !query.meaning().isEmpty();
@@ -73,6 +81,9 @@ final class WordQuery {
             throw RecordFilter.invalid("Too many words end with *. Use at most " + MAX_PREFIXES + " prefixes.");
         }
         List<Word> telling = words.stream().filter(word -> !isStopWord(word)).toList();
+        if (showsPlaces && telling.size() <= SHORT_QUERY_WORDS) {
+            addAreas(words);
+        }
         for (Word word : telling.isEmpty() ? words : telling) {
             optional.add(word(word, telling.size() <= SHORT_QUERY_WORDS));
         }
@@ -81,6 +92,25 @@ final class WordQuery {
     /** The records in which a name or address has these words. */
     static Query person(String name) {
         return new PhraseQuery(Documents.PEOPLE, Tokens.sequence(name).toArray(String[]::new));
+    }
+
+    /** The photos whose own position is in the area with this normalised name. */
+    static Query photosIn(String area) {
+        return new TermQuery(new Term(Documents.AREAS, area));
+    }
+
+    private void addAreas(List<Word> words) throws IOException {
+        for (int from = 0; from < words.size(); from++) {
+            for (int to = from + 1; to <= Math.min(words.size(), from + SHORT_QUERY_WORDS); to++) {
+                List<String> name =
+                        words.subList(from, to).stream().map(Word::text).toList();
+                Query photos = photosIn(String.join(" ", name));
+                if (!name.equals(List.of("us")) && visible.exists(photos)) {
+                    optional.add(new BoostQuery(new ConstantScoreQuery(photos), AREA_SCORE));
+                    areaWords.addAll(name);
+                }
+            }
+        }
     }
 
     /** Whether there is something to rank by, rather than only filters and exclusions. */
@@ -161,7 +191,7 @@ final class WordQuery {
             forms.add(new BoostQuery(new PrefixQuery(new Term(Documents.WORDS, text)), PREFIX_SCORE));
             markedPrefixes.add(text);
         }
-        if (isShortQuery && !word.hasStar() && !anyExists(forms)) {
+        if (isShortQuery && !word.hasStar() && !areaWords.contains(text) && !anyExists(forms)) {
             List<String> similar = Typos.of(text, visible);
             for (String other : similar) {
                 boolean isBest = other.equals(similar.getFirst());

@@ -28,6 +28,7 @@ public final class ChangeBuilder {
     private final TreeSet<Integer> days = new TreeSet<>();
     private final LongList cells = new LongList();
     private final Map<Long, TreeSet<Integer>> streams = new TreeMap<>();
+    private final Set<Integer> photoDays = new TreeSet<>();
     private int firstOfLong = Integer.MAX_VALUE;
     private int lastOfLong = Integer.MIN_VALUE;
     private int cellLimit = 1 << 14;
@@ -49,6 +50,11 @@ public final class ChangeBuilder {
     /** The days that changed, by stream. */
     public Map<Long, TreeSet<Integer>> streams() {
         return streams;
+    }
+
+    /** The UTC days whose rows in the table of photos changed. The caller adds to it. */
+    public Set<Integer> photoDays() {
+        return photoDays;
     }
 
     private void day(int day) {

@@ -1,6 +1,7 @@
 package datapunk.lake.store.feed;
 
 import datapunk.lake.bus.store.Change;
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.feed.FeedApi;
 import datapunk.lake.bus.store.feed.FeedApi.ItemKey;
 import datapunk.lake.bus.store.feed.FeedApi.Items;
@@ -42,6 +43,14 @@ final class FeedItems {
     /** A page of one stream. The timeless day cannot be requested together with others. */
     Future<Items> ofDays(FeedApi.ReadDays request) {
         UUID id = request.after().map(ItemKey::id).orElse(FIRST_ID);
+        if (request.stream() == FeedApi.PHOTOS) {
+            Tuple values = Tuple.of(request.owner().shard())
+                    .addArrayOfInteger(request.days().toArray(Integer[]::new))
+                    .addLong(request.after().map(FeedItems::storedTime).orElse(Long.MIN_VALUE))
+                    .addUUID(id);
+            return rows(photos("photo_days"), request.texts(), false, values)
+                    .map(rows -> new Items(rows.stream().map(FeedItems::item).toList(), 0));
+        }
         Tuple values = Tuple.of(request.owner().shard(), request.stream());
         boolean timeless = request.days().equals(List.of(Change.TIMELESS));
         if (!timeless) {
@@ -50,29 +59,50 @@ final class FeedItems {
                     request.days().stream().filter(day -> day >= first).toArray(Integer[]::new));
             values.addValue(ItemScan.time(request.after().map(ItemKey::start).orElse(Long.MIN_VALUE)));
         }
-        return rows(timeless ? "timeless" : "days", request.texts(), false, values.addUUID(id))
+        return rows(Sql.of(FeedItems.class, timeless ? "timeless" : "days"), request.texts(), false, values.addUUID(id))
                 .map(rows -> new Items(rows.stream().map(FeedItems::item).toList(), 0));
     }
 
+    private static String photos(String source) {
+        return Sql.of(FeedItems.class, "photos").formatted(Sql.of(FeedItems.class, source));
+    }
+
+    private static long storedTime(ItemKey photo) {
+        return photo.start() == FeedItem.NO_TIME ? ItemId.NO_TIME : photo.start();
+    }
+
+    /** The items of the first keys: either of photos, or of other items. */
     Future<Items> ofKeys(FeedApi.ReadItems request) {
-        List<ItemKey> keys =
-                request.keys().subList(0, Math.min(MAX_KEYS, request.keys().size()));
-        Tuple values = Tuple.of(request.owner().shard())
-                .addArrayOfInteger(keys.stream().map(ItemKey::stream).toArray(Integer[]::new))
-                .addArrayOfInteger(keys.stream().map(ItemKey::day).toArray(Integer[]::new))
-                .addArrayOfOffsetDateTime(
-                        keys.stream().map(key -> ItemScan.time(key.start())).toArray(OffsetDateTime[]::new))
-                .addArrayOfUUID(keys.stream().map(ItemKey::id).toArray(UUID[]::new));
-        return rows("keys", true, request.interactive(), values).map(rows -> {
-            boolean isCut = !rows.isEmpty() && rows.getLast().getBoolean(IS_CUT);
-            return new Items(
-                    rows.stream().map(FeedItems::item).toList(),
-                    isCut ? rows.getLast().getInteger(0) : keys.size());
-        });
+        boolean arePhotos = request.keys().stream().limit(1).anyMatch(key -> key.stream() == FeedApi.PHOTOS);
+        List<ItemKey> keys = request.keys().stream()
+                .takeWhile(key -> (key.stream() == FeedApi.PHOTOS) == arePhotos)
+                .limit(MAX_KEYS)
+                .toList();
+        Tuple values = Tuple.of(request.owner().shard());
+        if (arePhotos) {
+            values.addArrayOfLong(keys.stream().map(FeedItems::storedTime).toArray(Long[]::new));
+        } else {
+            values.addArrayOfInteger(keys.stream().map(ItemKey::stream).toArray(Integer[]::new))
+                    .addArrayOfInteger(keys.stream().map(ItemKey::day).toArray(Integer[]::new))
+                    .addArrayOfOffsetDateTime(
+                            keys.stream().map(key -> ItemScan.time(key.start())).toArray(OffsetDateTime[]::new));
+        }
+        values.addArrayOfUUID(keys.stream().map(ItemKey::id).toArray(UUID[]::new));
+        return rows(
+                        arePhotos ? photos("photo_keys") : Sql.of(FeedItems.class, "keys"),
+                        true,
+                        request.interactive(),
+                        values)
+                .map(rows -> {
+                    boolean isCut = !rows.isEmpty() && rows.getLast().getBoolean(IS_CUT);
+                    return new Items(
+                            rows.stream().map(FeedItems::item).toList(),
+                            isCut ? rows.getLast().getInteger(0) : keys.size());
+                });
     }
 
     private Future<List<Row>> rows(String source, boolean texts, boolean stays, Tuple values) {
-        String sql = Sql.of(FeedItems.class, "items").formatted(Sql.of(FeedItems.class, source), texts, stays);
+        String sql = Sql.of(FeedItems.class, "items").formatted(source, texts, stays);
         return pool.preparedQuery(sql)
                 .execute(values)
                 .map(rows -> rows.stream().toList())
@@ -82,12 +112,17 @@ final class FeedItems {
     private static FeedItem item(Row row) {
         OffsetDateTime time = row.getOffsetDateTime(3);
         long start = time == null ? FeedItem.NO_TIME : time.toInstant().toEpochMilli();
-        var key = new ItemKey(row.getInteger(1), row.getInteger(2), start, row.getUUID(4));
+        ObservationKind kind = Objects.requireNonNull(KINDS.get(row.getString(6)));
+        var key = new ItemKey(
+                kind == ObservationKind.MEDIA ? FeedApi.PHOTOS : row.getInteger(1),
+                row.getInteger(2),
+                start,
+                row.getUUID(4));
         Integer[] stay = row.getArrayOfIntegers(16);
         return new FeedItem(
                 key,
                 key.id().getMostSignificantBits() + 31 * (row.getUUID(5).getMostSignificantBits() + 31 * start),
-                Objects.requireNonNull(KINDS.get(row.getString(6))),
+                kind,
                 row.getString(7),
                 row.getBoolean(8),
                 new Texts(text(row, 9), text(row, 10), texts(row, 11), texts(row, 12), List.of()),

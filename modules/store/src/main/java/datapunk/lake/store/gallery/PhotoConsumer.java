@@ -33,7 +33,8 @@ public final class PhotoConsumer implements ChangeConsumer {
     /** After more changed rows the planner gets new statistics at once. */
     private static final int MANY_ROWS = 5_000;
 
-    private final ChangedDays changedDays = new ChangedDays(NAME, VERSION, List.of(ObservationKind.MEDIA));
+    private final ChangedDays changedDays =
+            new ChangedDays(NAME, VERSION, List.of(ObservationKind.MEDIA, ObservationKind.MEMORY));
 
     private interface Update {
         void run(JdbcRows database, PhotoTable table) throws SQLException;
@@ -58,7 +59,14 @@ public final class PhotoConsumer implements ChangeConsumer {
     @Override
     public boolean advance(Connection connection, int shard, ChangeBuilder shown) throws SQLException {
         NavigableSet<Integer> days = new TreeSet<>();
-        changedDays.next(connection, shard, Integer.MAX_VALUE).values().forEach(days::addAll);
+        for (var changed :
+                changedDays.next(connection, shard, Integer.MAX_VALUE).entrySet()) {
+            if (changed.getKey().kind() == ObservationKind.MEDIA) {
+                days.addAll(changed.getValue());
+            } else {
+                update(connection, shard, shown, (_, table) -> table.markAlbumsChanged());
+            }
+        }
         if (!days.isEmpty()) {
             update(connection, shard, shown, (database, table) -> new Regrouping(database, table).run(days));
         }
@@ -112,7 +120,7 @@ public final class PhotoConsumer implements ChangeConsumer {
     private static void update(Connection connection, int shard, ChangeBuilder shown, Update update)
             throws SQLException {
         var database = new JdbcRows(connection, shard);
-        var table = new PhotoTable(database);
+        var table = new PhotoTable(database, shown.photoDays());
         try (var statement = connection.createStatement()) {
             // A plan that was made for empty tables would be kept while they grow.
             statement.execute("set local plan_cache_mode = force_custom_plan; set local jit = off");

@@ -1,8 +1,10 @@
 package datapunk.lake.store.gallery;
 
+import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.geo.ZOrder;
+import datapunk.lake.model.Fix;
 import datapunk.lake.pg.CopyWriter;
 import datapunk.lake.store.query.entry.MediaFile;
 import datapunk.lake.store.query.entry.Photo;
@@ -17,6 +19,7 @@ import java.time.ZoneId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /** Writes the rows of an account's photos. */
@@ -24,10 +27,13 @@ final class PhotoTable {
     private static final int PAGE = 2_000;
 
     private final JdbcRows database;
+    private final Set<Integer> changedDays;
     private long changes;
 
-    PhotoTable(JdbcRows database) {
+    /** @param changedDays receives the UTC days of the rows that change */
+    PhotoTable(JdbcRows database, Set<Integer> changedDays) {
         this.database = database;
+        this.changedDays = changedDays;
     }
 
     /** How many rows were written or removed so far. */
@@ -41,8 +47,19 @@ final class PhotoTable {
                 "remove",
                 items.stream().map(ItemId::time).toArray(Long[]::new),
                 items.stream().map(ItemId::item).toArray(UUID[]::new));
-        changes += removed.size();
-        return removed.stream().map(PhotoTable::id).toList();
+        List<ItemId> parts = removed.stream().map(PhotoTable::id).toList();
+        parts.forEach(this::markChanged);
+        return parts;
+    }
+
+    private void markChanged(ItemId id) {
+        changes++;
+        changedDays.add(id.time() == ItemId.NO_TIME ? Change.TIMELESS : (int) Math.floorDiv(id.time(), Fix.DAY));
+    }
+
+    /** Marks all photos as changed, because the title of an album belongs to the text of each of its photos. */
+    void markAlbumsChanged() {
+        database.own("days").forEach(row -> markChanged(id(row)));
     }
 
     /** The ID in the first two columns of a row. */
@@ -71,7 +88,7 @@ final class PhotoTable {
             }
         }
         parts.end();
-        changes += photos.size();
+        all.forEach(photo -> markChanged(photo.parts().getFirst()));
     }
 
     private static void write(CopyWriter row, ItemId id) throws SQLException {
@@ -134,11 +151,11 @@ final class PhotoTable {
                 after = id(page.get(i));
                 if (!placements.get(i).equals(placement(page.get(i)))) {
                     changed.add(json(after, placements.get(i)));
+                    markChanged(after);
                 }
             }
             if (!changed.isEmpty()) {
                 database.own("place", changed.encode());
-                changes += changed.size();
             }
         } while (page.size() == PAGE);
     }

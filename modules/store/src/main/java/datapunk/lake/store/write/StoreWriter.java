@@ -214,6 +214,10 @@ public final class StoreWriter implements AutoCloseable {
         photos.followTimeline(connection, owner, shown);
         var statements = new Statements(connection);
         long generation = statements.queryLong("generation_next", owner.shard());
+        if (!shown.photoDays().isEmpty()) {
+            int[] days = shown.photoDays().stream().mapToInt(Integer::intValue).toArray();
+            statements.update("photo_days_changed", owner.shard(), generation, days);
+        }
         return Optional.of(statements.logChange(shown.build(owner, generation), hint));
     }
 
@@ -298,7 +302,7 @@ public final class StoreWriter implements AutoCloseable {
         if (!statements.returnsRow("names_left", shard)) {
             return Optional.empty();
         }
-        statements.update("names_forget", shard, shard, shard, shard, shard, shard, shard, shard, shard, shard);
+        statements.update("names_forget", shard, shard, shard, shard, shard, shard, shard, shard, shard, shard, shard);
         long generation = statements.queryLong("generation_next", shard);
         return Optional.of(statements.logChange(Change.emptied(owner, generation), hint));
     }

@@ -18,3 +18,26 @@ create function is_photo_part(part uuid, item uuid, attributes jsonb) returns bo
 $$;
 
 create index hidden_item_id on hidden_item (id);
+
+-- The generation in which the photos of a day changed last. The search index follows it instead of the media items.
+create table photo_change (
+    shard_key int    not null,
+    day       int    not null,
+    gen       bigint not null,
+    primary key (shard_key, day)
+);
+create index photo_change_gen on photo_change (shard_key, gen, day);
+
+insert into photo_change
+select distinct p.shard_key, photo_day(p.stored), g.gen from photo p join generation g on g.shard_key = p.shard_key;
+
+-- The stored times of a day.
+create function photo_times(day int, out first bigint, out last bigint) language sql immutable as $$
+    select case when $1 = -2147483648 then 9223372036854775807 else $1 * 86400000::bigint end,
+           case when $1 = -2147483648 then 9223372036854775807 else $1 * 86400000::bigint + 86399999 end
+$$;
+
+-- A stored time as the time of an item.
+create function photo_time(stored bigint) returns timestamptz language sql stable as $$
+    select case when $1 = 9223372036854775807 then '-infinity' else mail_time($1) end
+$$;

@@ -12,6 +12,8 @@ with streams as (
     delete from timeline where shard_key = ?
 ), days as (
     delete from day_change where shard_key = ?
+), photo_days as (
+    delete from photo_change where shard_key = ?
 ), epochs as (
     update generation set epoch = epoch + 1 where shard_key = ?
 ), marks as (

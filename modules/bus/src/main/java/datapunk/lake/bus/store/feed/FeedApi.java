@@ -17,6 +17,12 @@ import java.util.UUID;
 public final class FeedApi {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
 
+    /**
+     * The stream that replaces those of media items. It has one item for each photo, with the texts of its files,
+     * sidecars and albums. The key of any of these finds the photo.
+     */
+    public static final int PHOTOS = 1;
+
     /** Returns the current position of the feed, and how far a watermark is behind it. */
     public static final Call<ReadHead, Head> HEAD = new Call<>("store.feed.head", DEADLINE);
 

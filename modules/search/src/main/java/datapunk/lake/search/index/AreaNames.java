@@ -1,0 +1,34 @@
+package datapunk.lake.search.index;
+
+import datapunk.lake.model.Locality;
+import datapunk.lake.search.text.Tokens;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The names by which a search finds an area. */
+public final class AreaNames {
+    private static final Map<String, List<String>> ALIASES = Map.of(
+            "US", List.of("USA", "US", "America"),
+            "GB", List.of("UK", "Britain", "Great Britain", "Großbritannien"),
+            "NL", List.of("Holland", "Niederlanden"),
+            "CZ", List.of("Czech Republic"),
+            "TR", List.of("Turkey"),
+            "KR", List.of("Korea"));
+
+    private AreaNames() {}
+
+    /** The normalised names of a town, its region and its country, and the country's code in capitals. */
+    public static Set<String> of(Locality at) {
+        Stream<String> names = Stream.of(
+                        Stream.of(at.town(), at.region(), at.country()),
+                        DerivedRecords.countryNames(at.countryCode()),
+                        ALIASES.getOrDefault(at.countryCode(), List.of()).stream())
+                .flatMap(some -> some.map(Tokens::normalise));
+        return Stream.concat(names, Stream.of(at.countryCode()))
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.toSet());
+    }
+}

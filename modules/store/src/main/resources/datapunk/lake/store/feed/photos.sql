@@ -1,0 +1,41 @@
+-- Photos in the form of items, each with the texts of all its files and sidecars. Inserted: the query of their rows.
+-- The stream is that of its first item, and null if that is gone. The labels are its albums, keywords and other names.
+with albums as materialized (
+    select jsonb_object_agg(i.attributes ->> 'folder', i.title order by i.t, i.title) as titles
+    from stream s
+    join item i on i.shard_key = $1 and i.stream = s.id
+    where s.shard_key = $1 and s.kind = 'memory' and s.feed = 'google.photos' and i.attributes ->> 'folder' is not null
+)
+select p.n, p.utc_day as day, x.stream, photo_time(p.stored) as t, null::timestamptz as t_start, p.id,
+       md5(concat_ws('/', p.title, x.body, x.people, x.links, x.labels, x.is_wall_clock, st_astext(o.geom)))::uuid as payload,
+       p.title, x.body, x.people, x.links, o.geom,
+       jsonb_strip_nulls(jsonb_build_object('folder', x.labels, 'utcAssumed', nullif(x.is_wall_clock, false))) as attributes
+from (%s) p
+cross join lateral (select case when not p.inferred then st_point(p.lon / 1e7, p.lat / 1e7) end as geom) o
+cross join lateral (
+    with parts as materialized (
+        select i.*, s.feed, q.id = p.id and q.stored = p.stored as is_first
+        from photo_part q
+        join stream s on s.shard_key = $1 and s.kind = 'media'
+        cross join lateral (
+            select * from item i
+            where q.stored <> 9223372036854775807 and i.shard_key = $1 and i.stream = s.id and i.t = photo_time(q.stored)
+              and is_photo_part(q.id, i.id, i.attributes)
+            union all
+            select * from item i
+            where q.stored = 9223372036854775807 and i.shard_key = $1 and i.stream = s.id and i.t = '-infinity' and i.id = q.id
+        ) i
+        where q.shard_key = $1 and q.photo_id = p.id and q.photo_stored = p.stored
+    )
+    select min(stream) filter (where is_first) as stream,
+           bool_or(attributes ? 'utcAssumed') filter (where is_first) as is_wall_clock,
+           (select string_agg(body, e'\n' order by is_file, body)
+            from (select body, bool_and(feed = 'media') as is_file from parts group by body) b) as body,
+           array(select distinct unnest(people) from parts order by 1) as people,
+           array(select distinct unnest(links) from parts order by 1) as links,
+           (select string_agg(distinct label, ', ' order by label)
+            from parts, albums,
+                 unnest(array[coalesce(titles ->> (attributes ->> 'folder'), attributes ->> 'folder'), attributes ->> 'keywords',
+                              case when feed <> 'xmp' then nullif(title, p.title) end]) label) as labels
+    from parts
+) x
