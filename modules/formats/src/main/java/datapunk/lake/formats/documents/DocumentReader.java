@@ -9,6 +9,7 @@ import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.UnreadContent;
 import datapunk.lake.formats.archive.CountingInputStream;
 import datapunk.lake.model.Feed;
+import datapunk.lake.model.FormerItem;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.hash.Sha256;
@@ -16,6 +17,9 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.SequenceInputStream;
+import java.util.Arrays;
+import java.util.OptionalLong;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -80,7 +84,7 @@ public final class DocumentReader implements FormatReader {
                 rest.transferTo(OutputStream.nullOutputStream());
             }
             long size = content.size() < 0 ? first.length + length.get() : content.size();
-            sink.record(item(content, size, new Sha256().add(first).id().toString(), text));
+            sink.record(item(content, size, first, text));
         }
     }
 
@@ -91,7 +95,22 @@ public final class DocumentReader implements FormatReader {
                 && content.siblings().test(name.substring(0, name.length() - "html".length()) + "json");
     }
 
-    private static ItemRecord item(Content content, long size, String hash, DocumentText text) {
+    /** Names the document that a file was before it had a reader, so that it stays hidden or deleted. */
+    public static void addFormerItem(Content content, long size, byte[] start, AttributesBuilder attributes) {
+        byte[] first = Arrays.copyOf(start, Math.min(start.length, FIRST_BYTES));
+        UUID id = keyed(content, size, first).build().id();
+        attributes.putJson(FormerItem.ATTRIBUTE, new FormerItem(id, OptionalLong.empty()).json());
+    }
+
+    private static ItemRecord.Builder keyed(Content content, long size, byte[] first) {
+        return ItemRecord.of(FEED, ObservationKind.DOCUMENT, 0)
+                .key(
+                        Content.alike(content.name()),
+                        size,
+                        new Sha256().add(first).id().toString());
+    }
+
+    private static ItemRecord item(Content content, long size, byte[] first, DocumentText text) {
         String name = Content.alike(content.name());
         var attributes = new AttributesBuilder();
         attributes.put("path", Content.alike(content.path()));
@@ -100,8 +119,7 @@ public final class DocumentReader implements FormatReader {
         if (text.isSecret()) {
             attributes.putJson("secret", "true");
         }
-        return ItemRecord.of(FEED, ObservationKind.DOCUMENT, 0)
-                .key(name, size, hash)
+        return keyed(content, size, first)
                 .title(name)
                 .body(text.text())
                 .attributes(attributes.build())

@@ -6,6 +6,7 @@ import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.ReadOptions.Option;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.documents.DocumentReader;
 import datapunk.lake.formats.media.MediaType.Kind;
 import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.model.Feed;
@@ -102,6 +103,9 @@ abstract sealed class MediaReader implements FormatReader permits PhotoReader, S
         attributes.put("type", type.mime());
         attributes.putJson("bytes", Long.toString(size));
         facts.addTo(attributes);
+        if (type.wasDocument()) {
+            DocumentReader.addFormerItem(content, size, head, attributes);
+        }
         return ItemRecord.of(FEED, ObservationKind.MEDIA, 0)
                 .key(size, new Sha256().add(head).id(), facts.hasOwnTime() ? "" : name)
                 .at(facts.time())

@@ -118,6 +118,15 @@ enum MediaType {
         return offset == 4 && this != AVCHD;
     }
 
+    /** Whether earlier releases stored such a file as a document. */
+    boolean wasDocument() {
+        return switch (this) {
+            case BMP, JPEG_XL, JPEG_XL_BARE, OLD_QUICKTIME_FREE, OLD_QUICKTIME_SKIP, OLD_QUICKTIME_PREVIEW, AVCHD ->
+                true;
+            default -> false;
+        };
+    }
+
     /** The MIME type. */
     String mime() {
         return mime;

@@ -9,6 +9,7 @@ import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.ReadOptions.Option;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.documents.DocumentReader;
 import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.ItemRecord;
@@ -89,6 +90,8 @@ public final class XmpSidecarReader implements FormatReader {
         facts.finish("", new ZonelessTimes(content.options(), sink));
         Map<String, String> values = parsed.getXmpProperties();
         String name = Content.alike(content.name());
+        AttributesBuilder attributes = attributes(content, facts, values);
+        DocumentReader.addFormerItem(content, content.size() < 0 ? packet.length : content.size(), packet, attributes);
         sink.count("files");
         sink.record(ItemRecord.of(FEED, ObservationKind.MEDIA, 0)
                 .key(content.folder(), name, new Sha256().add(packet).id())
@@ -98,7 +101,7 @@ public final class XmpSidecarReader implements FormatReader {
                 .body(facts.text())
                 .people(find(values, PERSON))
                 .media(List.of(content.name()))
-                .attributes(attributes(content, facts, values).build())
+                .attributes(attributes.build())
                 .build());
     }
 

@@ -11,10 +11,13 @@ import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.ContentVisitor.Outcome;
 import datapunk.lake.formats.RecordingVisitor;
 import datapunk.lake.formats.TestArchives;
+import datapunk.lake.formats.documents.DocumentReader;
 import datapunk.lake.formats.media.TestMedia.ExifBlock;
+import datapunk.lake.model.FormerItem;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Span;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -69,12 +72,17 @@ final class MediaReaderTest {
     }
 
     @Test
-    void bmpAndJpegXlArePhotos() {
+    void bmpAndJpegXlArePhotos() throws IOException {
         byte[] bmp = TestMedia.join("BM", new byte[12], 0x28000000, 0x10000000, 0xf4ffffff, new byte[40]);
-        assertTrue(item(bmp).attributes().endsWith("\"width\":16,\"height\":12}"));
+        assertTrue(item(bmp).attributes().contains("\"width\":16,\"height\":12,"));
+        var document = new CollectingSink();
+        new DocumentReader().read(new Content(new ByteArrayInputStream(bmp), "Trip/file", _ -> false), document);
+        assertEquals(
+                document.only(ObservationKind.DOCUMENT).id(),
+                FormerItem.find(item(bmp).attributes()).orElseThrow().id());
         // A small size with a height of 6 * 8 pixels and the ratio 4:3.
         byte[] codestream = TestMedia.join((short) 0xff0a, (short) 0xcb00, new byte[20]);
-        assertTrue(item(codestream).attributes().endsWith("\"width\":64,\"height\":48}"));
+        assertTrue(item(codestream).attributes().contains("\"width\":64,\"height\":48,"));
         byte[] exif = TestMedia.join(0, exif().tiff());
         // Brotli's header of an uncompressed block, and its empty last block.
         int header = ((exif.length - 1) << 4) | (1 << 20);
