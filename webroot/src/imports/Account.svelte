@@ -3,6 +3,7 @@
   import * as api from '../api/lake'
   import type { Ledger } from '../api/types'
   import { bytes, dateTime } from '../logic/format'
+  import { observationsOf } from '../logic/handover'
   import { kindCounts, separateKinds } from '../logic/kinds'
   import { canReadAgain, canUndo, filesWithRecords, importTitle, isUnreadEntry, pathShortener } from '../logic/ledger'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
@@ -25,11 +26,7 @@
   const unread = $derived(ledger.files.filter(isUnreadEntry))
   const shortPath = $derived(pathShortener(ledger))
   /** What it brought of each kind of data, with what was left out. */
-  const parts = $derived.by(() => {
-    const sums: Record<string, number> = {}
-    for (const f of ledger.files) for (const [kind, n] of Object.entries(f.observations)) sums[kind] = (sums[kind] ?? 0) + n
-    return kindCounts(kinds.all, sums).filter((k) => k.count || separateKinds(ledger.without).includes(k.name))
-  })
+  const parts = $derived(kindCounts(kinds.all, observationsOf(ledger.files)).filter((k) => k.count || separateKinds(ledger.without).includes(k.name)))
   const size = $derived(ledger.files.filter((f) => !f.path.includes('!')).reduce((sum, f) => sum + f.bytes, 0))
 
   async function run(work: () => Promise<void>) {

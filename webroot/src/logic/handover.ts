@@ -49,11 +49,21 @@ const sum = (numbers: number[]): number => numbers.reduce((a, b) => a + b, 0)
 /** So many kinds are told of what was found; all of them stand in the details. */
 const MOST = 4
 
+const SIDECARS = ['google-photos-sidecar', 'xmp-sidecar']
+
+/** The observations of some files by kind. The sidecars of photos do not count beside the photos themselves. */
+export function observationsOf(files: (Pick<LedgerFile, 'observations'> & { format?: string })[]): Record<string, number> {
+  const isSidecar = (f: (typeof files)[number]) => SIDECARS.includes(f.format ?? '')
+  const hasPhotos = files.some((f) => !isSidecar(f) && f.observations['media'])
+  const sums: Record<string, number> = {}
+  for (const f of files) for (const [kind, n] of Object.entries(f.observations)) if (kind !== 'media' || !hasPhotos || !isSidecar(f)) sums[kind] = (sums[kind] ?? 0) + n
+  return sums
+}
+
 /** What was found, in words: "1.5 million points, 38 notes". */
-export function foundText(files: (Pick<LedgerFile, 'read' | 'observations'> & { rejected?: number; repeatedFixes?: number })[]): string {
-  const of = (kind: string) => sum(files.map((f) => f.observations[kind] ?? 0))
-  const [points, read] = [Math.max(0, of('fix') - sum(files.map((f) => f.repeatedFixes ?? 0))), sum(files.map((f) => f.read - (f.rejected ?? 0)))]
-  const kinds = Object.fromEntries([...new Set(files.flatMap((f) => Object.keys(f.observations)))].map((kind) => [kind, of(kind)]))
+export function foundText(files: (Pick<LedgerFile, 'read' | 'observations'> & { format?: string; rejected?: number; repeatedFixes?: number })[]): string {
+  const kinds = observationsOf(files)
+  const [points, read] = [Math.max(0, (kinds['fix'] ?? 0) - sum(files.map((f) => f.repeatedFixes ?? 0))), sum(files.map((f) => f.read - (f.rejected ?? 0)))]
   const others = countsOf(kinds).slice(0, points ? MOST - 1 : MOST).map(([family, n]) => w.entries.many[family](n))
   const found = [...(points ? [w.add.points(points)] : []), ...others]
   return found.length || !read ? found.join(', ') : w.add.entries(read)
