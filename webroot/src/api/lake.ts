@@ -51,7 +51,7 @@ export const daysIn = async (b: Bounds, p: Period, signal?: AbortSignal): Promis
   (await getJson<{ days: DayCount[] }>(`/api/days${query({ bbox: b.join(','), from: p.from, to: p.to })}`, signal)).days
 
 /** The whole life at one look, or null until the days have been worked out. */
-export const life = async (): Promise<Overview | null> => (await getJson<{ life: Overview | null }>('/api/life')).life
+export const life = async (zone: string): Promise<Overview | null> => (await getJson<{ life: Overview | null }>(`/api/life${query({ zone })}`)).life
 
 /** Gives a place its name in the language of the page. */
 const inWords = <T extends { name: string }>(place: T): T => ({ ...place, name: w.placeName(place.name) })

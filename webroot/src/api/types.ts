@@ -194,6 +194,8 @@ export interface Town {
   hue: number
   lon: number
   lat: number
+  /** Set if the town is known only from photos. */
+  from_photos?: boolean
 }
 
 /** The best day of a year: metres from home, metres on foot, or places seen for the first time. */
@@ -227,6 +229,8 @@ export interface Overview {
   nights: [town: number, days: number][]
   /** Days without a known night: their town is where the person was last seen. */
   last_seen?: [first: number, days: number][]
+  /** Days that are known only from photos or emails. */
+  other_days?: [first: number, days: number][]
   km: number[]
   homes: { from: string; to: string; town: number; place?: string }[]
   trips: { from: string; to: string; nights: number; stops: [town: number, nights: number][] }[]

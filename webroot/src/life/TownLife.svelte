@@ -49,7 +49,7 @@
   const known = $derived(places.all ?? [])
   const stories = $derived(days.map((d) => ({ day: dayOf(d.date), parts: partsOf(d) })))
   const metres = $derived(life.overview.years.reduce((sum, year) => sum + totalMetres(year), 0))
-  const headline = $derived(isShort ? (known.length ? w.life.headlineWeek(life.days, known.length) : w.life.headlineRoutes(life.days, metres)) : w.life.headlineOneTown(life.nightsIn(life.all)[0]?.nights ?? 0))
+  const headline = $derived(isShort ? (known.length ? w.life.headlineWeek(life.days, known.length) : w.life.headlineRoutes(life.days, metres)) : w.life.headlineOneTown(life.days))
 
   const ribbonWidth = $derived(Math.max(200, width - (isPhone ? 40 : 48) - 48 - (hasSide ? 246 : 0)))
   const hoursWidth = $derived(ribbonWidth - 48)

@@ -30,7 +30,10 @@ export class Life {
   readonly homes: { from: DayNumber; to: DayNumber; town: number; place: string | undefined }[]
   /** Kilometres travelled on each day since the first. */
   readonly km: number[]
+  /** The years to show. A long run of empty ones, as before a misdated photo, is left out. */
+  readonly years: number[]
   readonly #nights: Int16Array
+  readonly #others: Uint8Array
   readonly #lastSeen: Uint8Array
   readonly #homeOf: Int16Array
   readonly #tripOf: Int16Array
@@ -49,6 +52,9 @@ export class Life {
     this.homes = overview.homes.map((h) => ({ from: dayOf(h.from), to: dayOf(h.to), town: h.town, place: h.place }))
     this.#lastSeen = new Uint8Array(overview.days)
     for (const [first, days] of overview.last_seen ?? []) this.#lastSeen.fill(1, first, first + days)
+    this.#others = new Uint8Array(overview.days)
+    for (const [first, days] of overview.other_days ?? []) this.#others.fill(1, first, first + days)
+    this.years = shownYears(yearOf(this.first), yearOf(this.last), new Set(overview.other_days ? overview.years.map((y) => y.year) : []))
     this.#homeOf = new Int16Array(overview.days).fill(UNKNOWN)
     for (const h of this.homes) this.#homeOf.fill(h.town, h.from - this.first, h.to - this.first + 1)
     this.#tripOf = new Int16Array(overview.days).fill(-1)
@@ -77,7 +83,30 @@ export class Life {
 
   /** The number of days of which something is known. */
   get days(): number {
-    return this.#nights.reduce((sum, town) => sum + Number(town !== UNKNOWN), 0)
+    return this.daysIn(this.all)
+  }
+
+  /** The same for a period. */
+  daysIn(p: Period): number {
+    let known = 0
+    for (let day = p.from; day <= p.to; day++) if (this.night(day) !== UNKNOWN || this.isOther(day)) known++
+    return known
+  }
+
+  /** Whether a day is known only from photos or emails. */
+  isOther(day: DayNumber): boolean {
+    return !!this.#others[day - this.first]
+  }
+
+  /** The last day that is known from stays or moves. */
+  get lastLocated(): DayNumber | undefined {
+    const index = this.#nights.findLastIndex((town, i) => town !== UNKNOWN && !this.#others[i])
+    return index < 0 ? undefined : this.first + index
+  }
+
+  /** Whether any day is known from stays or moves. */
+  get hasTimeline(): boolean {
+    return !this.overview.other_days || !!this.overview.bounds
   }
 
   get all(): Period {
@@ -152,15 +181,26 @@ export class Life {
   }
 }
 
+/** More empty years in a row are left out. */
+const MOST_EMPTY_YEARS = 2
+
+/** The years from one to another, without long runs that are not known. If none is known, all are. */
+export function shownYears(from: number, to: number, known: Set<number>): number[] {
+  const all = Array.from({ length: to - from + 1 }, (_, i) => from + i)
+  return all.filter((year) => {
+    const [before, after] = [all.findLast((y) => y <= year && known.has(y)), all.find((y) => y >= year && known.has(y))]
+    return before === undefined || after === undefined || after - before <= MOST_EMPTY_YEARS + 1
+  })
+}
+
 /** The same date in each year of a life; undefined where there is no such day, as on 29 February. */
 export function sameDate(life: Life, day: DayNumber): { year: number; day: DayNumber | undefined }[] {
   const monthAndDay = isoOf(day).slice(4)
-  const [from, to] = [yearOf(life.first), yearOf(life.last)]
-  return Array.from({ length: to - from + 1 }, (_, i) => {
-    const iso = `${from + i}${monthAndDay}`
+  return life.years.map((year) => {
+    const iso = `${year}${monthAndDay}`
     const same = Number.isNaN(Date.parse(iso)) ? undefined : dayOf(iso)
     const exists = same !== undefined && isoOf(same) === iso
-    return { year: from + i, day: exists && life.has(same) ? same : undefined }
+    return { year, day: exists && life.has(same) ? same : undefined }
   })
 }
 

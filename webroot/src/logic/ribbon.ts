@@ -1,5 +1,5 @@
 import { type DayNumber, monthNames } from './format'
-import { type Life, monthOf, startOfYear, UNKNOWN, yearOf } from './life'
+import { type Life, monthOf, shownYears, startOfYear, UNKNOWN, yearOf } from './life'
 
 /**
  * How the days of a life lie on a ribbon. A day is `px` wide; rows are `row` apart. Nights away are blocks that are `high`,
@@ -52,6 +52,8 @@ export interface Run {
   days: number
   town: number
   away: boolean
+  /** Whether its days have no town, but photos or emails. */
+  hasEntries: boolean
   x: number
   width: number
   /** Middle of the row. */
@@ -67,15 +69,17 @@ export function runs(life: Life, from: DayNumber, to: DayNumber, l: Layout): Run
     const town = life.night(day)
     const away = life.isAway(day)
     const [column, r] = l.place(day)
+    if (r < 0) continue
+    const hasEntries = town === UNKNOWN && life.isOther(day)
     const before = out.at(-1)
-    if (before && r === row && before.town === town && before.away === away) {
+    if (before && r === row && before.town === town && before.away === away && before.hasEntries === hasEntries) {
       before.days++
       // Not the number of days: in most years the column of 29 February is empty.
       before.width = Math.max((column - first + 1) * l.px - l.gap, 0.5)
     } else {
       first = column
       out.push({
-        first: day, days: 1, town, away, x: l.left + column * l.px, width: Math.max(l.px - l.gap, 0.5),
+        first: day, days: 1, town, away, hasEntries, x: l.left + column * l.px, width: Math.max(l.px - l.gap, 0.5),
         y: l.top + r * l.row + l.row / 2, height: away ? l.high : l.low,
       })
     }
@@ -132,7 +136,8 @@ export function draw(life: Life, all: Run[], l: Layout, width?: (text: string) =
   for (const r of all) {
     const [top, town] = [r.y - r.height / 2, life.towns[r.town]]
     if (r.town === UNKNOWN || !town) {
-      out.unknown += box(r.x, top, r.width, r.height)
+      if (r.hasEntries) add(bands, 'var(--edge)', box(r.x, top, r.width, r.height))
+      else out.unknown += box(r.x, top, r.width, r.height)
       continue
     }
     const colour = `var(--town${town.hue})`
@@ -156,15 +161,19 @@ export function draw(life: Life, all: Run[], l: Layout, width?: (text: string) =
   return out
 }
 
-/** One row a year, from 1 January to 31 December. The more years, the thinner the rows. */
-export function yearsLayout(life: Pick<Life, 'first' | 'last'>, width: number, height: number): Layout & { rows: number; names: boolean } {
+/** The greatest height of the rows of years, in pixels. */
+const TALLEST = 440
+
+/** One row a year, from 1 January to 31 December. The more years, the thinner the rows. A year that is left out has the row -1. */
+export function yearsLayout(life: Pick<Life, 'first' | 'last'> & { years?: number[] }, width: number, height: number): Layout & { rows: number; names: boolean } {
   const firstYear = yearOf(life.first)
-  const rows = yearOf(life.last) - firstYear + 1
-  const row = Math.max(10, Math.min(24, height / rows))
+  const years = life.years ?? shownYears(firstYear, yearOf(life.last), new Set())
+  const rows = years.length
+  const row = Math.max(Math.min(10, TALLEST / rows), Math.min(24, height / rows))
   const px = width / 366
   return {
-    place: (day) => [yearColumn(day), yearOf(day) - firstYear],
-    start: (r) => startOfYear(firstYear + r),
+    place: (day) => [yearColumn(day), years.indexOf(yearOf(day))],
+    start: (r) => startOfYear(years[r] ?? (r < 0 ? firstYear + r : yearOf(life.last) + 1)),
     px, row, rows, low: row * (rows > 11 ? 0.62 : 14 / 24), high: row * (20 / 24), left: 48, top: 20,
     gap: px > 5 ? 1 : 0.5, cells: false, names: row >= 15,
   }

@@ -49,7 +49,7 @@ function dateRows(life: Life | null, text: string, now?: DayNumber): Row[] {
 
 /** The towns with the most nights first, then those that were only visited. */
 function townRows(life: Life, places: Place[], q: Query): Row[] {
-  const slept = life.nightsIn(q.period ?? life.all).flatMap(({ town, nights }) => life.towns.slice(town, town + 1).map((t) => ({ ...t, detail: w.nights(nights) })))
+  const slept = life.nightsIn(q.period ?? life.all).flatMap(({ town, nights }) => life.towns.slice(town, town + 1).filter((t) => !t.from_photos).map((t) => ({ ...t, detail: w.nights(nights) })))
   const ids = new Set(slept.map(townId))
   const visited = byTown(places, 'time').filter((t) => !ids.has(townId(t))).map((t) => ({ ...t, detail: w.search.places(t.places.length) }))
   return [...slept, ...visited].filter((t) => isFound(t, q)).map((t) => ({

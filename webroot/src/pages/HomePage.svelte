@@ -10,13 +10,13 @@
 
   /** So few days open into their hours. */
   const FEW_DAYS = 14
-  const life = $derived(lake.life)
+  const life = $derived(lake.history)
   const known = $derived(life?.nightsIn(life.all) ?? [])
-  const isShort = $derived((life?.days ?? 0) <= FEW_DAYS)
+  const isShort = $derived((life?.days ?? 0) <= FEW_DAYS && !life?.overview.other_days?.length)
 </script>
 
-{#if life && (isShort || known.length === 1)}<TownLife {life} {isShort} />
-{:else if life}<LifePage {life} />
+{#if life?.hasTimeline && (isShort || known.length === 1)}<TownLife {life} {isShort} />
+{:else if life && (life.hasTimeline || known.length > 1)}<LifePage {life} />
 {:else if (lake.hasOnlyPoints || (lake.summary && devices.here)) && !imports.active.length}<TrackLife />
 {:else if lake.summary?.fixes === 0 && !lake.isEmpty && !imports.active.length}<EntryLife />
 {:else if lake.summary}<StartPage />{/if}

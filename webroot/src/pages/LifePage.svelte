@@ -46,7 +46,7 @@
   const isOneYear = $derived(yearOf(life.first) === yearOf(life.last))
   const trips = $derived(life.tripsIn(shown))
   const { towns: nights, slept } = $derived(townsIn(life, shown))
-  const knownDays = $derived(life.nightsIn(shown).reduce((sum, n) => sum + n.nights, 0))
+  const knownDays = $derived(life.daysIn(shown))
   const headline = $derived(w.life.headline(knownDays, life.countriesIn(shown).length, nights.length, slept))
   const homes = $derived(life.homesIn(shown).flatMap((i) => life.towns[i] ?? []))
 
@@ -55,6 +55,11 @@
     router.update({ range: p && { from: isoOf(p.from), to: isoOf(p.to + 1) } })
   }
   const open = (day: DayNumber) => router.navigate({ page: 'day', id: isoOf(day) })
+
+  function openTown(id: string) {
+    const picked = life.towns.find((t) => townId(t) === id)
+    router.navigate(picked?.from_photos ? { page: 'search', search: { kind: 'media', place: picked.name } } : { page: 'places', id })
+  }
 
   // The ribbon
   const byMonth = $derived(isPhone || isOneYear)
@@ -69,11 +74,12 @@
   const from = $derived(byMonth ? Math.max(life.first, startOfYear(year)) : life.first)
   const to = $derived(byMonth ? Math.min(life.last, startOfYear(year + 1) - 1) : life.last)
   /** In thin rows, only each fifth year has room for its number, and the one that is pointed at. */
-  const labelled = (y: number) => allYears.row >= 15 || y === year || (y % 5 === 0 && Math.abs(y - year) * allYears.row >= 15)
+  const labelled = (y: number) => allYears.row >= 15 || y === year || (life.years.indexOf(y) % 5 === life.years.findIndex((one) => one % 5 === 0) % 5 && Math.abs(life.years.indexOf(y) - life.years.indexOf(year)) * allYears.row >= 15)
 
   // What is said about the day, or the town that the pointer is on
   const town = $derived(life.towns[life.night(at)])
   const told = $derived.by((): string[] => {
+    if (life.isOther(at)) return [town ? w.life.fromPhotos : w.life.onlyEntries]
     if (!town) return [w.life.nothingRecorded]
     const km = life.km[at - life.first] ?? 0
     const travelled = km >= 1 ? [distanceText(km * 1000)] : []
@@ -107,7 +113,7 @@
         const t = day === undefined ? undefined : life.towns[life.night(day)]
         return {
           key: String(y), year: y, hue: t?.hue, isNow: y === year, href: day === undefined ? undefined : href('day', isoOf(day)),
-          text: t ? t.name || w.atSea : day === undefined ? w.life.noSuchDay : w.life.nothingRecorded,
+          text: t ? t.name || w.atSea : day === undefined ? w.life.noSuchDay : life.isOther(day) ? w.life.onlyEntries : w.life.nothingRecorded,
         }
       }),
     }
@@ -171,7 +177,7 @@
     <MapView {scene} {start} dots={ownDot(here)} bind:map={lakeMap} label={w.life.map} events={{
       idle: (is) => (idle = is),
       hovered: (disc) => (pointed = disc === undefined ? undefined : life.towns.findIndex((t) => townId(t) === disc)),
-      picked: (_, disc) => disc !== undefined && router.navigate({ page: 'places', id: disc }),
+      picked: (_, disc) => disc !== undefined && openTown(disc),
     }} />
   {/snippet}
   {#snippet card()}{#if trips.length}<LatestTrips {life} {trips} isPeriod={!!period} />{/if}{/snippet}

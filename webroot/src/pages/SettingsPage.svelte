@@ -79,7 +79,7 @@
     }
     return all.flatMap((h) => {
       const town = life?.towns[h.town]
-      return town ? [{ town, years: s.years(yearOf(h.from), life && h.to >= life.last ? undefined : yearOf(h.to)) }] : []
+      return town ? [{ town, years: s.years(yearOf(h.from), h.to >= (life?.lastLocated ?? Infinity) ? undefined : yearOf(h.to)) }] : []
     })
   })
   const held = $derived(lake.summary ? kindCounts(kinds.all, { ...lake.summary.features, fix: lake.summary.fixes }).filter((k) => k.count) : [])

@@ -3,6 +3,7 @@
   import { command } from '../api/command'
   import { ApiError, errorText, generations } from '../api/http'
   import * as api from '../api/lake'
+  import { hereOn, today } from '../logic/format'
   import { Life } from '../logic/life'
   import { yearsLayout } from '../logic/ribbon'
   import Rich from '../parts/Rich.svelte'
@@ -45,11 +46,11 @@
 
   async function showColours() {
     if (matchMedia('(prefers-reduced-motion: reduce)').matches) return
-    const overview = await api.life().catch(() => null)
-    if (!overview?.days) return
+    const overview = await api.life(hereOn(today()).zone).catch(() => null)
+    if (!overview?.bounds) return
     life = new Life(overview)
     await new Promise((done) => setTimeout(done, ARRIVAL))
-    lake.life = life
+    lake.life = lake.history = life
   }
 </script>
 

@@ -15,7 +15,7 @@
   import { w } from '../words'
 
   const MOST_TOWNS = 5
-  const life = $derived(lake.life)
+  const life = $derived(lake.history)
   const years = $derived(life?.overview.years ?? [])
   const year = $derived(Number(router.route.id) || years.at(-1)?.year || 0)
   const sums = $derived(years.find((y) => y.year === year))
@@ -30,8 +30,9 @@
   const layout = $derived({ ...monthsLayout(year, ribbonWidth, 24, locale.firstWeekday), left: isPhone ? 38 : 48, top: isPhone ? 0 : 20 })
   const trips = $derived(life && period ? life.tripsIn(period) : [])
   const { towns: nights, slept } = $derived(life && period ? townsIn(life, period) : { towns: [], slept: false })
-  const known = $derived(life && period ? life.nightsIn(period) : [])
-  const unknown = $derived(period ? period.to - period.from + 1 - known.reduce((sum, n) => sum + n.nights, 0) : 0)
+  const known = $derived(life && period ? life.daysIn(period) : 0)
+  const unknown = $derived(period ? period.to - period.from + 1 - known : 0)
+  const withoutTown = $derived(life && period ? known - life.nightsIn(period).reduce((sum, n) => sum + n.nights, 0) : 0)
   const modes = $derived(sums ? distances(sums, before) : [])
   const longest = $derived(Math.max(1, ...modes.map((m) => Math.max(m.metres, m.before))))
   const change = $derived(totalMetres(sums) - totalMetres(before))
@@ -96,6 +97,7 @@
         <p class="dim">{slept ? w.year.nightsEach : w.year.daysEach}</p>
         <ul>
           {#each nights.slice(0, MOST_TOWNS) as n (n.town)}<li><i class="dot" style:--c="var(--town{life.towns[n.town]?.hue})"></i>{life.towns[n.town]?.name || w.atSea}<span class="num">{count(n.nights)}</span></li>{/each}
+          {#if withoutTown}<li class="dim"><i class="dot" style:--c="var(--edge)"></i>{w.year.onlyEntries}<span class="num">{count(withoutTown)}</span></li>{/if}
           {#if unknown}<li class="dim"><i class="dot" style:--c="var(--gap)"></i>{w.day.nothing}<span class="num">{count(unknown)}</span></li>{/if}
         </ul>
       </section>

@@ -29,7 +29,7 @@
 
   let width = $state(0)
   const here = $derived(HOME[router.route.page])
-  const sections = $derived(sectionsOf(lake.summary, lake.life))
+  const sections = $derived(sectionsOf(lake.summary, lake.life, !!lake.history))
   const linkTo = (page: Page) => ({ page, name: w.pages[page], href: formatRoute(page === 'map' ? router.lastMap : { page }), isCurrent: here === page })
   const links = $derived(sections.map(linkTo))
   const inBar = $derived(shownInBar(links.length, width))

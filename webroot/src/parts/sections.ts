@@ -6,14 +6,14 @@ import type { Page } from '../logic/url'
 const HEALTH = /^(steps|sleep|workout|weight|height|distance|floors|measure|respiration|.*heart_rate.*|.*_energy|.*_pressure|body_.*|blood_.*)$/
 
 /** The sections of the navigation that have data, in order. */
-export function sectionsOf(summary: Pick<LakeSummary, 'features' | 'located'> | undefined, life: Pick<Life, 'trips'> | null | undefined): Page[] {
+export function sectionsOf(summary: Pick<LakeSummary, 'features' | 'located'> | undefined, life: Pick<Life, 'trips'> | null | undefined, hasYears = !!life): Page[] {
   const kinds = Object.entries(summary?.features ?? {}).flatMap(([kind, n]) => (n ? [kind] : []))
   const sections: [Page, boolean][] = [
     ['life', true],
     ['map', !!life || !!summary?.located],
     ['places', !!life],
     ['trips', !!life?.trips.length],
-    ['years', !!life],
+    ['years', hasYears],
     ['photos', kinds.includes('media')],
     ['mail', kinds.includes('message')],
     ['people', kinds.includes('contact')],

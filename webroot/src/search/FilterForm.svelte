@@ -27,7 +27,7 @@
     const all = new Set([...stored, 'note', ...(lake.life ? ['place', 'trip'] : []), ...(given.kind ? [given.kind] : [])])
     return [...all].sort((a, b) => kindTitle(a).localeCompare(kindTitle(b)))
   })
-  const countries = $derived(lake.life?.overview.countries.map((c) => c.code) ?? [])
+  const countries = $derived(lake.history?.overview.countries.map((c) => c.code) ?? [])
   const areas = $derived([...new Set([...countries.map(country), ...(places.all ?? []).map((p) => p.town)])].filter(Boolean))
   const isReversed = $derived(!!from && !!last && from > last)
 

@@ -3,6 +3,7 @@ import { ApiError, errorText, generations, onStale, secret } from '../api/http'
 import * as api from '../api/lake'
 import { backoff, connectLive } from '../api/live'
 import type { Frame, Session } from '../api/types'
+import { hereOn, today } from '../logic/format'
 import { Life } from '../logic/life'
 import { codeIn } from '../logic/url'
 import { w } from '../words'
@@ -26,6 +27,8 @@ class Lake {
   summary = $state.raw<api.LakeSummary | undefined>()
   /** The life of the person: undefined while it loads, null until their days have been worked out. */
   life = $state.raw<Life | null | undefined>()
+  /** The same as `life`, but also there if the only days are those of photos and emails. */
+  history = $state.raw<Life | null | undefined>()
   /** Whether everything is worked out and there is not one stay, as after a single track. The map shows the points then. */
   hasOnlyPoints = $state(false)
   /** When `life` was loaded, in milliseconds. */
@@ -103,12 +106,13 @@ class Lake {
   async refresh(): Promise<void> {
     this.#isBehind = false
     try {
-      const [summary, overview] = await Promise.all([api.summary(), api.life(), imports.load(), devices.load().catch(() => {})])
+      const [summary, overview] = await Promise.all([api.summary(), api.life(hereOn(today()).zone), imports.load(), devices.load().catch(() => {})])
       this.summary = summary
       const text = JSON.stringify(overview)
-      if (!this.life || text !== this.#overview) this.life = overview?.days ? new Life(overview) : null
+      if (!this.history || text !== this.#overview) this.history = overview?.days ? new Life(overview) : null
+      this.life = this.history?.hasTimeline ? this.history : null
       this.#overview = text
-      this.hasOnlyPoints = overview?.days === 0 && summary.fixes > 0
+      this.hasOnlyPoints = !!overview && !this.life && summary.fixes > 0
       this.loadedAt = Date.now()
       this.dataVersion++
     } catch (e) {
@@ -134,7 +138,7 @@ class Lake {
     generations.reset()
     this.#closeSocket?.()
     this.#closeSocket = undefined
-    this.life = undefined
+    this.life = this.history = undefined
     this.summary = undefined
     devices.all = undefined
     this.status = 'signed-out'

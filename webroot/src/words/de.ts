@@ -103,6 +103,8 @@ export const de: Words = {
     endPeriod: 'Auswahl aufheben',
     atHome: 'zu Hause',
     lastSeen: 'letzter bekannter Standort',
+    fromPhotos: 'laut Fotos',
+    onlyEntries: 'Fotos oder E-Mails',
     daysByTown: 'Tage pro Stadt',
     distance: 'Entfernung',
     fromHome: (metres) => `${distanceText(metres)} von zu Hause`,
@@ -193,7 +195,7 @@ export const de: Words = {
   sources: {
     'google.timeline': 'Google Zeitachse', 'google.activity': 'Google Meine Aktivitäten', 'google.photos': 'Google Fotos', 'google.settings': 'Google-Konto', 'google.access': 'Google-Konto',
     gpx: 'GPS-Tracks', kml: 'GPS-Tracks', tcx: 'GPS-Tracks', nmea: 'GPS-Tracks', geojson: 'GPS-Tracks', fit: 'Fitnessgerät',
-    csv: 'CSV-Datei', media: 'Fotodatei', document: 'Dokument', mail: 'E-Mail', ics: 'Kalender', vcf: 'Kontakte', 'google.contacts': 'Kontakte', 'contacts.csv': 'Kontakte',
+    csv: 'CSV-Datei', media: 'Fotodatei', xmp: 'XMP-Begleitdatei', document: 'Dokument', mail: 'E-Mail', ics: 'Kalender', vcf: 'Kontakte', 'google.contacts': 'Kontakte', 'contacts.csv': 'Kontakte',
   },
 
   fix: {
@@ -319,6 +321,7 @@ export const de: Words = {
     less: (metres, year) => `${distanceText(metres)} weniger als ${year}`,
     travelled: 'zurückgelegt',
     towns: (n, slept) => `${n === 1 ? 'Stadt' : 'Städte'} ${slept ? 'mit Übernachtung' : 'besucht'}`,
+    onlyEntries: 'Fotos oder E-Mails',
     daysEach: 'Tage pro Stadt',
     nightsEach: 'Nächte pro Stadt',
     records: (n, years) => `Darunter ${many(n, 'Rekord', 'Rekorde')} aus ${count(years)} Jahren`,

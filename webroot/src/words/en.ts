@@ -96,6 +96,8 @@ export const en = {
     endPeriod: 'Clear selection',
     atHome: 'at home',
     lastSeen: 'last known location',
+    fromPhotos: 'according to photos',
+    onlyEntries: 'photos or emails',
     daysByTown: 'Days per town',
     distance: 'Distance',
     fromHome: (metres: number) => `${distanceText(metres)} from home`,
@@ -189,7 +191,7 @@ export const en = {
   sources: {
     'google.timeline': 'Google Timeline', 'google.activity': 'Google My Activity', 'google.photos': 'Google Photos', 'google.settings': 'Google Account', 'google.access': 'Google Account',
     gpx: 'GPS tracks', kml: 'GPS tracks', tcx: 'GPS tracks', nmea: 'GPS tracks', geojson: 'GPS tracks', fit: 'Fitness device',
-    csv: 'CSV file', media: 'Photo file', document: 'Document', mail: 'Email', ics: 'Calendar', vcf: 'Contacts', 'google.contacts': 'Contacts', 'contacts.csv': 'Contacts',
+    csv: 'CSV file', media: 'Photo file', xmp: 'XMP sidecar', document: 'Document', mail: 'Email', ics: 'Calendar', vcf: 'Contacts', 'google.contacts': 'Contacts', 'contacts.csv': 'Contacts',
   } as Record<string, string>,
 
   fix: {
@@ -316,6 +318,7 @@ export const en = {
     less: (metres: number, year: number) => `${distanceText(metres)} less than in ${year}`,
     travelled: 'travelled',
     towns: (n: number, slept: boolean) => `${n === 1 ? 'town' : 'towns'} ${slept ? 'slept in' : 'visited'}`,
+    onlyEntries: 'Photos or emails',
     daysEach: 'Days per town',
     nightsEach: 'Nights per town',
     records: (n: number, years: number) => `Includes ${many(n, `${count(years)}-year record`)}`,

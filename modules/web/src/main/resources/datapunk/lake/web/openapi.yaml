@@ -914,8 +914,9 @@ paths:
       tags: [life]
       operationId: life
       summary: Get an overview of your whole history.
-      description: The town of each night, homes, trips, countries and years, as shown on the start page of the web interface.
+      description: The town of each night, homes, trips, countries and years, as shown on the start page of the web interface. Days that the timeline does not cover count if they have photos or emails.
       parameters:
+        - {name: zone, in: query, description: Time zone for the dates of photos and emails on days when your own zone is unknown., schema: {type: string, default: UTC}}
         - {$ref: '#/components/parameters/IfNoneMatch'}
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:
@@ -934,7 +935,7 @@ paths:
     get:
       tags: [life]
       operationId: years
-      summary: List distances, trips and countries by year. A country counts after 30 minutes there, except for flight transfers.
+      summary: List distances, trips and countries by year. A country counts after 30 minutes there, except for flight transfers, or by a photo on a day without location history.
       parameters:
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
@@ -4291,8 +4292,8 @@ components:
             days: {type: integer, description: Number of days from the first to the last.}
             towns:
               type: array
-              description: Towns where you spent a night.
-              items: {type: object, required: [name, country, hue, lon, lat], properties: {name: {type: string}, country: {type: string, description: ISO 3166-1 alpha-2}, hue: {$ref: '#/components/schemas/Hue'}, lon: {type: number}, lat: {type: number}}}
+              description: Towns where you spent a night or were last seen. Those with `from_photos` are known only from photos.
+              items: {type: object, required: [name, country, hue, lon, lat], properties: {name: {type: string}, country: {type: string, description: ISO 3166-1 alpha-2}, hue: {$ref: '#/components/schemas/Hue'}, lon: {type: number}, lat: {type: number}, from_photos: {type: boolean}}}
             nights:
               type: array
               description: 'Where you slept after each day, run-length encoded: the town''s index (-1 if unknown) and the number of days.'
@@ -4302,6 +4303,10 @@ components:
               description: |
                 Ranges of days whose night is unknown, for which `nights` has the town where you were last seen: the
                 index of the first day and the number of days.
+              items: {$ref: '#/components/schemas/Pair'}
+            other_days:
+              type: array
+              description: Ranges of days that are known only from photos or emails, in the same form.
               items: {$ref: '#/components/schemas/Pair'}
             km: {type: array, description: Kilometres travelled on each day., items: {type: number}}
             homes:

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import datapunk.lake.testkit.TestPhoto;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
@@ -13,7 +14,10 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -280,6 +284,66 @@ class PhotoGroupsIT {
         for (String query : List.of("photos in South Africa", "cape town")) {
             assertEquals(List.of(photo(2006, "b.jpg").getString("id")), ids(search(query)), query);
         }
+    }
+
+    /** The year of the overview as days, countries and towns. */
+    private static String describeYear(int year) {
+        JsonObject sums = list("/api/years?from=" + year + "-01-01&to=" + (year + 1) + "-01-01", "years")
+                .getFirst();
+        return sums.getInteger("days") + " " + sums.getJsonArray("countries") + " " + sums.getInteger("towns");
+    }
+
+    /** The towns of some days in the overview; a dash for a day with only photos or emails. */
+    private static List<String> townsFrom(String date, int days, String zone) {
+        JsonObject life = http.json("/api/life?zone=" + zone).getJsonObject("life");
+        List<String> towns = new ArrayList<>();
+        for (Object element : life.getJsonArray("nights")) {
+            JsonArray run = (JsonArray) element;
+            int town = run.getInteger(0);
+            String name = town < 0
+                    ? ""
+                    : life.getJsonArray("towns").getJsonObject(town).getString("name");
+            towns.addAll(Collections.nCopies(run.getInteger(1), name));
+        }
+        assertEquals(
+                List.of(towns.size(), towns.size()),
+                List.of(life.getInteger("days"), life.getJsonArray("km").size()));
+        for (Object element : life.getJsonArray("other_days")) {
+            JsonArray run = (JsonArray) element;
+            towns.subList(run.getInteger(0), run.getInteger(0) + run.getInteger(1))
+                    .replaceAll(town -> town.isEmpty() ? "-" : town);
+        }
+        int from = (int) ChronoUnit.DAYS.between(LocalDate.parse(life.getString("first")), LocalDate.parse(date));
+        return towns.subList(from, from + days);
+    }
+
+    @Test
+    void daysWithPhotosOrEmailsCountWhereTheTimelineHasNone() throws IOException {
+        String lisbon = xmp("exif:GPSLatitude='38.72' exif:GPSLongitude='-9.14'", "");
+        int countries = http.json("/api/summary").getInteger("countries");
+        load(
+                "l/a.jpg", camera("1999-07-01T10:00"),
+                "l/a.xmp", lisbon,
+                "l/b.jpg", camera("1999-07-02T11:00"),
+                "l/b.xmp", lisbon,
+                "l/1999-07-03 12.00.00.jpg", plain(40),
+                "a.mbox", MediaLake.mailbox(MediaLake.mail("Hello", "").replace("Sat, 1 Feb 2020 10", "4 Jul 1999 23")),
+                "l/1999-07-06.jpg", plain(41));
+        assertEquals(List.of("Lisbon", "Lisbon", "-", "-", "", "-"), townsFrom("1999-07-01", 6, "UTC"));
+        assertEquals(List.of("Lisbon", "Lisbon", "-", "", "-", "-"), townsFrom("1999-07-01", 6, "Europe/Berlin"));
+        assertEquals("5 [\"Portugal\"] 1", describeYear(1999));
+        assertEquals(countries + 1, http.json("/api/summary").getInteger("countries"));
+
+        var track = new StringBuilder("<gpx version='1.1' xmlns='http://www.topografix.com/GPX/1/1'><trk><trkseg>");
+        for (int minute = 0; minute < 180; minute += 5) {
+            Instant time = Instant.parse("1999-07-02T10:00:00Z").plusSeconds(60L * minute);
+            track.append("<trkpt lat='52.52' lon='13.4'><time>" + time + "</time></trkpt>");
+        }
+        load("a.gpx", track + "</trkseg></trk></gpx>");
+        assertEquals(List.of("Lisbon", "Berlin", "-"), townsFrom("1999-07-01", 3, "UTC"));
+        assertEquals("5 [\"Germany\",\"Portugal\"] 2", describeYear(1999));
+        change("hide", photo(1999, "a.jpg").getString("id"));
+        assertEquals("4 [\"Germany\"] 1", describeYear(1999));
     }
 
     @Test

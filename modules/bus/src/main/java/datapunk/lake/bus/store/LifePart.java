@@ -45,7 +45,14 @@ public enum LifePart {
         return name().toLowerCase(Locale.ROOT);
     }
 
+    private static final Scope WITH_OTHER_DAYS = Scope.of(
+            Period.ALWAYS,
+            Set.of(ObservationKind.STAY, ObservationKind.MOVE, ObservationKind.MEDIA, ObservationKind.MESSAGE));
+
     Scope scope() {
+        if (this == YEARS) {
+            return WITH_OTHER_DAYS;
+        }
         return this == UNASSIGNED
                 ? Scope.of(Period.ALWAYS, Set.of(ObservationKind.STAY, ObservationKind.MOVE, ObservationKind.FIX))
                 : SCOPE;

@@ -228,11 +228,11 @@ public interface Question extends BusMessage {
         }
     }
 
-    /** A whole life at one look: the town of each night, homes, trips and years. */
-    record Overview(Owner owner) implements Question {
+    /** A whole life at one look: the town of each night, homes, trips and years. @param zone the viewer's */
+    record Overview(Owner owner, String zone) implements Question {
         @Override
         public Scope scope() {
-            return LifePart.SCOPE;
+            return LifePart.YEARS.scope();
         }
 
         @Override

@@ -54,7 +54,7 @@ public final class DerivedRecords {
         List<Derived> records = new ArrayList<>();
         list(feed, LifePart.PLACES).forEach(place -> records.add(place(place)));
         list(feed, LifePart.NOTES).forEach(note -> records.add(note(note)));
-        JsonObject life = feed.json(new Question.Overview(feed.owner())).getJsonObject("life");
+        JsonObject life = feed.json(new Question.Overview(feed.owner(), "UTC")).getJsonObject("life");
         if (life != null) {
             objects(life.getJsonArray("trips")).forEach(trip -> records.add(trip(trip, life.getJsonArray("towns"))));
         }

@@ -5,6 +5,7 @@ import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.store.index.PendingFixes;
 import datapunk.lake.store.query.json.JsonAnswer;
+import datapunk.lake.store.query.life.OverviewAnswer;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import io.vertx.sqlclient.Row;
 import java.io.IOException;
@@ -75,7 +76,7 @@ final class SummaryAnswer {
         }
         out.writeEndObject();
         sources(out);
-        out.writeNumberField("countries", row.getInteger(3));
+        out.writeNumberField("countries", OverviewAnswer.countCountries(snapshot, row.getInteger(3)));
         out.writeBooleanField("sample", row.getBoolean(4));
         out.writeBooleanField("located", total > 0 || row.getBoolean(5));
     }

@@ -18,6 +18,7 @@ import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Row;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -118,7 +119,7 @@ public final class LifeAnswer {
     }
 
     private static Answer years(LakeSnapshot snapshot, Question.Life question) {
-        List<JsonObject> years = OverviewAnswer.overview(snapshot)
+        List<JsonObject> years = OverviewAnswer.overview(snapshot, ZoneOffset.UTC)
                 .map(overview -> new JsonObject(overview)
                         .getJsonArray("years").stream()
                                 .map(JsonObject.class::cast)

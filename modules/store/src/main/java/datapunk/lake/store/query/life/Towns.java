@@ -5,6 +5,7 @@ import datapunk.lake.geo.Gazetteer;
 import datapunk.lake.model.Locality;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.timeline.life.Localities;
+import datapunk.lake.timeline.life.TownHues;
 import datapunk.lake.timeline.life.TownName;
 import io.vertx.sqlclient.Row;
 import java.io.IOException;
@@ -24,6 +25,11 @@ final class Towns {
 
     Localities localities() {
         return localities;
+    }
+
+    /** The hue of a town. One that is not in the timeline gets it from its name. */
+    int hue(TownName name) {
+        return hues.getOrDefault(name, Math.floorMod(name.town().hashCode(), TownHues.COUNT));
     }
 
     /** Writes town, country and hue of a position, 1e-7 degrees. */

@@ -1,0 +1,88 @@
+package datapunk.lake.store.query.life;
+
+import datapunk.lake.bus.store.Period;
+import datapunk.lake.model.Fix;
+import datapunk.lake.store.query.scan.LakeSnapshot;
+import datapunk.lake.timeline.life.Position;
+import io.vertx.sqlclient.Row;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.TreeMap;
+
+/** Finds the days that the timeline does not cover, but that have photos or emails. Days are counted from 1970. */
+final class OtherDays {
+    /** Earlier dates are the defaults of programs. */
+    private static final int FIRST_DAY = (int) LocalDate.of(1900, 1, 2).toEpochDay();
+
+    /** Some photos that were taken at one position. */
+    record Sighting(Position position, int photos) {}
+
+    private final LakeSnapshot snapshot;
+    private final NavigableSet<Integer> covered;
+    private final ZoneId viewer;
+    private final int lastDay;
+    private final NavigableMap<Integer, List<Sighting>> days = new TreeMap<>();
+
+    /** @param viewer decides the date where the user's own zone is unknown */
+    OtherDays(LakeSnapshot snapshot, NavigableSet<Integer> covered, ZoneId viewer) {
+        this.snapshot = snapshot;
+        this.covered = covered;
+        this.viewer = viewer;
+        this.lastDay = (int) LocalDate.now(viewer).toEpochDay() + 1;
+    }
+
+    /** The days with photos, and where these were taken, in order. */
+    NavigableMap<Integer, List<Sighting>> findPhotos() {
+        for (Row row : inGaps("other_photos")) {
+            List<Sighting> sightings = add(row.getInteger(0) == null ? dayOf(row.getLong(1)) : row.getInteger(0));
+            if (row.getInteger(2) != null) {
+                sightings.add(new Sighting(new Position(row.getInteger(2), row.getInteger(3)), row.getInteger(4)));
+            }
+        }
+        return days;
+    }
+
+    /** The same, with the days that have only emails. */
+    NavigableMap<Integer, List<Sighting>> findAll() {
+        for (Row row : inGaps("other_messages")) {
+            add(dayOf(row.getLong(0)));
+            add(dayOf(row.getLong(1)));
+        }
+        return findPhotos();
+    }
+
+    private List<Sighting> add(int day) {
+        return covered.contains(day) || day < FIRST_DAY || day > lastDay
+                ? new ArrayList<>()
+                : days.computeIfAbsent(day, _ -> new ArrayList<>());
+    }
+
+    private int dayOf(long time) {
+        return (int) LocalDate.ofInstant(Instant.ofEpochMilli(time), viewer).toEpochDay();
+    }
+
+    /** Runs a query on the periods between the covered days, with a day to spare for time zones. */
+    private Iterable<Row> inGaps(String query) {
+        List<Period> gaps = new ArrayList<>();
+        int from = FIRST_DAY;
+        List<Integer> ends = new ArrayList<>(covered.subSet(FIRST_DAY, lastDay + 1));
+        ends.add(lastDay + 1);
+        for (int day : ends) {
+            if (day > from) {
+                long start = (from - 1) * Fix.DAY;
+                boolean touches = !gaps.isEmpty() && gaps.getLast().to() >= start;
+                gaps.add(new Period(touches ? gaps.removeLast().from() : start, (day + 1) * Fix.DAY));
+            }
+            from = day + 1;
+        }
+        return snapshot.rows(
+                query,
+                gaps.stream().map(Period::from).toArray(Long[]::new),
+                gaps.stream().map(Period::to).toArray(Long[]::new));
+    }
+}
