@@ -7,15 +7,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.model.Feed;
+import datapunk.lake.model.ItemRecord;
+import datapunk.lake.model.ObservationKind;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -215,6 +221,33 @@ class MailIdentityIT {
         assertThreads(2006, "Kept");
         change("restore", hidden);
         assertThreads(2006, "Hidden", "Kept");
+    }
+
+    /** Earlier readers took a placeholder for an ID, so that is the item that they have marked. */
+    @Test
+    void anEmailStaysHiddenOrDeletedWhenItsPlaceholderIsNoLongerItsId() throws IOException {
+        load("2007.eml", mail("<first@x>", "1 Mar 2007 08", "First", "").getBytes(UTF_8));
+        UUID former = ItemRecord.of(new Feed("mail", Feed.Precision.SECOND, false), ObservationKind.MESSAGE, 0)
+                .key("<>")
+                .build()
+                .id();
+        List<String> entries = new ArrayList<>();
+        for (String time : List.of("2007-03-02T08:00:00Z", "2007-03-03T08:00:00Z")) {
+            entries.add(new ItemId(Instant.parse(time).toEpochMilli(), former).text());
+            lake.database().execute("""
+                    insert into removed_item (shard_key, id, stream, t, any_time, entry, kind, deleted)
+                    select shard_key, '%s', id, '%s', false, '%s', kind, %s from stream where feed = 'mail'
+                    """.formatted(former, time, entries.getLast(), entries.size() == 2));
+        }
+        load(
+                "2007.mbox",
+                mailbox(
+                        mail("<>", "2 Mar 2007 08", "Hidden", ""),
+                        mail("<>", "3 Mar 2007 08", "Deleted", ""),
+                        mail("<>", "4 Mar 2007 08", "Kept", "")));
+        assertThreads(2007, "First", "Kept");
+        change("restore", entries.getFirst());
+        assertThreads(2007, "First", "Hidden", "Kept");
     }
 
     private static String card(String uid, String name, String phone, String revision) {
