@@ -46,9 +46,9 @@ describe('names', () => {
   })
   test('what was found is counted in the words of its kind', () =>
     expect(foundText([file('a', { observations: { fix: 1_503_218, stay: 4 } }), file('b', { observations: { note: 38 } })])).toBe('1.5 million points, 38 notes'))
-  test('a photo and its sidecar count once', () => {
+  test('a photo counts once with its sidecar and its copies', () => {
     const sidecars = file('a', { format: 'google-photos-sidecar', observations: { media: 3 } })
-    expect(foundText([sidecars, file('b', { format: 'photo', observations: { media: 3 } })])).toBe(foundText([sidecars]))
+    expect(foundText([sidecars, file('b', { format: 'photo', observations: { media: 5 }, superseded: 2 })])).toBe(foundText([sidecars]))
   })
   test('repeated fixes count as one point', () => expect(foundText([file('a', { observations: { fix: 2 }, repeatedFixes: 1 })])).toBe('1 point'))
   test('sources that people know by one name are one row', () =>

@@ -51,12 +51,17 @@ const MOST = 4
 
 const SIDECARS = ['google-photos-sidecar', 'xmp-sidecar']
 
-/** The observations of some files by kind. The sidecars of photos do not count beside the photos themselves. */
-export function observationsOf(files: (Pick<LedgerFile, 'observations'> & { format?: string })[]): Record<string, number> {
+/** The observations of some files by kind. Sidecars and the copies in albums do not count beside their photos. */
+export function observationsOf(files: (Pick<LedgerFile, 'observations'> & { format?: string; superseded?: number })[]): Record<string, number> {
   const isSidecar = (f: (typeof files)[number]) => SIDECARS.includes(f.format ?? '')
   const hasPhotos = files.some((f) => !isSidecar(f) && f.observations['media'])
   const sums: Record<string, number> = {}
-  for (const f of files) for (const [kind, n] of Object.entries(f.observations)) if (kind !== 'media' || !hasPhotos || !isSidecar(f)) sums[kind] = (sums[kind] ?? 0) + n
+  for (const f of files) {
+    for (const [kind, n] of Object.entries(f.observations)) {
+      const own = kind !== 'media' ? n : hasPhotos && isSidecar(f) ? 0 : Math.max(0, n - (f.superseded ?? 0)) || n
+      sums[kind] = (sums[kind] ?? 0) + own
+    }
+  }
   return sums
 }
 

@@ -4,6 +4,7 @@
   import { startOfYear } from '../logic/life'
   import { locale } from '../logic/locale'
   import { monthsLayout } from '../logic/ribbon'
+  import { country } from '../logic/titles'
   import { bestDays, distances, periodOf, totalMetres, townsIn, weekendsAway, yearSentence } from '../logic/year'
   import Globe from '../map/Globe.svelte'
   import LifeRibbon from '../parts/LifeRibbon.svelte'
@@ -38,6 +39,8 @@
   const change = $derived(totalMetres(sums) - totalMetres(before))
   const best = $derived(sums ? bestDays(years, sums) : [])
   const records = $derived(best.filter((b) => b.isRecord).length)
+  const recordYears = $derived(years.filter((y) => y.best.length).length)
+  const countries = $derived(life && period ? life.countriesIn(period) : [])
   const weekends = $derived(life && period && weekendsAway(life, period))
   const hue = (name: string) => life?.towns.find((t) => t.name === name)?.hue
 
@@ -81,6 +84,13 @@
     </LifeRibbon>
 
     <div class="sums">
+      {#if !modes.some((m) => m.metres)}
+      <section>
+        <h2><b>{count(countries.length)}</b> {w.year.countries(countries.length)}</h2>
+        <p class="dim">{w.year.noRoutes}</p>
+        <ul>{#each countries as code (code)}<li>{country(code)}</li>{/each}</ul>
+      </section>
+      {:else}
       <section>
         <h2><b>{distanceText(totalMetres(sums))}</b></h2>
         <p class="dim">{#if before}{change >= 0 ? w.year.more(change, year - 1) : w.year.less(-change, year - 1)}<i class="mark"></i>{:else}{w.year.travelled}{/if}</p>
@@ -92,6 +102,7 @@
           </tbody>
         </table>
       </section>
+      {/if}
       <section>
         <h2><b>{count(nights.length)}</b> {w.year.towns(nights.length, slept)}</h2>
         <p class="dim">{slept ? w.year.nightsEach : w.year.daysEach}</p>
@@ -101,9 +112,9 @@
           {#if unknown}<li class="dim"><i class="dot" style:--c="var(--gap)"></i>{w.day.nothing}<span class="num">{count(unknown)}</span></li>{/if}
         </ul>
       </section>
-      <section>
+      <section hidden={!best.length && !weekends}>
         <h2>{w.year.bestDays}</h2>
-        <p class="dim">{records && years.length > 1 ? w.year.records(records, years.length) : ' '}</p>
+        <p class="dim">{records && recordYears > 1 ? w.year.records(records, recordYears) : ' '}</p>
         <ul class="best">
           {#each best as b (b.kind)}
             <li><a href={href('day', b.date)} class:record={b.isRecord}><span>{w.year[b.kind]} <span class="dim">{[b.town, dayMonth(b.day)].filter(Boolean).join(', ')}</span></span><b class="num">{b.kind === 'new_places' ? count(b.value) : distanceText(b.value)}</b></a></li>

@@ -322,6 +322,8 @@ export const de: Words = {
     travelled: 'zurückgelegt',
     towns: (n, slept) => `${n === 1 ? 'Stadt' : 'Städte'} ${slept ? 'mit Übernachtung' : 'besucht'}`,
     onlyEntries: 'Fotos oder E-Mails',
+    countries: (n) => (n === 1 ? 'Land' : 'Länder'),
+    noRoutes: 'In diesem Jahr wurden keine Wege aufgezeichnet.',
     daysEach: 'Tage pro Stadt',
     nightsEach: 'Nächte pro Stadt',
     records: (n, years) => `Darunter ${many(n, 'Rekord', 'Rekorde')} aus ${count(years)} Jahren`,

@@ -319,6 +319,8 @@ export const en = {
     travelled: 'travelled',
     towns: (n: number, slept: boolean) => `${n === 1 ? 'town' : 'towns'} ${slept ? 'slept in' : 'visited'}`,
     onlyEntries: 'Photos or emails',
+    countries: (n: number): string => (n === 1 ? 'country' : 'countries'),
+    noRoutes: 'No routes were recorded in this year.',
     daysEach: 'Days per town',
     nightsEach: 'Nights per town',
     records: (n: number, years: number) => `Includes ${many(n, `${count(years)}-year record`)}`,
