@@ -228,7 +228,7 @@ public interface Question extends BusMessage {
         }
     }
 
-    /** A whole life at one look: the town of each night, homes, trips and years. @param zone the viewer's */
+    /** A whole life at one look: the town of each night, homes, trips and years. The zone is the viewer's. */
     record Overview(Owner owner, String zone) implements Question {
         @Override
         public Scope scope() {

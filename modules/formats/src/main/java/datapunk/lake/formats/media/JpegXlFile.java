@@ -40,7 +40,8 @@ final class JpegXlFile {
             } else if (type == COMPRESSED) {
                 int inner = bytes.take(4).getInt();
                 if (inner == EXIF || inner == XMP) {
-                    addMetadata(inner, decompress(bytes.take(end - bytes.position())));
+                    addMetadata(
+                            inner, decompress(bytes.take(end - bytes.position()).array()));
                 }
             } else if (type == EXIF || type == XMP) {
                 addMetadata(type, bytes.take(end - bytes.position()).array());
@@ -72,8 +73,8 @@ final class JpegXlFile {
         return value;
     }
 
-    private static byte[] decompress(ByteBuffer box) {
-        try (var in = new BrotliInputStream(new ByteArrayInputStream(box.array()))) {
+    private static byte[] decompress(byte[] box) {
+        try (var in = new BrotliInputStream(new ByteArrayInputStream(box))) {
             return in.readNBytes(MediaBytes.MOST);
         } catch (IOException | IllegalStateException | IndexOutOfBoundsException e) {
             // The box is damaged; the picture may be whole.

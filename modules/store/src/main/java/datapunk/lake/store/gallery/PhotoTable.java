@@ -30,7 +30,7 @@ final class PhotoTable {
     private final Set<Integer> changedDays;
     private long changes;
 
-    /** @param changedDays receives the UTC days of the rows that change */
+    /** Adds the UTC days of the rows that it changes to {@code changedDays}. */
     PhotoTable(JdbcRows database, Set<Integer> changedDays) {
         this.database = database;
         this.changedDays = changedDays;

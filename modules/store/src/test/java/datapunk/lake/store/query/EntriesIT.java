@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.EntryQuestions;
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
@@ -138,6 +139,16 @@ class EntriesIT {
         assertEquals(
                 new JsonArray().add("activities.csv"),
                 statements.getJsonObject(1).getJsonArray("files"));
+    }
+
+    @Test
+    void theIdThatARecordHadBeforeItWasMergedFindsTheEntry() {
+        String merged = entries(DAY, DAY + Fix.DAY).getJsonObject(1).getString("id");
+        Item ride = item(2, "strava", ObservationKind.WORKOUT, at(8.01, 0.98), Texts.NONE, "{}");
+        String former = new ItemId(ride.span().start().orElseThrow(), ride.id()).text();
+        assertEquals(
+                merged,
+                lake.json(new EntryQuestions.Entry(OWNER, former, "UTC")).getString("id"));
     }
 
     @Test

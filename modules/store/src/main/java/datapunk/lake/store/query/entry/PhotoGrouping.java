@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 final class PhotoGrouping {
     private PhotoGrouping() {}
 
-    /** The photos of some items. @param isDeleted whether a stored time is in a deleted period */
+    /** The photos of some items. {@code isDeleted} tells whether a stored time is in a deleted period */
     static List<PhotoGroup> group(Collection<StoredMedia> items, LongPredicate isDeleted) {
         Map<Boolean, List<StoredMedia>> isXmp =
                 items.stream().collect(Collectors.partitioningBy(item -> item.isFrom(Photos.XMP)));
@@ -41,7 +41,7 @@ final class PhotoGrouping {
     }
 
     private static List<List<StoredMedia>> match(List<StoredMedia> items) {
-        Map<MediaItem, StoredMedia> stored = new IdentityHashMap<>();
+        var stored = new IdentityHashMap<MediaItem, StoredMedia>();
         Map<List<?>, UUID> files = localFiles(items);
         for (StoredMedia item : items) {
             Told told = item.shown();

@@ -16,9 +16,9 @@ final class XmpSidecars {
     private static final long SECOND = 1_000;
 
     /** The newest version first. */
-    private static final Comparator<StoredMedia> ORDER = Comparator.comparing(
+    private static final Comparator<StoredMedia> ORDER = Comparator.comparingLong(
                     (StoredMedia sidecar) -> -sidecar.copies().getFirst().modified())
-            .thenComparing(sidecar -> -sidecar.name().length())
+            .thenComparingInt(sidecar -> -sidecar.name().length())
             .thenComparing(sidecar -> sidecar.shown().entry().id());
 
     private record Name(String folder, String name) {}

@@ -28,7 +28,7 @@ final class OtherDays {
     private final int lastDay;
     private final NavigableMap<Integer, List<Sighting>> days = new TreeMap<>();
 
-    /** @param viewer decides the date where the user's own zone is unknown */
+    /** The viewer's zone decides the date where the user's own zone is unknown */
     OtherDays(LakeSnapshot snapshot, NavigableSet<Integer> covered, ZoneId viewer) {
         this.snapshot = snapshot;
         this.covered = covered;
