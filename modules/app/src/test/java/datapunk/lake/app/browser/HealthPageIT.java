@@ -58,7 +58,7 @@ class HealthPageIT extends BrowserTestCase {
         try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("#/life").awaitText("7,953 steps");
             assertEquals(
-                    List.of("Life", "Email", "Health"),
+                    List.of("Life", "Years", "Email", "Health"),
                     session.page.locator("header nav a").allInnerTexts());
             session.assertAccessible();
             session.page.keyboard().press("g");

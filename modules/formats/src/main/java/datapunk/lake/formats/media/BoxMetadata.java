@@ -26,17 +26,24 @@ public final class BoxMetadata {
     private final FileChannel file;
     private final boolean isPhoto;
     private final Map<String, ByteBuffer> track = new HashMap<>();
+    private final byte[] keptExif;
     private boolean hasDataTrack;
 
-    private BoxMetadata(FileChannel file, boolean isPhoto) {
+    private BoxMetadata(FileChannel file, boolean isPhoto, byte[] keptExif) {
+        this.keptExif = keptExif.clone();
         this.file = file;
         this.isPhoto = isPhoto;
     }
 
-    /** Erases it. @throws IOException also if the file is too damaged or unusual to find all of it */
-    public static void erase(FileChannel file, boolean isPhoto) throws IOException {
+    /**
+     * Erases it.
+     *
+     * @param keptExif a TIFF block that replaces the Exif of a photo; may be empty
+     * @throws IOException also if the file is too damaged or unusual to find all of it
+     */
+    public static void erase(FileChannel file, boolean isPhoto, byte[] keptExif) throws IOException {
         try {
-            new BoxMetadata(file, isPhoto).boxes(0, file.size(), 0);
+            new BoxMetadata(file, isPhoto, keptExif).boxes(0, file.size(), 0);
         } catch (BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException e) {
             throw new EOFException("a table is truncated");
         }
@@ -87,6 +94,10 @@ public final class BoxMetadata {
                         .map(data -> content + data.arrayOffset())
                         .orElse(0L);
                 zero(base + extent.offset(), extent.length());
+                // The block follows its offset, which is zero now.
+                if (item.isExif() && extent.length() >= Integer.BYTES + keptExif.length) {
+                    write(ByteBuffer.wrap(keptExif), base + extent.offset() + Integer.BYTES);
+                }
             }
         }
     }

@@ -2,10 +2,12 @@ package datapunk.lake.media.image;
 
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.formats.media.BoxMetadata;
+import datapunk.lake.formats.media.HeifOrientation;
 import datapunk.lake.media.catalogue.MediaFaults;
 import java.io.BufferedOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,8 +56,9 @@ public final class MetadataEraser {
         Path result = file.resolveSibling("erased");
         try {
             if (BOXES.contains(type)) {
+                byte[] exif = type.startsWith("image/") ? keptExif(file) : new byte[0];
                 try (var channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-                    BoxMetadata.erase(channel, type.startsWith("image/"));
+                    BoxMetadata.erase(channel, type.startsWith("image/"), exif);
                 }
                 return;
             }
@@ -76,5 +79,13 @@ public final class MetadataEraser {
             throw e.fault().equals(MediaFaults.TOOL_MISSING) ? e : MediaFaults.NOT_ERASED.exception();
         }
         Files.move(result, file, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    /** The orientation of a HEIC or AVIF file, if only its Exif has it. */
+    private static byte[] keptExif(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            int orientation = HeifOrientation.read(in);
+            return orientation == 1 ? new byte[0] : Orientation.exif(orientation);
+        }
     }
 }
