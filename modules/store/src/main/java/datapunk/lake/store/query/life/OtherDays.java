@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** Finds the days that the timeline does not cover, but that have photos or emails. Days are counted from 1970. */
 final class OtherDays {
@@ -39,9 +40,15 @@ final class OtherDays {
     /** The days with photos, and where these were taken, in order. */
     NavigableMap<Integer, List<Sighting>> findPhotos() {
         for (Row row : inGaps("other_photos")) {
-            List<Sighting> sightings = add(row.getInteger(0) == null ? dayOf(row.getLong(1)) : row.getInteger(0));
-            if (row.getInteger(2) != null) {
-                sightings.add(new Sighting(new Position(row.getInteger(2), row.getInteger(3)), row.getInteger(4)));
+            Integer known = row.getInteger(0);
+            Integer[] at = row.getArrayOfIntegers(3);
+            IntStream dates =
+                    known == null ? IntStream.of(dayOf(row.getLong(1)), dayOf(row.getLong(2))) : IntStream.of(known);
+            for (int day : dates.distinct().toArray()) {
+                List<Sighting> sightings = add(day);
+                if (at != null) {
+                    sightings.add(new Sighting(new Position(at[0], at[1]), row.getInteger(4)));
+                }
             }
         }
         return days;
