@@ -6,7 +6,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 
 /**
  * Reads files that are made of boxes within boxes: MP4, QuickTime, 3GP, HEIC, AVIF and CR3 (ISO 14496-12). Only boxes that
@@ -205,11 +204,8 @@ final class BoxFile {
             byte[] block = whole.toByteArray();
             if (!item.isExif()) {
                 facts.xmp(block);
-            } else if (block.length > 4) {
-                PhotoFile.exif(
-                        Arrays.copyOfRange(block, 4, block.length),
-                        ByteBuffer.wrap(block).getInt(),
-                        facts);
+            } else {
+                PhotoFile.exifAfterOffset(block, facts);
             }
         }
     }

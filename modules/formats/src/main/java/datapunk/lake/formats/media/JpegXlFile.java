@@ -85,11 +85,8 @@ final class JpegXlFile {
     private void addMetadata(int type, byte[] block) {
         if (type == XMP) {
             facts.xmp(block);
-        } else if (block.length > 4) {
-            PhotoFile.exif(
-                    Arrays.copyOfRange(block, 4, block.length),
-                    ByteBuffer.wrap(block).getInt(),
-                    facts);
+        } else {
+            PhotoFile.exifAfterOffset(block, facts);
         }
     }
 }

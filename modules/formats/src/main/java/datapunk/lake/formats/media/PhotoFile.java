@@ -162,6 +162,16 @@ final class PhotoFile {
         }
     }
 
+    /** Adds a block of Exif that begins with the offset of its content, as in HEIC and JPEG XL. */
+    static void exifAfterOffset(byte[] block, MediaFacts facts) {
+        if (block.length > 4) {
+            exif(
+                    Arrays.copyOfRange(block, 4, block.length),
+                    ByteBuffer.wrap(block).getInt(),
+                    facts);
+        }
+    }
+
     /** Adds a block of Exif, which may have its name in front. @param from where it begins in these bytes */
     static void exif(byte[] bytes, int from, MediaFacts facts) {
         int start = from;
