@@ -1,7 +1,7 @@
 <script lang="ts">
   import Search from '@lucide/svelte/icons/search'
   import { dayMonth, isoOf, today } from '../logic/format'
-  import { sameDate, UNKNOWN, yearOf } from '../logic/life'
+  import { sameDate, UNKNOWN } from '../logic/life'
   import { sectionsOf } from '../parts/sections'
   import TripRow from '../parts/TripRow.svelte'
   import { lake } from '../state/lake.svelte'
@@ -12,7 +12,7 @@
   // So that nothing is lost of what one types at once.
   import('./SearchPage.svelte').catch(() => {})
 
-  const life = $derived(lake.life)
+  const life = $derived(lake.history)
   const sections = $derived(sectionsOf(lake.summary, life).filter((page) => ['photos', 'mail', 'people', 'vitals'].includes(page)))
   const now = today()
   const others = $derived(
@@ -40,8 +40,8 @@
       </ol>
     {/if}
     <h2>{w.memories.years}</h2>
-    <p class="years num">{#each { length: yearOf(life.last) - yearOf(life.first) + 1 }, i}<a href={href('years', yearOf(life.last) - i)}>{yearOf(life.last) - i}</a>{/each}</p>
-    <h2>{w.memories.places}<a class="link" href="#/places">{w.place.all}</a></h2>
+    <p class="years num">{#each life.years.toReversed() as year (year)}<a href={href('years', year)}>{year}</a>{/each}</p>
+    {#if life.hasTimeline}<h2>{w.memories.places}<a class="link" href="#/places">{w.place.all}</a></h2>{/if}
   {:else if life === null && !sections.length}
     <p class="empty">{w.start.text} <a class="link" href="#/add">{w.bar.addData}</a></p>
   {/if}

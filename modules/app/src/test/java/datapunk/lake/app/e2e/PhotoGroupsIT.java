@@ -281,6 +281,10 @@ class PhotoGroupsIT {
         for (String query : List.of("photos in Japan", "Himeji", "Fotos in Himeji")) {
             assertEquals(List.of(photo(2006, "a.jpg").getString("id")), ids(search(query)), query);
         }
+        var created = http.post("/api/keys", JsonObject.of("name", "Frame", "kinds", List.of("photos")));
+        String key = new JsonObject(created.body()).getString("key");
+        var withoutPlaces = media.anonymous("/api/search?q=Himeji").header("Authorization", "Bearer " + key);
+        assertEquals(0, new JsonObject(http.send(withoutPlaces).body()).getInteger("total"));
         for (String query : List.of("photos in South Africa", "cape town")) {
             assertEquals(List.of(photo(2006, "b.jpg").getString("id")), ids(search(query)), query);
         }
