@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
 import org.brotli.dec.BrotliInputStream;
 
 /** Finds the size, Exif and XMP of a JPEG XL file (ISO/IEC 18181), with or without a container. */
@@ -20,6 +22,9 @@ final class JpegXlFile {
 
     private final MediaBytes bytes;
     private final MediaFacts facts;
+    /** Only the first box of each type is decompressed, because a few bytes can expand to megabytes. */
+    private final Set<Integer> decompressed = new HashSet<>();
+
     private long bits;
 
     JpegXlFile(MediaBytes bytes, MediaFacts facts) {
@@ -39,7 +44,7 @@ final class JpegXlFile {
                 readSize(length == 0 ? Long.MAX_VALUE : end - bytes.position());
             } else if (type == COMPRESSED) {
                 int inner = bytes.take(4).getInt();
-                if (inner == EXIF || inner == XMP) {
+                if ((inner == EXIF || inner == XMP) && decompressed.add(inner)) {
                     addMetadata(
                             inner, decompress(bytes.take(end - bytes.position()).array()));
                 }

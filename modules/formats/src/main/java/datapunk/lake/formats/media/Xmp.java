@@ -6,6 +6,7 @@ import com.drew.metadata.xmp.XmpReader;
 import datapunk.lake.formats.media.CaptureTime.Source;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,6 +18,13 @@ final class Xmp {
 
     private static final String END = "</x:xmpmeta>";
 
+    /** The parser's time grows with the square of a list's length. Attributes count as tags. */
+    private static final int MOST_TAGS = 20_000;
+
+    /** Editing steps and brush strokes, which are not read and can have hundreds of thousands of values. */
+    private static final Pattern HISTORY =
+            Pattern.compile("<((?:crs|crss|darktable):\\w+|photoshop:DocumentAncestors|xmpMM:History)>");
+
     private Xmp() {}
 
     /** Adds a packet. Parsing takes longer than the rest of a photo, so a packet with nothing new is skipped. */
@@ -26,19 +34,43 @@ final class Xmp {
                 || (text.contains("GPSLatitude") && facts.position().isEmpty())
                 || (text.contains(":description") && facts.text().isEmpty());
         if (isUseful) {
-            add(parse(packet), facts);
+            parse(packet).ifPresent(metadata -> add(metadata, facts));
         }
     }
 
-    /** Parses a packet. If it is damaged, the directory in the result has errors. */
-    static Metadata parse(byte[] packet) {
-        String text = new String(packet, StandardCharsets.ISO_8859_1);
+    /** Parses a packet; empty if it has too many values. If it is damaged, the directory in the result has errors. */
+    static Optional<Metadata> parse(byte[] packet) {
+        String whole = new String(packet, StandardCharsets.ISO_8859_1);
+        String text = isTooLarge(whole) ? withoutHistory(whole) : whole;
+        if (isTooLarge(text)) {
+            return Optional.empty();
+        }
         var metadata = new Metadata();
         // Padding and leftovers of a longer packet may follow the XML.
         int close = text.indexOf(END);
         int end = close < 0 ? text.lastIndexOf('>') + 1 : close + END.length();
-        new XmpReader().extract(packet, 0, end, metadata, null);
-        return metadata;
+        new XmpReader().extract(text.getBytes(StandardCharsets.ISO_8859_1), 0, end, metadata, null);
+        return Optional.of(metadata);
+    }
+
+    private static boolean isTooLarge(String text) {
+        return text.chars().filter(c -> c == '<' || c == '=').count() > MOST_TAGS;
+    }
+
+    private static String withoutHistory(String text) {
+        var kept = new StringBuilder();
+        Matcher start = HISTORY.matcher(text);
+        int from = 0;
+        while (start.find(from)) {
+            String endTag = "</" + start.group(1) + ">";
+            int end = text.indexOf(endTag, start.end());
+            if (end < 0) {
+                break;
+            }
+            kept.append(text, from, start.start());
+            from = end + endTag.length();
+        }
+        return kept.append(text, from, text.length()).toString();
     }
 
     /** Adds the packets that have been parsed. */

@@ -75,11 +75,12 @@ public final class XmpSidecarReader implements FormatReader {
             return;
         }
         byte[] packet = content.bytes().readNBytes(MediaBytes.MOST + 1);
-        if (packet.length > MediaBytes.MOST) {
-            sink.partial("This XMP file is larger than 8 MiB and was not read.");
+        Metadata metadata =
+                packet.length > MediaBytes.MOST ? null : Xmp.parse(packet).orElse(null);
+        if (metadata == null) {
+            sink.partial("This XMP file has more than 8 MiB or 20,000 tags, and was not read.");
             return;
         }
-        Metadata metadata = Xmp.parse(packet);
         XmpDirectory parsed = metadata.getFirstDirectoryOfType(XmpDirectory.class);
         if (parsed == null || parsed.hasErrors()) {
             sink.partial("This XMP file is damaged. Write it again with your photo manager.");

@@ -95,6 +95,9 @@ final class MediaReaderTest {
             assertPlace(photo);
             assertTrue(photo.attributes().contains("image/jxl"));
         }
+        byte[] repeated = TestMedia.join(
+                12, "JXL ", 0x0d0a870a, TestMedia.box("brob", "Exif", "junk"), TestMedia.box("brob", "Exif", stored));
+        assertEquals(Optional.empty(), item(repeated).shape(), "only the first box of a type is decompressed");
     }
 
     @Test
