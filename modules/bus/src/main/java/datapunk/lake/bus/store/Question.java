@@ -228,11 +228,15 @@ public interface Question extends BusMessage {
         }
     }
 
-    /** A whole life at one look: the town of each night, homes, trips and years. The zone is the viewer's. */
-    record Overview(Owner owner, String zone) implements Question {
+    /**
+     * A whole life at one look: the town of each night, homes, trips and years.
+     *
+     * @param zone the viewer's, for the days of photos and emails; empty to leave these out
+     */
+    record Overview(Owner owner, Optional<String> zone) implements Question {
         @Override
         public Scope scope() {
-            return LifePart.YEARS.scope();
+            return zone.isPresent() ? LifePart.YEARS.scope() : LifePart.SCOPE;
         }
 
         @Override

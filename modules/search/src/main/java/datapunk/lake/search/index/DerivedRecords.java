@@ -54,7 +54,8 @@ public final class DerivedRecords {
         List<Derived> records = new ArrayList<>();
         list(feed, LifePart.PLACES).forEach(place -> records.add(place(place)));
         list(feed, LifePart.NOTES).forEach(note -> records.add(note(note)));
-        JsonObject life = feed.json(new Question.Overview(feed.owner(), "UTC")).getJsonObject("life");
+        JsonObject life =
+                feed.json(new Question.Overview(feed.owner(), Optional.empty())).getJsonObject("life");
         if (life != null) {
             objects(life.getJsonArray("trips")).forEach(trip -> records.add(trip(trip, life.getJsonArray("towns"))));
         }

@@ -48,7 +48,7 @@ public final class QuestionRoutes {
             new Route("/api/vitals/days", (owner, params) -> new VitalQuestions.Days(owner, params.zone())),
             new Route("/api/vitals/series", QuestionRoutes::vitals),
             new Route("/api/vitals/workouts", QuestionRoutes::workouts),
-            new Route("/api/life", (owner, params) -> new Question.Overview(owner, params.zone())),
+            new Route("/api/life", (owner, params) -> new Question.Overview(owner, Optional.of(params.zone()))),
             new Route("/api/places/:id", QuestionRoutes::place),
             life(LifePart.STAYS),
             life(LifePart.MOVES),

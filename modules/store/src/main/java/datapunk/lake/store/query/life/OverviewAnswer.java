@@ -20,7 +20,9 @@ public final class OverviewAnswer {
 
     /** The overview, or null as long as no day has been worked out. */
     public static Answer of(LakeSnapshot snapshot, Question.Overview question) {
-        Optional<String> overview = overview(snapshot, ZoneId.of(question.zone()));
+        Optional<String> overview = question.zone().isPresent()
+                ? overview(snapshot, ZoneId.of(question.zone().get()))
+                : stored(snapshot);
         return JsonAnswer.of(snapshot, 1 << 16, out -> {
             out.writeFieldName("life");
             out.writeRawValue(overview.orElse("null"));
@@ -32,11 +34,14 @@ public final class OverviewAnswer {
         if (snapshot.rows("photos_located").size() == 0) {
             return inTimeline;
         }
-        String stored = snapshot.rows("overview").iterator().next().getString(0);
-        var supplement = new OverviewSupplement(new JsonObject(stored == null ? EMPTY : stored));
+        var supplement = new OverviewSupplement(new JsonObject(stored(snapshot).orElse(EMPTY)));
         supplement.add(
                 new OtherDays(snapshot, supplement.coveredDays(), ZoneOffset.UTC).findPhotos(), new Towns(snapshot));
         return supplement.countCountries();
+    }
+
+    private static Optional<String> stored(LakeSnapshot snapshot) {
+        return Optional.ofNullable(snapshot.rows("overview").iterator().next().getString(0));
     }
 
     static Optional<String> overview(LakeSnapshot snapshot, ZoneId viewer) {
