@@ -4,6 +4,7 @@ import { boundsOf, distance, type LonLat } from '../logic/geo'
 import { legs, type Life, type Period, type Trip } from '../logic/life'
 import { greatCircle } from '../logic/story'
 import { townId } from '../logic/titles'
+import type { Route } from '../logic/url'
 import type { Colour, Disc, Line, Marks } from '../map/scene'
 
 /** Journeys that are longer follow the globe. In metres. */
@@ -60,6 +61,12 @@ export const townDiscs = (life: Life, p: Period, scale: number): Disc[] =>
     const t = life.towns[town]
     return t ? [{ id: townId(t), at: [t.lon, t.lat] as LonLat, radius: radius(nights, scale), colour: `--town${t.hue}` as Colour, name: t.name, rank }] : []
   })
+
+/** The page for the disc of a town: its places, or its photos if it is known only from them. */
+export function routeOfTown(life: Life | null | undefined, id: string): Route {
+  const town = life?.towns.find((t) => townId(t) === id)
+  return town?.from_photos ? { page: 'search', search: { kind: 'media', place: town.name } } : { page: 'places', id }
+}
 
 const idOf = (life: Life, town: number): string | undefined => life.towns[town] && townId(life.towns[town])
 

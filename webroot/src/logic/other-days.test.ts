@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest'
 import type { Overview, Year } from '../api/types'
+import { routeOfTown } from '../life/scene'
 import { dayOf } from './format'
 import { Life, sameDate } from './life'
 import { dayAt, draw, runs, yearsLayout } from './ribbon'
+import { townId } from './titles'
 
 const [first, second] = [dayOf('1919-05-01'), dayOf('2013-11-26')]
 const days = second - first + 3
@@ -16,6 +18,10 @@ const life = new Life(overview)
 
 test('days with photos or emails count, but are no timeline', () => {
   expect([life.days, life.hasTimeline, life.lastLocated]).toEqual([3, false, undefined])
+})
+
+test('a town that is known only from photos leads to them', () => {
+  expect(overview.towns.map((town) => routeOfTown(life, townId(town)))).toEqual([{ page: 'search', search: { kind: 'media', place: 'Himeji' } }])
 })
 
 test('empty decades take no rows, and every known day can be reached', () => {

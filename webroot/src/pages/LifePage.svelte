@@ -3,7 +3,7 @@
   import LatestTrips from '../life/LatestTrips.svelte'
   import LifeFrame from '../life/LifeFrame.svelte'
   import Now from '../life/Now.svelte'
-  import { journeys, marksOf, townDiscs, worldOf } from '../life/scene'
+  import { journeys, marksOf, routeOfTown, townDiscs, worldOf } from '../life/scene'
   import type { Row } from '../life/SideList.svelte'
   import { count, dayMonth, type DayNumber, dayOf, dayRange, distanceText, fullDay, isoOf, monthNames, weekdayLetters } from '../logic/format'
   import { distance, viewOf } from '../logic/geo'
@@ -55,11 +55,6 @@
     router.update({ range: p && { from: isoOf(p.from), to: isoOf(p.to + 1) } })
   }
   const open = (day: DayNumber) => router.navigate({ page: 'day', id: isoOf(day) })
-
-  function openTown(id: string) {
-    const picked = life.towns.find((t) => townId(t) === id)
-    router.navigate(picked?.from_photos ? { page: 'search', search: { kind: 'media', place: picked.name } } : { page: 'places', id })
-  }
 
   // The ribbon
   const byMonth = $derived(isPhone || isOneYear)
@@ -177,7 +172,7 @@
     <MapView {scene} {start} dots={ownDot(here)} bind:map={lakeMap} label={w.life.map} events={{
       idle: (is) => (idle = is),
       hovered: (disc) => (pointed = disc === undefined ? undefined : life.towns.findIndex((t) => townId(t) === disc)),
-      picked: (_, disc) => disc !== undefined && openTown(disc),
+      picked: (_, disc) => disc !== undefined && router.navigate(routeOfTown(life, disc)),
     }} />
   {/snippet}
   {#snippet card()}{#if trips.length}<LatestTrips {life} {trips} isPeriod={!!period} />{/if}{/snippet}

@@ -9,7 +9,7 @@
   import Route from '@lucide/svelte/icons/route'
   import Waypoints from '@lucide/svelte/icons/waypoints'
   import { untrack } from 'svelte'
-  import { extentOf, townDiscs, worldOf } from '../life/scene'
+  import { extentOf, routeOfTown, townDiscs, worldOf } from '../life/scene'
   import { dayOf, dayRange, isoOf } from '../logic/format'
   import { including, type LonLat, viewOf } from '../logic/geo'
   import { type Period, startOfYear, yearOf } from '../logic/life'
@@ -103,7 +103,7 @@
       <MapView {scene} {start} {dots} bind:map label={w.map.label} events={{
         idle: (is) => (idle = is),
         moved: (v) => { view = v; router.update({ view: v }) },
-        picked: (at, id, p) => (spot = isFar && id ? undefined : { at, place: id, ...p }, isFar && id && router.navigate({ page: 'places', id })),
+        picked: (at, id, p) => (spot = isFar && id ? undefined : { at, place: id, ...p }, isFar && id && router.navigate(routeOfTown(life, id))),
       }}>
         {#snippet overlay(drawn)}{#if showsPhotos}<PhotoLayer filter={range ?? {}} view={drawn} />{/if}{/snippet}
       </MapView>
