@@ -153,14 +153,15 @@ class CachePageIT extends BrowserTestCase {
     @Test
     void answersFromBeforeTheDatabaseWentAwayAreMarked() {
         try (BrowserSession session = open(Screen.PHONE)) {
-            session.page.route("**/api/summary", CachePageIT::asIfTheDatabaseWereAway);
+            session.page.route("**/api/**", CachePageIT::asIfTheDatabaseWereAway);
             session.go("#/health").byTestId("away").waitFor();
             session.assertAccessible();
-            session.page.unroute("**/api/summary");
+            session.page.unroute("**/api/**");
             session.awaitTrue("() => !document.querySelector('[data-testid=away]')");
         }
     }
 
+    /** Must be applied to every route, because any unmarked response tells the page that the database is back. */
     private static void asIfTheDatabaseWereAway(Route route) {
         var answer = route.fetch();
         var headers = new HashMap<>(answer.headers());
