@@ -42,11 +42,10 @@ class BackupIT {
         return new TestDatabase("127.0.0.1", port, "lake", "lake", password);
     }
 
-    private static List<Path> originals(Path data) throws IOException {
-        try (Stream<Path> files = Files.walk(data.resolve("uploads"))) {
-            return files.filter(file -> file.getFileName().toString().matches("[0-9a-f]{64}"))
-                    .toList();
-        }
+    private static List<Path> originals(Path data) {
+        return ChangingFolder.list(data.resolve("uploads")).stream()
+                .filter(file -> file.getFileName().toString().matches("[0-9a-f]{64}"))
+                .toList();
     }
 
     /** Uploads a file and imports it. @return id of the import */

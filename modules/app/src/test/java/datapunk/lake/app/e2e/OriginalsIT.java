@@ -18,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -99,13 +98,10 @@ class OriginalsIT {
     }
 
     private List<Path> originals() {
-        try (Stream<Path> files = Files.walk(folder)) {
-            return files.filter(
-                            file -> file.endsWith("1/" + new Sha256().add(FILE).hex()))
-                    .toList();
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
+        String key = "1/" + new Sha256().add(FILE).hex();
+        return ChangingFolder.list(folder).stream()
+                .filter(file -> file.endsWith(key))
+                .toList();
     }
 
     /** Uploads the file and starts its import. @return the id of the import */

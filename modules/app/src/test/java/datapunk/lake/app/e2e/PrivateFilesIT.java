@@ -11,14 +11,12 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,7 +38,7 @@ class PrivateFilesIT {
             LakeUnderTest.awaitEnd(lake.client(), lake.client().startImport(List.of(records)));
             assertTrue(lake.client().summary().getLong("fixes") > 0);
             assertEquals(List.of(), readableForOthers(data));
-            assertTrue(files(data) > 500, "PostgreSQL is among them");
+            assertTrue(ChangingFolder.list(data).size() > 500, "PostgreSQL is among them");
         }
         assertEquals(List.of(), readableForOthers(data), "also what is written at the end");
     }
@@ -57,26 +55,16 @@ class PrivateFilesIT {
         }
     }
 
-    private static long files(Path data) throws IOException {
-        try (Stream<Path> all = Files.walk(data)) {
-            return all.count();
-        }
-    }
-
-    private static List<String> readableForOthers(Path data) throws IOException {
-        var found = new ArrayList<String>();
-        try (Stream<Path> all = Files.walk(data)) {
-            for (Path path : (Iterable<Path>) all::iterator) {
-                try {
-                    Set<PosixFilePermission> modes = Files.getPosixFilePermissions(path, LinkOption.NOFOLLOW_LINKS);
-                    if (!OWNER.containsAll(modes)) {
-                        found.add(PosixFilePermissions.toString(modes) + " " + data.relativize(path));
-                    }
-                } catch (NoSuchFileException e) {
-                    assertTrue(Files.notExists(path), "PostgreSQL has deleted it meanwhile");
+    private static List<String> readableForOthers(Path data) {
+        return ChangingFolder.inspect(data, paths -> {
+            var found = new ArrayList<String>();
+            for (Path path : paths) {
+                Set<PosixFilePermission> modes = Files.getPosixFilePermissions(path, LinkOption.NOFOLLOW_LINKS);
+                if (!OWNER.containsAll(modes)) {
+                    found.add(PosixFilePermissions.toString(modes) + " " + data.relativize(path));
                 }
             }
-        }
-        return found;
+            return found;
+        });
     }
 }

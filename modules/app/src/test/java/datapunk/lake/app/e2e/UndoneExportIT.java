@@ -13,7 +13,6 @@ import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.Request;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -111,13 +110,17 @@ class UndoneExportIT {
                     .lines()
                     .forEach(table -> found.add(trace + " in table " + table));
         }
-        try (Stream<Path> files = Files.walk(data)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                String content = file + new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
+        found.addAll(ChangingFolder.inspect(data, UndoneExportIT::tracesInFiles));
+        return found;
+    }
+
+    private static List<String> tracesInFiles(List<Path> paths) throws IOException {
+        var found = new ArrayList<String>();
+        for (Path file : paths) {
+            if (!Files.isDirectory(file)) {
+                String content = file + Files.readString(file, StandardCharsets.ISO_8859_1);
                 TRACES.stream().filter(content::contains).forEach(trace -> found.add(trace + " in " + file));
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
         return found;
     }
