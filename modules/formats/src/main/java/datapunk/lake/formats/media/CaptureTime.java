@@ -104,11 +104,14 @@ final class CaptureTime {
         return date.charAt(4) == '-' && parser.parse(date + time.substring(10));
     }
 
-    /** Whether the file has said when it was taken, and with which offset. */
+    /** Whether Exif has the capture time with its own offset or one from the GPS time, which no other field outranks. */
     boolean isCertain() {
-        return best().filter(time ->
-                        time.source() == Source.EXIF_ORIGINAL && time.offset().isPresent())
-                .isPresent();
+        return times.stream()
+                .filter(time -> time.source() == Source.EXIF_ORIGINAL)
+                .anyMatch(time -> time.offset().isPresent()
+                        || times.stream()
+                                .anyMatch(gps -> gps.source() == Source.GPS
+                                        && offsetFrom(gps, time).isPresent()));
     }
 
     /** The time at which it was taken, with the offset that any of the other times shows for it. */

@@ -143,6 +143,14 @@ final class CaptureTimeTest {
     }
 
     @Test
+    void anOffsetInXmpOutranksOneInIptc() {
+        ExifBlock exif = new ExifBlock()
+                .photo(TAKEN, CLOCK)
+                .image(700, xmp("exif:DateTimeOriginal='2016-05-14T15:00:00+02:00'"));
+        assertEquals(INSTANT, photo(jpegWithIptc(exif, "-0400")).span());
+    }
+
+    @Test
     void anEditorsOffsetOfZeroSaysNothing() {
         ExifBlock located = new ExifBlock().photo(TAKEN, CLOCK).somewhere();
         assertEquals(INSTANT, photo(jpegWithIptc(located, "+0000")).span());
