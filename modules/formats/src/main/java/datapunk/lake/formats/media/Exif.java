@@ -1,7 +1,5 @@
 package datapunk.lake.formats.media;
 
-import com.drew.imaging.tiff.TiffProcessingException;
-import com.drew.imaging.tiff.TiffReader;
 import com.drew.lang.GeoLocation;
 import com.drew.lang.RandomAccessReader;
 import com.drew.lang.Rational;
@@ -9,12 +7,9 @@ import com.drew.metadata.Directory;
 import com.drew.metadata.Metadata;
 import com.drew.metadata.exif.ExifDirectoryBase;
 import com.drew.metadata.exif.ExifIFD0Directory;
-import com.drew.metadata.exif.ExifTiffHandler;
 import com.drew.metadata.exif.GpsDirectory;
 import datapunk.lake.formats.media.CaptureTime.Source;
-import java.io.IOException;
 import java.util.OptionalLong;
-import java.util.Set;
 
 /** Reads a block of Exif, which is a small TIFF file, and the XMP and IPTC that a TIFF file may contain. */
 final class Exif {
@@ -35,17 +30,7 @@ final class Exif {
     }
 
     private static void read(RandomAccessReader block, boolean isGps, MediaFacts facts) {
-        var metadata = new Metadata();
-        try {
-            new TiffReader().processTiff(block, new WithoutMakerNotes(metadata, isGps), 0);
-        } catch (TiffProcessingException
-                | IOException
-                | IllegalArgumentException
-                | IndexOutOfBoundsException
-                | NegativeArraySizeException e) {
-            // The bytes are damaged; what was read before that is there.
-        }
-        new Exif(metadata).addTo(facts);
+        new Exif(ExifParser.parse(block, isGps, facts)).addTo(facts);
     }
 
     private void addTo(MediaFacts facts) {
@@ -90,7 +75,6 @@ final class Exif {
                 ExifDirectoryBase.TAG_DATETIME,
                 ExifDirectoryBase.TAG_SUBSECOND_TIME,
                 ExifDirectoryBase.TAG_TIME_ZONE);
-        Xmp.add(metadata, facts);
         Iptc.add(metadata, facts);
     }
 
@@ -141,32 +125,5 @@ final class Exif {
         OptionalLong day = CaptureTime.millis(date);
         double seconds = clock[0].doubleValue() * 3600 + clock[1].doubleValue() * 60 + clock[2].doubleValue();
         return day.isPresent() ? OptionalLong.of(day.getAsLong() + (long) (seconds * 1000)) : OptionalLong.empty();
-    }
-
-    /** Passes over the notes of camera makers, which take most of the time. */
-    private static final class WithoutMakerNotes extends ExifTiffHandler {
-        private final boolean isGps;
-
-        WithoutMakerNotes(Metadata metadata, boolean isGps) {
-            super(metadata, null, 0);
-            this.isGps = isGps;
-        }
-
-        @Override
-        public void setTiffMarker(int marker) throws TiffProcessingException {
-            if (isGps) {
-                pushDirectory(GpsDirectory.class);
-            } else {
-                super.setTiffMarker(marker);
-            }
-        }
-
-        @Override
-        public boolean customProcessTag(
-                int offset, Set<Integer> known, int header, RandomAccessReader reader, int tag, int bytes)
-                throws IOException {
-            return tag == ExifDirectoryBase.TAG_MAKERNOTE
-                    || super.customProcessTag(offset, known, header, reader, tag, bytes);
-        }
     }
 }

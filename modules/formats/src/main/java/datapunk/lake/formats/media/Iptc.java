@@ -14,6 +14,7 @@ final class Iptc {
     private static final byte[] PHOTOSHOP = "Photoshop 3.0\0".getBytes(StandardCharsets.ISO_8859_1);
     private static final int RESOURCE = 0x3842494d; // 8BIM
     private static final int IPTC = 0x0404;
+    private static final int XMP = 0x0424;
 
     private Iptc() {}
 
@@ -23,17 +24,23 @@ final class Iptc {
         if (segment.limit() < start || !segment.slice(0, start).equals(ByteBuffer.wrap(PHOTOSHOP))) {
             return;
         }
+        readResources(segment.position(start), facts);
+    }
+
+    /** Adds the IPTC and XMP in a list of Photoshop resources. */
+    static void readResources(ByteBuffer segment, MediaFacts facts) {
         try {
-            segment.position(start);
             while (segment.getInt() == RESOURCE) {
                 int type = segment.getChar();
                 int name = segment.get() & 0xff;
                 segment.position(segment.position() + (name | 1));
                 int length = segment.getInt();
-                if (type == IPTC) {
+                byte[] records = new byte[Math.clamp(length, 0, segment.remaining())];
+                segment.get(segment.position(), records);
+                if (type == XMP) {
+                    facts.xmp(records);
+                } else if (type == IPTC) {
                     var metadata = new Metadata();
-                    byte[] records = new byte[Math.clamp(length, 0, segment.remaining())];
-                    segment.get(segment.position(), records);
                     new IptcReader().extract(new SequentialByteArrayReader(records), metadata, records.length);
                     add(metadata, facts);
                 }

@@ -1,5 +1,6 @@
 package datapunk.lake.media.image;
 
+import datapunk.lake.formats.media.ExifParser;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -64,7 +65,7 @@ record ImageFile(long pixels, int orientation, boolean hasProfile, boolean compl
                     in.reset();
                 }
                 if (name.equals("eXIf") && length < MAX_EXIF) {
-                    orientation = Orientation.of(in.readNBytes((int) length), 0);
+                    orientation = ExifParser.readOrientation(in.readNBytes((int) length), 0);
                     in.skipNBytes(4);
                     writeExif(orientation, out);
                 } else if (PNG_CHUNKS.contains(name)) {
@@ -129,7 +130,7 @@ record ImageFile(long pixels, int orientation, boolean hasProfile, boolean compl
         byte[] start = in.readNBytes(Math.clamp(length, 0, MAX_EXIF));
         in.skipNBytes(length - start.length);
         byte[] kept = isExif
-                ? Orientation.exif(Orientation.of(start, start.length > 0 && start[0] == 'E' ? 6 : 0))
+                ? Orientation.exif(ExifParser.readOrientation(start, start.length > 0 && start[0] == 'E' ? 6 : 0))
                 : new byte[0];
         for (long i = 0; i < length; i++) {
             out.write(i < kept.length ? kept[(int) i] : 0);

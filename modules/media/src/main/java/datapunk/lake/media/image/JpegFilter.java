@@ -1,5 +1,6 @@
 package datapunk.lake.media.image;
 
+import datapunk.lake.formats.media.ExifParser;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -89,7 +90,7 @@ final class JpegFilter {
                             * ByteBuffer.wrap(content).getChar(3));
         }
         if (code == EXIF && orientation == 0 && start.startsWith(EXIF_NAME)) {
-            orientation = Orientation.of(content, EXIF_NAME.length());
+            orientation = ExifParser.readOrientation(content, EXIF_NAME.length());
             write(code, EXIF_NAME.getBytes(StandardCharsets.US_ASCII), Orientation.exif(orientation));
         } else if (code < 0xe0 || (KEPT.containsKey(code) && start.startsWith(KEPT.get(code)))) {
             write(code, content, new byte[0]);
