@@ -7,6 +7,15 @@ info:
     Times are ISO 8601 in UTC. Coordinates are WGS 84 degrees, longitude first. `from` is inclusive and `to` exclusive.
 
     Errors are RFC 9457 problem documents with a stable `code` and a human-readable `detail`.
+
+    `x-access` says who may call an operation:
+
+    - `public`: anyone.
+    - `device`: a device with its key.
+    - `key`: any account, also with a read-only API key.
+    - `member`: any account. The operation sees only that account's data.
+    - `owner`: only the administrator, which is account 1. Members get 403.
+    - `local`: only commands on the server's own machine, with the local key.
 servers:
   - url: /
 security:
@@ -41,6 +50,7 @@ paths:
     get:
       tags: [operation]
       operationId: live
+      x-access: public
       summary: Check that the process is running.
       security: []
       responses:
@@ -53,6 +63,7 @@ paths:
     get:
       tags: [operation]
       operationId: ready
+      x-access: public
       summary: Check that the server can handle queries. For load balancers.
       security: []
       responses:
@@ -70,6 +81,7 @@ paths:
     get:
       tags: [operation]
       operationId: health
+      x-access: member
       summary: Get the health of all components.
       responses:
         '200':
@@ -82,6 +94,7 @@ paths:
     post:
       tags: [operation]
       operationId: rebuild
+      x-access: member
       summary: Rebuild all derived data in the background.
       responses:
         '202': {description: The rebuild has started. Responses remain complete while it runs.}
@@ -90,6 +103,7 @@ paths:
     get:
       tags: [operation]
       operationId: metrics
+      x-access: owner
       summary: Get all metrics in the Prometheus text format 0.0.4. Owner only.
       responses:
         '200':
@@ -102,6 +116,7 @@ paths:
     get:
       tags: [operation]
       operationId: document
+      x-access: member
       summary: This document.
       responses:
         '200':
@@ -114,6 +129,7 @@ paths:
     get:
       tags: [session]
       operationId: showSession
+      x-access: member
       summary: Get the signed-in account.
       responses:
         '200':
@@ -125,6 +141,7 @@ paths:
     post:
       tags: [session]
       operationId: signIn
+      x-access: public
       summary: Create a browser session.
       description: |
         A session has its own secret, which the browser sends as a bearer token instead of the access token. It ends on
@@ -153,6 +170,7 @@ paths:
     delete:
       tags: [session]
       operationId: signOut
+      x-access: member
       summary: End the current session.
       responses:
         '204':
@@ -162,6 +180,7 @@ paths:
     post:
       tags: [session]
       operationId: createCode
+      x-access: local
       summary: Create a one-time sign-in code. Requires the server's local key, which the `link` command uses.
       responses:
         '200':
@@ -174,6 +193,7 @@ paths:
     get:
       tags: [session]
       operationId: listSessions
+      x-access: member
       summary: List signed-in browsers, most recently used first.
       responses:
         '200':
@@ -185,6 +205,7 @@ paths:
     delete:
       tags: [session]
       operationId: endSessions
+      x-access: member
       summary: End all sessions of the account. Takes effect in all processes within seconds.
       responses:
         '204':
@@ -194,6 +215,7 @@ paths:
     delete:
       tags: [session]
       operationId: endSession
+      x-access: member
       summary: End a session. Takes effect in all processes within seconds.
       parameters:
         - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
@@ -205,6 +227,7 @@ paths:
     get:
       tags: [session]
       operationId: listKeys
+      x-access: member
       summary: List read-only API keys, oldest first.
       responses:
         '200':
@@ -216,6 +239,7 @@ paths:
     post:
       tags: [session]
       operationId: createKey
+      x-access: member
       summary: Create a read-only API key for `/mcp` and for searching.
       requestBody:
         required: true
@@ -238,6 +262,7 @@ paths:
     delete:
       tags: [session]
       operationId: revokeApiKey
+      x-access: member
       summary: Revoke an API key. Takes effect at once in all processes.
       parameters:
         - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
@@ -249,6 +274,7 @@ paths:
     get:
       tags: [lake]
       operationId: summary
+      x-access: member
       summary: Get the number of points and features, with their time range and bounds.
       parameters:
         - {$ref: '#/components/parameters/IfNoneMatch'}
@@ -269,6 +295,7 @@ paths:
     get:
       tags: [lake]
       operationId: tile
+      x-access: member
       summary: Get a vector tile of points.
       description: |
         The layer `cells` contains points with the integer attribute `n`, the number of location points in the cell.
@@ -300,6 +327,7 @@ paths:
     get:
       tags: [lake]
       operationId: ways
+      x-access: member
       summary: Get a vector tile of routes.
       description: |
         The layer `ways` contains routes as lines. Journeys along the same route are merged into one centre line. The
@@ -348,6 +376,7 @@ paths:
     get:
       tags: [lake]
       operationId: points
+      x-access: member
       summary: List points in time order.
       parameters:
         - {$ref: '#/components/parameters/Box'}
@@ -379,6 +408,7 @@ paths:
     get:
       tags: [lake]
       operationId: days
+      x-access: member
       summary: List the days that have points, optionally within an area.
       parameters:
         - {$ref: '#/components/parameters/Box'}
@@ -403,6 +433,7 @@ paths:
     get:
       tags: [lake]
       operationId: day
+      x-access: member
       summary: Get all points and features of one UTC day.
       description: Returns at most 100,000 points. If there are more, pass `fixes.next` as `after` to `/api/points`.
       parameters:
@@ -425,6 +456,7 @@ paths:
     get:
       tags: [lake]
       operationId: nearest
+      x-access: member
       summary: List the points nearest to a location, nearest first.
       parameters:
         - {name: lon, in: query, required: true, schema: {type: number, minimum: -180, maximum: 180}}
@@ -450,6 +482,7 @@ paths:
     get:
       tags: [lake]
       operationId: shapes
+      x-access: member
       summary: List items (stays, paths, places, notes, web visits and more) in time order. Items without a time come last.
       parameters:
         - {$ref: '#/components/parameters/Box'}
@@ -478,6 +511,7 @@ paths:
     get:
       tags: [lake]
       operationId: entries
+      x-access: member
       summary: List entries (emails, photos, notes, workouts, sleep and more), deduplicated across sources.
       parameters:
         - {$ref: '#/components/parameters/From'}
@@ -503,6 +537,7 @@ paths:
     get:
       tags: [lake]
       operationId: entry
+      x-access: member
       summary: Get an entry with all its source records and the files that contain them.
       parameters:
         - {name: id, in: path, required: true, description: An ID from `/api/entries`., schema: {type: string}}
@@ -525,6 +560,7 @@ paths:
     get:
       tags: [search]
       operationId: search
+      x-access: key
       security: [{bearer: []}, {apiKey: []}]
       summary: Search all records, places, trips and notes.
       description: Unknown parameters are refused. Responses are never cached.
@@ -554,6 +590,7 @@ paths:
     post:
       tags: [search]
       operationId: searchWithBody
+      x-access: key
       security: [{bearer: []}, {apiKey: []}]
       summary: Search with the parameters in a JSON body, which keeps them out of URLs and proxy logs.
       requestBody:
@@ -571,6 +608,7 @@ paths:
     get:
       tags: [search]
       operationId: searchRecord
+      x-access: key
       security: [{bearer: []}, {apiKey: []}]
       summary: Get the whole text of a search result.
       parameters:
@@ -586,6 +624,7 @@ paths:
     get:
       tags: [mail]
       operationId: mailThreads
+      x-access: member
       summary: List email threads, newest first.
       description: A thread is listed if one of its emails meets all filters, at the time of the newest such email.
       parameters:
@@ -606,6 +645,7 @@ paths:
     get:
       tags: [mail]
       operationId: mailThread
+      x-access: member
       summary: Get the thread of an email, oldest first.
       description: A long thread is returned in pages of 100 emails.
       parameters:
@@ -621,6 +661,7 @@ paths:
     get:
       tags: [mail]
       operationId: mailLabels
+      x-access: member
       summary: List the labels of emails.
       responses:
         '200':
@@ -633,6 +674,7 @@ paths:
     get:
       tags: [mail]
       operationId: mailMessage
+      x-access: member
       summary: Get the sanitised and masked content of an email.
       parameters:
         - {name: id, in: path, required: true, description: 'The ID of an email, from a thread, an entry or a search result.', schema: {type: string}}
@@ -647,6 +689,7 @@ paths:
     get:
       tags: [mail]
       operationId: mailOriginal
+      x-access: member
       summary: Download an email as an .eml file. Secrets are not masked.
       parameters:
         - {name: id, in: path, required: true, description: 'The ID of an email, from a thread, an entry or a search result.', schema: {type: string}}
@@ -661,6 +704,7 @@ paths:
     get:
       tags: [mail]
       operationId: mailPart
+      x-access: member
       summary: Download an attachment or inline image. Secrets are not masked.
       parameters:
         - {name: id, in: path, required: true, description: 'The ID of an email, from a thread, an entry or a search result.', schema: {type: string}}
@@ -676,6 +720,7 @@ paths:
     get:
       tags: [mail]
       operationId: people
+      x-access: member
       summary: List contacts by name. Cards of the same person are merged.
       parameters:
         - {name: q, in: query, description: 'Words that the names, addresses or details must contain.', schema: {type: string}}
@@ -692,6 +737,7 @@ paths:
     get:
       tags: [mail]
       operationId: person
+      x-access: member
       summary: Get a person with shared appointments, newest first.
       parameters:
         - {name: id, in: path, required: true, description: 'The ID of a contact, or an email address.', schema: {type: string}}
@@ -708,6 +754,7 @@ paths:
     get:
       tags: [search]
       operationId: searchStatus
+      x-access: key
       security: [{bearer: []}, {apiKey: []}]
       summary: Get the progress of indexing.
       description: An API key gets no counts and no error details, and each `pending` is 0 or 1.
@@ -718,6 +765,7 @@ paths:
     put:
       tags: [search]
       operationId: configureSearch
+      x-access: member
       summary: Turn search by meaning on or off for the account. Stored embeddings are kept.
       requestBody:
         required: true
@@ -735,6 +783,7 @@ paths:
     post:
       tags: [search]
       operationId: mcp
+      x-access: key
       security: [{bearer: []}, {apiKey: []}]
       summary: Send a message to the Model Context Protocol server (stateless Streamable HTTP).
       description: '`tools/list` describes the tools. Other HTTP methods get 405.'
@@ -763,6 +812,7 @@ paths:
     get:
       tags: [life]
       operationId: stays
+      x-access: member
       summary: List stays, derived from the points of the device you carried and from the stays that sources report.
       parameters:
         - {$ref: '#/components/parameters/From'}
@@ -788,6 +838,7 @@ paths:
     get:
       tags: [life]
       operationId: moves
+      x-access: member
       summary: List moves. A move does not need a stay before or after it.
       parameters:
         - {$ref: '#/components/parameters/From'}
@@ -813,6 +864,7 @@ paths:
     get:
       tags: [life]
       operationId: diary
+      x-access: member
       summary: List local days with their stays, moves and gaps. A day starts at midnight at your location.
       parameters:
         - {$ref: '#/components/parameters/From'}
@@ -838,6 +890,7 @@ paths:
     get:
       tags: [life]
       operationId: unassigned
+      x-access: member
       summary: List local days that have points but no stay or move, and are therefore not in the diary.
       parameters:
         - {$ref: '#/components/parameters/From'}
@@ -863,6 +916,7 @@ paths:
     get:
       tags: [life]
       operationId: nights
+      x-access: member
       summary: List the town of each night, which is where you spent the most time between midnight and 06:00.
       parameters:
         - {$ref: '#/components/parameters/From'}
@@ -888,6 +942,7 @@ paths:
     get:
       tags: [life]
       operationId: trips
+      x-access: member
       summary: List trips, which are consecutive nights away from home, with their towns in order.
       parameters:
         - {$ref: '#/components/parameters/From'}
@@ -913,6 +968,7 @@ paths:
     get:
       tags: [life]
       operationId: life
+      x-access: member
       summary: Get an overview of your whole history.
       description: The town of each night, homes, trips, countries and years, as shown on the start page of the web interface. Days that the timeline does not cover count if they have photos or emails.
       parameters:
@@ -935,6 +991,7 @@ paths:
     get:
       tags: [life]
       operationId: years
+      x-access: member
       summary: List distances, trips and countries by year. A country counts after 30 minutes there, except for flight transfers, or by a photo on a day without location history.
       parameters:
         - {$ref: '#/components/parameters/From'}
@@ -960,6 +1017,7 @@ paths:
     get:
       tags: [life]
       operationId: places
+      x-access: member
       summary: List places that have a stay.
       parameters:
         - {$ref: '#/components/parameters/From'}
@@ -985,6 +1043,7 @@ paths:
     get:
       tags: [life]
       operationId: place
+      x-access: member
       summary: Get a place with all its visits.
       parameters:
         - {name: id, in: path, required: true, description: An ID from `/api/places`., schema: {type: string}}
@@ -1006,6 +1065,7 @@ paths:
     get:
       tags: [life]
       operationId: unnamed
+      x-access: member
       summary: List the ten most visited unnamed places. To name them, send corrections in one request.
       parameters:
         - {$ref: '#/components/parameters/From'}
@@ -1031,6 +1091,7 @@ paths:
     get:
       tags: [life]
       operationId: statements
+      x-access: member
       summary: List the stays and moves that sources report, with whether each is shown and why.
       parameters:
         - {$ref: '#/components/parameters/From'}
@@ -1056,6 +1117,7 @@ paths:
     get:
       tags: [life]
       operationId: rules
+      x-access: member
       summary: List the rules that decide how reported stays and moves are used.
       parameters:
         - {$ref: '#/components/parameters/From'}
@@ -1081,6 +1143,7 @@ paths:
     get:
       tags: [life]
       operationId: carried
+      x-access: member
       summary: List which device you carried, by period.
       parameters:
         - {$ref: '#/components/parameters/From'}
@@ -1106,6 +1169,7 @@ paths:
     get:
       tags: [life]
       operationId: notes
+      x-access: member
       summary: List notes on days, places and trips. Write them with the `set-note` correction.
       parameters:
         - {$ref: '#/components/parameters/From'}
@@ -1131,6 +1195,7 @@ paths:
     get:
       tags: [life]
       operationId: outliers
+      x-access: member
       summary: List points that are stored but ignored for stays, moves and distances, with the reason.
       parameters:
         - {$ref: '#/components/parameters/From'}
@@ -1156,6 +1221,7 @@ paths:
     get:
       tags: [life]
       operationId: corrections
+      x-access: member
       summary: List corrections, newest first.
       parameters:
         - {$ref: '#/components/parameters/After'}
@@ -1178,6 +1244,7 @@ paths:
     post:
       tags: [life]
       operationId: correct
+      x-access: member
       summary: Add corrections. They apply immediately and survive later imports and undone imports.
       requestBody:
         required: true
@@ -1206,6 +1273,7 @@ paths:
     get:
       tags: [life]
       operationId: previewDeletion
+      x-access: member
       summary: Preview a `delete` correction without changing anything.
       parameters:
         - {name: start, in: query, required: true, schema: {type: string, format: date-time}}
@@ -1223,6 +1291,7 @@ paths:
     get:
       tags: [life]
       operationId: zoneOfDeletion
+      x-access: member
       summary: Get the time zone you were in at a local time, for converting it to the timestamps of a deletion.
       parameters:
         - {name: time, in: query, required: true, description: 'Local time without an offset, such as `2019-10-12T18:30`.', schema: {type: string}}
@@ -1242,6 +1311,7 @@ paths:
     delete:
       tags: [life]
       operationId: takeBack
+      x-access: member
       summary: Undo a correction.
       parameters:
         - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
@@ -1252,6 +1322,7 @@ paths:
     get:
       tags: [lake]
       operationId: entryDays
+      x-access: member
       summary: List the days that have entries.
       parameters:
         - {name: zone, in: query, description: Time zone of the days., schema: {type: string, default: UTC}}
@@ -1284,6 +1355,7 @@ paths:
     get:
       tags: [lake]
       operationId: photos
+      x-access: member
       summary: List photos and videos.
       description: |
         Each appears once, however many sidecars, album copies and edited copies it has. The list is updated when an
@@ -1321,6 +1393,7 @@ paths:
     get:
       tags: [lake]
       operationId: photoDays
+      x-access: member
       summary: Count photos per day.
       parameters:
         - {$ref: '#/components/parameters/PhotoFrom'}
@@ -1359,6 +1432,7 @@ paths:
     get:
       tags: [lake]
       operationId: photoSample
+      x-access: member
       summary: Select dated photos at even steps.
       parameters:
         - {$ref: '#/components/parameters/PhotoFrom'}
@@ -1390,6 +1464,7 @@ paths:
     get:
       tags: [lake]
       operationId: photoClusters
+      x-access: member
       summary: Group photos by position.
       description: |
         Fails with `too-many-clusters` if there are more than 5000.
@@ -1430,6 +1505,7 @@ paths:
     get:
       tags: [lake]
       operationId: photo
+      x-access: member
       summary: Get one photo.
       description: |
         Fails with `photo-unknown` (404) if there is none.
@@ -1455,6 +1531,7 @@ paths:
     get:
       tags: [imports]
       operationId: immichStatus
+      x-access: owner
       summary: Get the Immich server and the state of its sync.
       description: Owner only. The API key is never returned.
       responses:
@@ -1467,6 +1544,7 @@ paths:
     put:
       tags: [imports]
       operationId: connectImmich
+      x-access: owner
       summary: Connect an Immich server and start a sync.
       description: Owner only. Fails with `immich-failed` (502) if the server cannot be reached or refuses the key.
       requestBody:
@@ -1489,6 +1567,7 @@ paths:
     delete:
       tags: [imports]
       operationId: disconnectImmich
+      x-access: owner
       summary: Disconnect the Immich server.
       description: Owner only.
       parameters:
@@ -1504,6 +1583,7 @@ paths:
     post:
       tags: [imports]
       operationId: syncImmich
+      x-access: owner
       summary: Start a sync with Immich.
       description: Owner only. It runs in the background.
       parameters:
@@ -1519,6 +1599,7 @@ paths:
     post:
       tags: [lake]
       operationId: hideItems
+      x-access: member
       summary: Hide items until they are restored.
       description: |
         An ID stands for its whole entry. If any is unknown, the reply is `item-unknown` (404) and nothing changes.
@@ -1538,6 +1619,7 @@ paths:
     post:
       tags: [lake]
       operationId: deleteItems
+      x-access: member
       summary: Permanently delete items.
       description: |
         Later imports skip them. The reply names the imported files that contain them.
@@ -1557,6 +1639,7 @@ paths:
     post:
       tags: [lake]
       operationId: restoreItems
+      x-access: member
       summary: Restore hidden items.
       description: |
         A deleted item is not restored, but the next import of its file adds it again.
@@ -1576,6 +1659,7 @@ paths:
     get:
       tags: [lake]
       operationId: removedItems
+      x-access: member
       summary: List the hidden and deleted items, the latest first.
       parameters:
         - {name: offset, in: query, description: How many to skip., schema: {type: integer, minimum: 0, default: 0}}
@@ -1596,6 +1680,7 @@ paths:
     get:
       tags: [lake]
       operationId: mediaStatus
+      x-access: member
       summary: Get the progress of locating, copying and thumbnails.
       description: This work runs in the background after each import.
       responses:
@@ -1609,6 +1694,7 @@ paths:
     post:
       tags: [lake]
       operationId: confirmMediaCopy
+      x-access: member
       summary: Confirm the copies that are waiting.
       description: More than 1 GB is copied out of archives only after this request.
       responses:
@@ -1622,6 +1708,7 @@ paths:
     post:
       tags: [lake]
       operationId: scanMedia
+      x-access: member
       summary: Scan all imports again.
       description: Also retries the copies and thumbnails that failed.
       responses:
@@ -1635,6 +1722,7 @@ paths:
     get:
       tags: [lake]
       operationId: mediaFile
+      x-access: member
       summary: Describe the file of a photo, video, sound or email, and get links to it.
       description: Fails with `media-unknown` or `media-pending` (404) if no file is known.
       parameters:
@@ -1650,6 +1738,7 @@ paths:
     get:
       tags: [lake]
       operationId: mediaThumbnail
+      x-access: member
       summary: Get an upright JPEG of a photo or video, without metadata.
       description: The `code` of a problem says why there is none; see docs/photos.md.
       parameters:
@@ -1667,6 +1756,7 @@ paths:
     get:
       tags: [lake]
       operationId: mediaOriginal
+      x-access: member
       summary: Get the file, or a range of it.
       description: A file from a deleted period has no metadata. An email is not masked.
       parameters:
@@ -1688,6 +1778,7 @@ paths:
     get:
       tags: [lake]
       operationId: mediaPlayback
+      x-access: member
       summary: Get a video for playing, or a range of it.
       description: A video from Immich is streamed as Immich has converted it, unless it is from a deleted period. Any other file is the original.
       parameters:
@@ -1708,6 +1799,7 @@ paths:
     get:
       tags: [lake]
       operationId: histogram
+      x-access: member
       summary: Count points per month or day.
       parameters:
         - {name: by, in: query, schema: {type: string, enum: [month, day], default: month}}
@@ -1731,6 +1823,7 @@ paths:
     get:
       tags: [lake]
       operationId: devices
+      x-access: member
       summary: List all devices.
       parameters:
         - {$ref: '#/components/parameters/IfNoneMatch'}
@@ -1751,6 +1844,7 @@ paths:
     get:
       tags: [lake]
       operationId: sources
+      x-access: member
       summary: List sources with their number of points and time range.
       parameters:
         - {$ref: '#/components/parameters/IfNoneMatch'}
@@ -1771,6 +1865,7 @@ paths:
     get:
       tags: [lake]
       operationId: vitalKinds
+      x-access: member
       summary: List the kinds of health data.
       parameters:
         - {name: zone, in: query, description: Time zone of days on which the user's own is unknown., schema: {type: string, default: UTC}}
@@ -1804,6 +1899,7 @@ paths:
     get:
       tags: [lake]
       operationId: vitalDays
+      x-access: member
       summary: List the local days that have measurements.
       parameters:
         - {name: zone, in: query, description: Time zone of days on which the user's own is unknown., schema: {type: string, default: UTC}}
@@ -1829,6 +1925,7 @@ paths:
     get:
       tags: [lake]
       operationId: vitalSeries
+      x-access: member
       summary: Get health data by local day, month or year, with overlapping sources counted once.
       parameters:
         - {name: kind, in: query, description: 'A kind of `/api/series`, or `sleep`. Default: all.', schema: {type: string, example: steps}}
@@ -1878,6 +1975,7 @@ paths:
     get:
       tags: [lake]
       operationId: workouts
+      x-access: member
       summary: List the workouts that start in a period, newest first.
       parameters:
         - {$ref: '#/components/parameters/From'}
@@ -1908,6 +2006,7 @@ paths:
     get:
       tags: [lake]
       operationId: series
+      x-access: member
       summary: Get measurements of one kind by source, either aggregated or raw (up to 31 days).
       parameters:
         - {name: kind, in: query, required: true, schema: {type: string, enum: [heart_rate, resting_heart_rate, heart_rate_variability, cadence, steps, distance, floors, active_energy, resting_energy, total_energy, speed, altitude, power, weight, height, body_fat, body_temperature, blood_oxygen, systolic_pressure, diastolic_pressure, blood_glucose, respiration, battery, temperature]}}
@@ -1933,6 +2032,7 @@ paths:
     get:
       tags: [imports]
       operationId: listImports
+      x-access: member
       summary: List imports, newest first.
       responses:
         '200':
@@ -1945,6 +2045,7 @@ paths:
     post:
       tags: [imports]
       operationId: startImport
+      x-access: member
       summary: Import uploaded files, or files on the server.
       description: |
         Uploaded files are verified first: `upload-damaged` (422) if the SHA-256 differs, `upload-incomplete` (409) if
@@ -1970,6 +2071,7 @@ paths:
     post:
       tags: [imports]
       operationId: startSample
+      x-access: member
       summary: Import eleven years of sample data.
       responses:
         '202':
@@ -1984,6 +2086,7 @@ paths:
     get:
       tags: [imports]
       operationId: rereadable
+      x-access: member
       summary: List imports whose files may yield more data if re-read by this version.
       responses:
         '200':
@@ -1998,6 +2101,7 @@ paths:
     get:
       tags: [imports]
       operationId: showImport
+      x-access: member
       summary: Get an import report.
       responses:
         '200':
@@ -2010,6 +2114,7 @@ paths:
     delete:
       tags: [imports]
       operationId: undoImport
+      x-access: member
       summary: Undo an import. Removes only the records that no other file contains.
       responses:
         '200':
@@ -2025,6 +2130,7 @@ paths:
     post:
       tags: [imports]
       operationId: cancelImport
+      x-access: member
       summary: Cancel a running import in any process. Records committed so far are kept.
       responses:
         '204':
@@ -2037,6 +2143,7 @@ paths:
     post:
       tags: [imports]
       operationId: pauseImport
+      x-access: member
       summary: Pause an import until it is resumed, even across restarts.
       responses:
         '204':
@@ -2049,6 +2156,7 @@ paths:
     post:
       tags: [imports]
       operationId: resumeImport
+      x-access: member
       summary: Resume a paused import.
       responses:
         '204':
@@ -2062,6 +2170,7 @@ paths:
     delete:
       tags: [imports]
       operationId: removeKindOfImport
+      x-access: member
       summary: Remove one kind of data from an import.
       description: |
         Records that other imports also contain are kept. `POST /api/imports/{id}/reread?with=…` restores the data as
@@ -2078,6 +2187,7 @@ paths:
     get:
       tags: [receivers]
       operationId: getMessage
+      x-access: device
       summary: Receive a message in any supported protocol, detected by content.
       security: [{deviceKey: []}]
       responses:
@@ -2086,6 +2196,7 @@ paths:
     post:
       tags: [receivers]
       operationId: postMessage
+      x-access: device
       summary: Receive a message in any supported protocol, detected by content.
       security: [{deviceKey: []}]
       requestBody: {content: {'*/*': {}}}
@@ -2095,6 +2206,7 @@ paths:
     put:
       tags: [receivers]
       operationId: putMessage
+      x-access: device
       summary: Receive a message in any supported protocol, detected by content.
       security: [{deviceKey: []}]
       requestBody: {content: {'*/*': {}}}
@@ -2107,6 +2219,7 @@ paths:
     get:
       tags: [receivers]
       operationId: getMessageWithKey
+      x-access: device
       summary: Receive a message, as `/in` does. Any path can follow the key.
       security: []
       responses:
@@ -2115,6 +2228,7 @@ paths:
     post:
       tags: [receivers]
       operationId: postMessageWithKey
+      x-access: device
       summary: Receive a message, as `/in` does. Any path can follow the key.
       security: []
       requestBody: {content: {'*/*': {}}}
@@ -2124,6 +2238,7 @@ paths:
     put:
       tags: [receivers]
       operationId: putMessageWithKey
+      x-access: device
       summary: Receive a message, as `/in` does. Any path can follow the key.
       security: []
       requestBody: {content: {'*/*': {}}}
@@ -2134,6 +2249,7 @@ paths:
     post:
       tags: [receivers]
       operationId: postDawarichOwnTracks
+      x-access: device
       summary: Dawarich-compatible endpoint for OwnTracks.
       security: [{deviceKey: []}]
       requestBody: {content: {'*/*': {}}}
@@ -2144,6 +2260,7 @@ paths:
     post:
       tags: [receivers]
       operationId: postDawarichOverland
+      x-access: device
       summary: Dawarich-compatible endpoint for Overland.
       security: [{deviceKey: []}]
       requestBody: {content: {'*/*': {}}}
@@ -2154,6 +2271,7 @@ paths:
     post:
       tags: [receivers]
       operationId: postDawarichTraccar
+      x-access: device
       summary: Dawarich-compatible endpoint for Traccar Client.
       security: [{deviceKey: []}]
       requestBody: {content: {'*/*': {}}}
@@ -2164,6 +2282,7 @@ paths:
     post:
       tags: [receivers]
       operationId: postDawarichPoints
+      x-access: device
       summary: Dawarich-compatible endpoint for the Dawarich apps.
       security: [{deviceKey: []}]
       requestBody: {content: {'*/*': {}}}
@@ -2174,6 +2293,7 @@ paths:
     post:
       tags: [receivers]
       operationId: postRecorder
+      x-access: device
       summary: OwnTracks Recorder-compatible endpoint.
       security: [{deviceKey: []}]
       requestBody: {content: {'*/*': {}}}
@@ -2186,6 +2306,7 @@ paths:
     post:
       tags: [receivers]
       operationId: postHomeAssistant
+      x-access: device
       summary: Home Assistant-compatible webhook endpoint.
       security: []
       requestBody: {content: {'*/*': {}}}
@@ -2199,6 +2320,7 @@ paths:
     get:
       tags: [receivers]
       operationId: getPhoneTrackPoint
+      x-access: device
       summary: PhoneTrack-compatible endpoint for a point in the query string.
       security: []
       responses:
@@ -2211,6 +2333,7 @@ paths:
     post:
       tags: [receivers]
       operationId: postPhoneTrackPoint
+      x-access: device
       summary: PhoneTrack-compatible endpoint for a point in the body.
       security: []
       requestBody: {content: {'*/*': {}}}
@@ -2224,6 +2347,7 @@ paths:
     post:
       tags: [receivers]
       operationId: postPhoneTrackPoints
+      x-access: device
       summary: PhoneTrack-compatible endpoint for multiple points.
       security: []
       requestBody: {content: {'*/*': {}}}
@@ -2238,6 +2362,7 @@ paths:
     get:
       tags: [receivers]
       operationId: getPhoneTrackApp
+      x-access: device
       summary: PhoneTrack-compatible endpoints for other apps.
       security: []
       responses:
@@ -2246,6 +2371,7 @@ paths:
     post:
       tags: [receivers]
       operationId: postPhoneTrackApp
+      x-access: device
       summary: PhoneTrack-compatible endpoints for other apps.
       security: []
       requestBody: {content: {'*/*': {}}}
@@ -2256,6 +2382,7 @@ paths:
     get:
       tags: [receivers]
       operationId: dawarichHealth
+      x-access: public
       summary: Health check that the Dawarich apps call before sending.
       security: []
       responses:
@@ -2266,6 +2393,7 @@ paths:
     get:
       tags: [receivers]
       operationId: dawarichStats
+      x-access: device
       summary: Empty statistics, which the Dawarich integration for Home Assistant requires before sending.
       security: [{deviceKey: []}]
       responses:
@@ -2276,6 +2404,7 @@ paths:
     post:
       tags: [receivers]
       operationId: pushObservations
+      x-access: device
       summary: Store points and measurements, with a result for each record.
       description: At most 10,000 records and 8 MB (413), uncompressed or compressed with gzip or zstd.
       security: [{deviceKey: []}, {bearer: []}]
@@ -2304,6 +2433,7 @@ paths:
     post:
       tags: [devices]
       operationId: previewMapping
+      x-access: member
       summary: Preview a mapping on an example message. If no mapping is given, one is suggested.
       requestBody:
         required: true
@@ -2334,6 +2464,7 @@ paths:
     get:
       tags: [devices]
       operationId: liveDevices
+      x-access: member
       summary: List live devices, oldest first.
       responses:
         '200':
@@ -2345,6 +2476,7 @@ paths:
     post:
       tags: [devices]
       operationId: addDevice
+      x-access: member
       summary: Add a device.
       requestBody:
         content:
@@ -2363,6 +2495,7 @@ paths:
     get:
       tags: [devices]
       operationId: liveDevice
+      x-access: member
       summary: Get a device.
       responses:
         '200':
@@ -2374,6 +2507,7 @@ paths:
     patch:
       tags: [devices]
       operationId: changeDevice
+      x-access: member
       summary: Update a device. Omitted fields are unchanged.
       requestBody:
         content:
@@ -2389,6 +2523,7 @@ paths:
     delete:
       tags: [devices]
       operationId: removeDevice
+      x-access: member
       summary: Remove a device, its key and any devices that send through it.
       parameters:
         - {name: forget, in: query, description: Whether to also delete all data that it has sent., schema: {type: boolean, default: false}}
@@ -2405,6 +2540,7 @@ paths:
     post:
       tags: [devices]
       operationId: replaceKey
+      x-access: member
       summary: Create a new device key. The old key stops working.
       requestBody:
         content:
@@ -2420,6 +2556,7 @@ paths:
     delete:
       tags: [devices]
       operationId: revokeKey
+      x-access: member
       summary: Revoke a device key. The device's data is kept.
       responses:
         '200':
@@ -2434,6 +2571,7 @@ paths:
     get:
       tags: [devices]
       operationId: journals
+      x-access: member
       summary: List a device's daily logs with their record counts, newest first.
       parameters:
         - {name: before, in: query, schema: {type: string, format: date}}
@@ -2452,6 +2590,7 @@ paths:
     delete:
       tags: [devices]
       operationId: forgetJournal
+      x-access: member
       summary: Delete the data that a device sent on one day.
       responses:
         '200':
@@ -2467,6 +2606,7 @@ paths:
     get:
       tags: [devices]
       operationId: journalRejects
+      x-access: member
       summary: List the rejected records of a daily log, newest first.
       parameters:
         - {name: offset, in: query, schema: {type: integer, minimum: 0, default: 0}}
@@ -2484,6 +2624,7 @@ paths:
     post:
       tags: [devices]
       operationId: rereadMessages
+      x-access: member
       summary: Re-read a device's rejected messages with its current settings.
       responses:
         '200':
@@ -2496,6 +2637,7 @@ paths:
     get:
       tags: [devices]
       operationId: gpsLoggerProfile
+      x-access: public
       summary: Get a GPSLogger profile that sends with this key. Does not reveal whether the key is valid.
       security: []
       parameters:
@@ -2511,6 +2653,7 @@ paths:
     get:
       tags: [imports]
       operationId: listFolders
+      x-access: member
       summary: List watched folders, whose new files are imported automatically.
       responses:
         '200': {$ref: '#/components/responses/Folders'}
@@ -2518,6 +2661,7 @@ paths:
     post:
       tags: [imports]
       operationId: watchFolder
+      x-access: local
       summary: Start watching a folder on the server.
       description: |
         The path can also be the `s3://` or `gs://` URL of a prefix.
@@ -2534,6 +2678,7 @@ paths:
     delete:
       tags: [imports]
       operationId: leaveFolder
+      x-access: member
       summary: Stop watching a folder. Imported data is kept.
       parameters:
         - {name: path, in: query, required: true, description: 'The folder''s path, as listed.', schema: {type: string}}
@@ -2544,6 +2689,7 @@ paths:
     get:
       tags: [events]
       operationId: subscribe
+      x-access: member
       summary: Stream points, finished imports and changed days, as Server-Sent Events or over a WebSocket.
       description: |
         The first message is `hello`, and a `heartbeat` follows every 15 seconds. Every message has an ID from which the
@@ -2571,6 +2717,7 @@ paths:
     get:
       tags: [events]
       operationId: listWebhooks
+      x-access: member
       summary: List webhooks with their delivery status.
       responses:
         '200':
@@ -2586,6 +2733,7 @@ paths:
     post:
       tags: [events]
       operationId: addWebhook
+      x-access: member
       summary: Create a webhook. Events are signed as Standard Webhooks and delivered in order, at least once.
       description: The filters are the same as for `/api/events`. Only the owner can use a private address (`address-forbidden`, 403).
       requestBody:
@@ -2612,6 +2760,7 @@ paths:
     delete:
       tags: [events]
       operationId: removeWebhook
+      x-access: member
       summary: Delete a webhook.
       parameters:
         - {name: id, in: path, required: true, description: 'The folder''s path, as listed.', schema: {type: string, format: uuid}}
@@ -2623,6 +2772,7 @@ paths:
     post:
       tags: [events]
       operationId: testWebhook
+      x-access: member
       summary: Send a signed test event. If it succeeds, pending events are delivered immediately.
       parameters:
         - {name: id, in: path, required: true, description: 'The folder''s path, as listed.', schema: {type: string, format: uuid}}
@@ -2637,6 +2787,7 @@ paths:
     get:
       tags: [imports]
       operationId: listKinds
+      x-access: member
       summary: List the kinds of data that an import can skip, and what each includes.
       responses:
         '200':
@@ -2662,6 +2813,7 @@ paths:
     delete:
       tags: [imports]
       operationId: removeKind
+      x-access: member
       summary: Remove one kind of data from all imports.
       responses:
         '200':
@@ -2677,6 +2829,7 @@ paths:
     post:
       tags: [imports]
       operationId: reread
+      x-access: member
       summary: Re-read the original files of an import.
       description: |
         A new import reads the files with the current readers and replaces the earlier import when it finishes. Fails
@@ -2712,6 +2865,7 @@ paths:
     get:
       tags: [imports]
       operationId: rejects
+      x-access: member
       summary: List the rejected records of an import.
       parameters:
         - {name: path, in: query, description: Only records from this file., schema: {type: string}}
@@ -2728,6 +2882,7 @@ paths:
     get:
       tags: [operation]
       operationId: showCluster
+      x-access: owner
       summary: Get the roles, quorum, lag, slots and archive of the cluster. Owner only.
       responses:
         '200':
@@ -2797,6 +2952,7 @@ paths:
     get:
       tags: [operation]
       operationId: showPipeline
+      x-access: owner
       summary: Get the rate, queue, latency and rejects of every ingestion stage, with their history.
       description: |
         For the owner only. `recent` covers this process; `history` and `total` cover all processes that use its data
@@ -2817,6 +2973,7 @@ paths:
     get:
       tags: [operation]
       operationId: listIndexes
+      x-access: owner
       summary: List all indexes with their purpose, size, use, bloat, status and backlog. Owner only.
       responses:
         '200':
@@ -2844,6 +3001,7 @@ paths:
     post:
       tags: [operation]
       operationId: startIndexJob
+      x-access: owner
       summary: Start a check, advice, or a rebuild, addition or removal of indexes. Owner only.
       description: One job runs at a time across all processes. Another one gets 409, as does dropping a required index.
       requestBody:
@@ -2871,6 +3029,7 @@ paths:
     get:
       tags: [operation]
       operationId: showIndexJob
+      x-access: owner
       summary: Get one of this process's last 20 index jobs. Owner only.
       responses:
         '200':
@@ -2882,6 +3041,7 @@ paths:
     delete:
       tags: [operation]
       operationId: cancelIndexJob
+      x-access: owner
       summary: Ask an index job to stop. Owner only.
       responses:
         '200':
@@ -2894,6 +3054,7 @@ paths:
     get:
       tags: [operation]
       operationId: listAlerts
+      x-access: owner
       summary: List active and recently resolved alerts, the rules and the receivers. Owner only.
       responses:
         '200':
@@ -2906,6 +3067,7 @@ paths:
     post:
       tags: [operation]
       operationId: checkAlerts
+      x-access: owner
       summary: Evaluate all rules now. Owner only.
       responses:
         '200':
@@ -2920,6 +3082,7 @@ paths:
     put:
       tags: [operation]
       operationId: muteAlert
+      x-access: owner
       summary: Silence an alert for some minutes, or without them, dismiss it until it resolves. Owner only.
       requestBody:
         required: true
@@ -2940,6 +3103,7 @@ paths:
     delete:
       tags: [operation]
       operationId: unmuteAlert
+      x-access: owner
       summary: Undo the dismissal or silence of an alert. Owner only.
       responses:
         '200':
@@ -2952,6 +3116,7 @@ paths:
     patch:
       tags: [operation]
       operationId: changeAlertRule
+      x-access: owner
       summary: Turn a rule on or off, or change its threshold. Owner only.
       parameters:
         - {name: rule, in: path, required: true, description: 'The rule, such as device-silent.', schema: {type: string}}
@@ -2976,6 +3141,7 @@ paths:
     post:
       tags: [operation]
       operationId: testAlertReceiver
+      x-access: owner
       summary: Send a test notification to a configured receiver. Owner only.
       parameters:
         - {name: name, in: path, required: true, description: The receiver., schema: {type: string, enum: [ntfy, email, webhook]}}
@@ -2990,6 +3156,7 @@ paths:
     get:
       tags: [operation]
       operationId: listTraces
+      x-access: owner
       summary: List the recent slow requests, failed requests and imports of this process. Owner only.
       responses:
         '200':
@@ -3010,6 +3177,7 @@ paths:
     get:
       tags: [operation]
       operationId: showTrace
+      x-access: owner
       summary: Get a trace with its spans. Owner only.
       parameters:
         - {name: id, in: path, required: true, schema: {type: string}}
@@ -3024,6 +3192,7 @@ paths:
     get:
       tags: [operation]
       operationId: showLogLevel
+      x-access: owner
       summary: Get the log level of this process. Owner only.
       responses:
         '200':
@@ -3035,6 +3204,7 @@ paths:
     put:
       tags: [operation]
       operationId: setLogLevel
+      x-access: owner
       summary: Change the log level of this process until it restarts. Owner only.
       requestBody:
         required: true
@@ -3052,6 +3222,7 @@ paths:
     post:
       tags: [operation]
       operationId: recordProfile
+      x-access: owner
       summary: Profile this process with Java Flight Recorder. Owner only.
       description: The response starts when the recording ends. During a recording, another request gets 409.
       requestBody:
@@ -3074,6 +3245,7 @@ paths:
     get:
       tags: [operation]
       operationId: showCache
+      x-access: owner
       summary: Get the cache status. Owner only.
       responses:
         '200':
@@ -3088,6 +3260,7 @@ paths:
     patch:
       tags: [operation]
       operationId: configureRegion
+      x-access: owner
       summary: Change a cache region until the next restart. Cached results are kept if they fit the new size.
       requestBody:
         required: true
@@ -3105,6 +3278,7 @@ paths:
     patch:
       tags: [operation]
       operationId: switchWarmer
+      x-access: owner
       summary: Turn cache warming on or off until the next restart.
       requestBody:
         required: true
@@ -3126,6 +3300,7 @@ paths:
     get:
       tags: [operation]
       operationId: explainCached
+      x-access: owner
       summary: Explain why a query result is or is not cached.
       parameters:
         - name: path
@@ -3144,6 +3319,7 @@ paths:
     post:
       tags: [imports]
       operationId: beginUpload
+      x-access: member
       summary: Start a file upload.
       description: |
         The server computes the file's SHA-256 as the data arrives. An upload is deleted after 7 days without activity.
@@ -3175,6 +3351,7 @@ paths:
     head:
       tags: [imports]
       operationId: uploadOffset
+      x-access: member
       summary: Get the number of bytes received.
       responses:
         '200':
@@ -3185,6 +3362,7 @@ paths:
     patch:
       tags: [imports]
       operationId: upload
+      x-access: member
       summary: Append data to an upload.
       description: |
         Errors:
@@ -3211,6 +3389,7 @@ paths:
     delete:
       tags: [imports]
       operationId: deleteUpload
+      x-access: member
       summary: Delete an upload that has not been imported.
       responses:
         '204':
@@ -3220,6 +3399,7 @@ paths:
     get:
       tags: [maps]
       operationId: streetMaps
+      x-access: member
       summary: List the street maps in the data folder's `maps` folder, and the tile server if one is set.
       responses:
         '200':
@@ -3231,6 +3411,7 @@ paths:
     post:
       tags: [maps]
       operationId: addStreetMap
+      x-access: owner
       summary: Add an uploaded file as a street map.
       description: |
         Moves the uploaded file into the folder atomically. An existing map with the same name is replaced if it covers
@@ -3254,6 +3435,7 @@ paths:
     get:
       tags: [maps]
       operationId: streetMap
+      x-access: member
       summary: Download a street map file, or a range of it.
       parameters:
         - {name: Range, in: header, description: 'A single range, such as `bytes=0-16383`.', schema: {type: string}}
@@ -3274,6 +3456,7 @@ paths:
     delete:
       tags: [maps]
       operationId: deleteStreetMap
+      x-access: owner
       summary: Delete a street map. Owner only.
       responses:
         '204':
@@ -3283,6 +3466,7 @@ paths:
     put:
       tags: [maps]
       operationId: setTileServer
+      x-access: owner
       summary: Set or replace the tile server.
       description: |
         The server first fetches the world tile as a test. If that fails, `tile-server-failed` (502) gives the reason
@@ -3302,6 +3486,7 @@ paths:
     delete:
       tags: [maps]
       operationId: removeTileServer
+      x-access: owner
       summary: Remove the tile server. Owner only.
       responses:
         '204':
@@ -3311,6 +3496,7 @@ paths:
     get:
       tags: [maps]
       operationId: tileOfServer
+      x-access: member
       summary: Get a tile from the tile server.
       description: |
         The request is proxied, so the tile server learns nothing about the browser. Fails with `tile-missing` (404) if
@@ -3336,6 +3522,7 @@ paths:
     get:
       tags: [imports]
       operationId: watch
+      x-access: member
       summary: Stream import progress and changes over a WebSocket, as JSON text frames.
       description: |
         The server sends `Hello` immediately, then `ProgressFrame`, `FinishedFrame` and `ChangedFrame`. Progress frames

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,7 +70,7 @@ class KeyVerticleTest {
         var accepting = new TreeSet<String>();
         for (RoutesTest.Route route : RoutesTest.routes()) {
             Reply reply = rig.send(route.method(), route.filledIn().replace("{key}", key), headers, Buffer.buffer());
-            boolean free = route.path().startsWith("/health/") || RoutesTest.PUBLIC.contains(route);
+            boolean free = route.access().equals("public");
             if (!free && reply.status() != 401 && reply.status() != 403) {
                 accepting.add(route.method() + " " + route.path());
             }
@@ -84,6 +85,12 @@ class KeyVerticleTest {
             String key = fullKey(rig);
             Map<String, String> bearer = Map.of("Authorization", "Bearer " + key);
             assertEquals(READ_ONLY, accepting(rig, key, bearer));
+            assertEquals(
+                    READ_ONLY,
+                    RoutesTest.routes().stream()
+                            .filter(route -> route.access().equals("key"))
+                            .map(route -> route.method() + " " + route.path())
+                            .collect(Collectors.toSet()));
 
             assertFalse(rig.send(HttpMethod.GET, "/health/ready", bearer, Buffer.buffer())
                     .json()

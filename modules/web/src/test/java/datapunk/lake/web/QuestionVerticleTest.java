@@ -93,7 +93,7 @@ class QuestionVerticleTest {
                     || !route.path().startsWith("/api/")
                     || ReceiverPath.ALL.stream()
                             .anyMatch(path -> path.template().equals(route.path()))
-                    || RoutesTest.PUBLIC.contains(route)) {
+                    || route.access().equals("public")) {
                 continue;
             }
             String list = route.path().substring("/api/".length());

@@ -16,6 +16,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -31,16 +32,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RoutesTest {
     private static final Set<String> METHODS = Set.of("get", "head", "post", "put", "patch", "delete");
 
-    /** Routes that need no token, besides health. */
-    static final List<Route> PUBLIC = List.of(
-            new Route(HttpMethod.POST, "/api/session"),
-            new Route(HttpMethod.GET, "/api/v1/health"),
-            new Route(HttpMethod.GET, "/setup/{key}/lake.properties"));
-
     @TempDir
     Path folder;
 
     record Route(HttpMethod method, String path) {
+        /** The value of {@code x-access}, or an empty string. */
+        String access() {
+            Object operation =
+                    OpenApiDocument.paths().get(path).get(method.name().toLowerCase(Locale.ROOT));
+            return (String) OpenApiDocument.map(operation).getOrDefault("x-access", "");
+        }
+
         String filledIn() {
             return path.replace("{sha256}", "a".repeat(64))
                     .replace("{id}", WebRig.IMPORT.toString())

@@ -26,7 +26,7 @@ class SignInVerticleTest {
     void onlyPublicRoutesAreReachableWithoutAToken() {
         try (var rig = new WebRig(folder, false, 1000)) {
             for (var route : RoutesTest.routes()) {
-                boolean free = route.path().startsWith("/health/") || RoutesTest.PUBLIC.contains(route);
+                boolean free = route.access().equals("public");
                 Reply reply = rig.send(route.method(), route.filledIn(), Map.of(), NOTHING);
                 assertEquals(
                         !free,

@@ -1,0 +1,86 @@
+package datapunk.lake.web;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import datapunk.lake.web.RoutesTest.Route;
+import datapunk.lake.web.WebRig.Reply;
+import io.vertx.core.buffer.Buffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The router enforces the {@code x-access} value of every operation in the OpenAPI document. */
+class AccessVerticleTest {
+    private static final Set<String> VALUES = Set.of("public", "device", "key", "member", "owner", "local");
+    private static final Map<String, String> MEMBER =
+            Map.of("Authorization", "Bearer " + WebRig.TOKEN, "Content-Type", "application/json");
+    private static final Buffer FOLDER = Buffer.buffer("{\"paths\": [\"/photos\"]}");
+    private static final Buffer EMPTY = Buffer.buffer("{}");
+
+    @TempDir
+    Path folder;
+
+    private static List<Route> marked(String... values) {
+        List<Route> routes = RoutesTest.routes().stream()
+                .filter(route -> List.of(values).contains(route.access()))
+                .toList();
+        assertTrue(routes.size() >= 2);
+        return routes;
+    }
+
+    private static String refusal(Reply reply) {
+        return reply.status() == 403 ? reply.json().getString("code") : "";
+    }
+
+    @Test
+    void everyOperationSaysWhoMayCallIt() {
+        assertEquals(
+                List.of(),
+                RoutesTest.routes().stream()
+                        .filter(route -> !VALUES.contains(route.access()))
+                        .toList());
+    }
+
+    @Test
+    void aMemberIsRefusedTheOperationsOfTheAdministrator() {
+        try (var rig = new WebRig(folder, false, 1000)) {
+            for (Route route : marked("owner")) {
+                assertEquals(
+                        "owner-needed",
+                        refusal(rig.send(route.method(), route.filledIn(), MEMBER, EMPTY)),
+                        route.toString());
+                assertEquals("", refusal(rig.local(route.method(), route.filledIn(), EMPTY)), route.toString());
+            }
+        }
+    }
+
+    @Test
+    void aMemberIsRefusedTheOperationsThatNeedTheLocalKey() {
+        try (var rig = new WebRig(folder, false, 1000)) {
+            for (Route route : marked("local")) {
+                assertEquals(
+                        "local-key-needed",
+                        refusal(rig.send(route.method(), route.filledIn(), MEMBER, FOLDER)),
+                        route.toString());
+                assertEquals(
+                        200, rig.local(route.method(), route.filledIn(), FOLDER).status(), route.toString());
+            }
+        }
+    }
+
+    @Test
+    void aMemberIsAdmittedToAllOtherOperations() {
+        try (var rig = new WebRig(folder, false, 1000)) {
+            for (Route route : marked("member", "key")) {
+                // Without parameters, a subscription would stay open.
+                String uri = route.filledIn() + (route.path().equals("/api/events") ? "?type=unknown" : "");
+                Reply reply = rig.send(route.method(), uri, MEMBER, EMPTY);
+                assertTrue(reply.status() != 401 && reply.status() != 403, route + " gave " + reply.status());
+            }
+        }
+    }
+}
