@@ -82,7 +82,7 @@ paths:
       tags: [operation]
       operationId: health
       x-access: member
-      summary: Get the health of all components.
+      summary: Get the overall health and, for the administrator, that of each component.
       responses:
         '200':
           description: The health report, even if a component is down.
@@ -4047,6 +4047,7 @@ components:
       properties:
         status: {$ref: '#/components/schemas/PartStatus'}
         parts:
+          description: Empty for members.
           type: array
           items: {$ref: '#/components/schemas/PartHealth'}
     PartHealth:

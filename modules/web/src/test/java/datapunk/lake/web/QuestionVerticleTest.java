@@ -19,6 +19,7 @@ import datapunk.lake.web.receive.ReceiverPath;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -303,7 +304,7 @@ class QuestionVerticleTest {
     }
 
     @Test
-    void strangersOnlyHearWhetherTheLakeIsReady() {
+    void onlyTheAdministratorGetsHealthDetails() {
         Reply live = rig.send(HttpMethod.GET, "/health/live", Map.of(), Buffer.buffer());
         assertEquals("up", live.json().getString("status"));
         for (MonitorApi.Status status : MonitorApi.Status.values()) {
@@ -314,12 +315,21 @@ class QuestionVerticleTest {
             assertEquals(
                     "{\"status\":\"" + (down ? "not-ready" : "ready") + "\"}",
                     ready.body().toString());
-            JsonObject health = rig.get("/api/health").json();
+            JsonObject health =
+                    rig.local(HttpMethod.GET, "/api/health", Buffer.buffer()).json();
+            assertEquals(1, health.getJsonArray("parts").size());
+            assertEquals(
+                    health.copy().put("parts", new JsonArray()),
+                    rig.get("/api/health").json());
+            assertEquals(
+                    ready.json().put("parts", new JsonArray()),
+                    rig.get("/health/ready").json());
             Reply wrongKey =
                     rig.send(HttpMethod.GET, "/health/ready", Map.of("Authorization", "Bearer wrong"), Buffer.buffer());
             assertEquals(ready.status(), wrongKey.status());
             assertEquals(ready.body(), wrongKey.body());
-            JsonObject signedIn = rig.get("/health/ready").json();
+            JsonObject signedIn =
+                    rig.local(HttpMethod.GET, "/health/ready", Buffer.buffer()).json();
             assertEquals(ready.json().put("parts", health.getJsonArray("parts")), signedIn);
             assertEquals(List.of(), OpenApiDocument.violations(signedIn, OpenApiDocument.schema("Ready"), "ready"));
             assertEquals(status.name().toLowerCase(Locale.ROOT), health.getString("status"));

@@ -20,15 +20,15 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.function.Function;
 
-/** Health and metrics of the lake. Without a sign-in, only whether it is ready. */
+/** Health and metrics of the lake. Members get only the overall status, and strangers only whether it is ready. */
 public final class HealthRoutes {
     private final Bus bus;
-    private final OwnerOnly ownerOnly;
+    private final Owner owner;
 
-    /** Reads health and metrics over this bus. @param owner the only one who may read metrics */
+    /** Reads health and metrics over this bus. @param owner the only one who may read details and metrics */
     public HealthRoutes(Bus bus, Owner owner) {
         this.bus = bus;
-        this.ownerOnly = new OwnerOnly(owner);
+        this.owner = owner;
     }
 
     /** Adds the routes that need no sign-in; callers for whom {@code signedIn} succeeds get more detail. */
@@ -44,7 +44,7 @@ public final class HealthRoutes {
     public void add(Router router) {
         router.get("/api/health").handler(this::show);
         router.post("/api/rebuild").handler(this::rebuild);
-        router.get("/metrics").handler(ownerOnly).handler(this::metrics);
+        router.get("/metrics").handler(new OwnerOnly(owner)).handler(this::metrics);
     }
 
     /** For load balancers: the status is what counts. */
@@ -54,7 +54,7 @@ public final class HealthRoutes {
             Health health = checked.result();
             boolean ready = health.status() != Status.DOWN;
             ctx.response().setStatusCode(ready ? 200 : 503).putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-            ctx.json((caller.succeeded() ? json(health) : new JsonObject())
+            ctx.json((caller.succeeded() ? json(health, caller.result()) : new JsonObject())
                     .put("status", ready ? "ready" : "not-ready"));
         });
     }
@@ -62,7 +62,7 @@ public final class HealthRoutes {
     private void show(RoutingContext ctx) {
         health().onSuccess(health -> {
             ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-            ctx.json(json(health));
+            ctx.json(json(health, Caller.of(ctx)));
         });
     }
 
@@ -80,9 +80,10 @@ public final class HealthRoutes {
                         List.of(new PartHealth("monitor", Status.DOWN, String.valueOf(error.getMessage())))));
     }
 
-    private static JsonObject json(Health health) {
+    /** The details name servers, folders and other accounts. */
+    private JsonObject json(Health health, Caller caller) {
         var parts = new JsonArray();
-        for (PartHealth part : health.parts()) {
+        for (PartHealth part : caller.owner().equals(owner) ? health.parts() : List.<PartHealth>of()) {
             parts.add(new JsonObject()
                     .put("name", part.name())
                     .put("status", LedgerJson.status(part.status()))
