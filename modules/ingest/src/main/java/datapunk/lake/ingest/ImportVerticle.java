@@ -123,6 +123,13 @@ final class ImportVerticle extends VerticleBase {
     }
 
     private Future<ImportStarted> open(OpenImport request) {
+        if (jobs.isFull(request.owner())) {
+            return Future.failedFuture(Fault.user(
+                            "too-many-imports",
+                            "You already have " + ImportJobs.MAX_PER_ACCOUNT + " unfinished imports. Wait for some to"
+                                    + " finish, or import many files together.")
+                    .exception());
+        }
         return bus.ask(StoreWriteApi.OPEN_IMPORT, request).map(opened -> {
             jobs.start(opened, FIRST_TERM, false);
             return new ImportStarted(opened.id());

@@ -46,7 +46,7 @@ import java.util.function.Supplier;
 
 /** The module ingest: everything between a file or a message and its committed observations. */
 public final class IngestModule implements LakeModule {
-    /** Most imports that run at the same time; others queue. */
+    /** Most imports of one account that run at the same time. Another account may add one. */
     private static final int PARALLEL_IMPORTS = 2;
     /** Capacity of the locality cache in level-16 cells, as a power of two. */
     private static final int CELL_CACHE_BITS = 17;

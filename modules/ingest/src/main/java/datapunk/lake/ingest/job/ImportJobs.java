@@ -16,23 +16,28 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** The imports that are queued or running in this process. Thread-safe. */
 public final class ImportJobs {
+    /**
+     * Most unfinished imports of one account. The claim on each takes an entry in PostgreSQL's table of locks, which has a
+     * few thousand for the whole server.
+     */
+    public static final int MAX_PER_ACCOUNT = 500;
+
     private static final long POLL_MILLIS = 200;
     private final ImportContext context;
-    private final Semaphore permits;
+    private final ImportQueue queue;
     private final Map<UUID, RunningJob> running = new ConcurrentHashMap<>();
     private final Map<UUID, Attempts> attempts = new ConcurrentHashMap<>();
     private final Set<UUID> ended = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
-    /** @param parallelImports most imports that run at the same time; others queue */
+    /** @param parallelImports most imports of one account that run at the same time; see {@link ImportQueue} */
     public ImportJobs(ImportContext context, int parallelImports) {
         this.context = context;
-        this.permits = new Semaphore(parallelImports, true);
+        this.queue = new ImportQueue(parallelImports);
     }
 
     /** @param term term of the claim that this process has on the import */
@@ -71,14 +76,21 @@ public final class ImportJobs {
         if (isLastAttempt) {
             job.noteEachFile();
         }
-        Thread thread = Thread.ofVirtual().name("import-" + request.id()).unstarted(() -> execute(job));
+        ImportQueue.Ticket ticket = queue.enter(request.owner());
+        Thread thread = Thread.ofVirtual().name("import-" + request.id()).unstarted(() -> execute(job, ticket));
         if (running.putIfAbsent(request.id(), new RunningJob(job, term, thread)) != null) {
+            queue.leave(ticket);
             return false;
         }
         long now = System.nanoTime();
         attempts.merge(request.id(), new Attempts(1, now), (before, _) -> before.next(now));
         thread.start();
         return true;
+    }
+
+    /** Whether an account has so many imports in this process that it may not start another. */
+    public boolean isFull(Owner owner) {
+        return queue.size(owner) >= MAX_PER_ACCOUNT;
     }
 
     /** Whether an import is queued, running or just ending in this process. */
@@ -127,12 +139,12 @@ public final class ImportJobs {
         }
     }
 
-    private void execute(ImportJob job) {
+    private void execute(ImportJob job, ImportQueue.Ticket ticket) {
         TraceSpan span = context.bus().tracing().ofImport(job.request().id());
-        boolean permitted = false;
         try {
+            boolean permitted = false;
             while (!permitted && !job.isStopping()) {
-                permitted = permits.tryAcquire(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                permitted = ticket.await(POLL_MILLIS);
             }
             // Not a virtual thread: a dead drive or network share may block it for ever, and what carries it with it.
             Thread.ofPlatform()
@@ -144,9 +156,7 @@ public final class ImportJobs {
             Thread.currentThread().interrupt();
         } finally {
             span.end();
-            if (permitted) {
-                permits.release();
-            }
+            queue.leave(ticket);
             if (job.hasEnded()) {
                 ended.add(job.request().id());
             }
