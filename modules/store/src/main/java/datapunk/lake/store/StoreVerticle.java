@@ -10,6 +10,7 @@ import datapunk.lake.bus.store.QuestionRegion;
 import datapunk.lake.bus.store.SessionApi;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreApi.Generation;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.idle.AdaptiveTimer;
 import datapunk.lake.bus.store.idle.IdleBackoff;
 import datapunk.lake.bus.store.idle.PollTimer;
@@ -74,7 +75,6 @@ final class StoreVerticle extends VerticleBase {
         var tileHandler = new QuestionHandler(pool);
         var queryHandler = new QuestionHandler(queryPool);
         var ledgers = new Ledgers(pool);
-        var accounts = new Accounts(pool, writes);
         var prefetchHandler = new QuestionHandler(prefetchPool);
         bus.answer(StoreApi.ANSWER, question -> {
             var handler = question.region() == QuestionRegion.TILES ? tileHandler : queryHandler;
@@ -88,10 +88,7 @@ final class StoreVerticle extends VerticleBase {
         bus.answer(StoreApi.LIST_IMPORTS, ledgers::list);
         bus.answer(StoreApi.READ_IMPORT, ledgers::read);
         bus.answer(StoreApi.READ_REJECTS, ledgers::rejects);
-        bus.answer(StoreApi.FIND_ACCOUNT, accounts::find);
-        bus.answer(StoreApi.CREATE_ACCOUNT, accounts::create);
-        bus.answer(StoreApi.RENEW_TOKEN, accounts::renew);
-        bus.answer(StoreApi.LIST_ACCOUNTS, question -> accounts.list());
+        answerAccounts(new Accounts(pool, writes));
         var sessions = new BrowserSessions(pool, writes);
         bus.answer(SessionApi.OPEN, sessions::open);
         bus.answer(SessionApi.LIST, sessions::list);
@@ -108,6 +105,16 @@ final class StoreVerticle extends VerticleBase {
         new AdaptiveTimer(vertx, ASKED_MILLIS, REPORT_MILLIS, () -> throttle.isNeeded() || !backoff.isIdle())
                 .start(this::noticeQuestionsElsewhere);
         return report();
+    }
+
+    private void answerAccounts(Accounts accounts) {
+        bus.answer(StoreApi.FIND_ACCOUNT, accounts::find);
+        bus.answer(StoreApi.CREATE_ACCOUNT, accounts::create);
+        bus.answer(StoreApi.RENEW_TOKEN, accounts::renew);
+        bus.answer(StoreApi.LIST_ACCOUNTS, question -> accounts.list());
+        bus.answer(AccountApi.LIST, _ -> accounts.listStatuses());
+        bus.answer(AccountApi.ADD, accounts::addMember);
+        bus.answer(AccountApi.INVITE, accounts::invite);
     }
 
     /** Background work in this process also gives way to people who ask another one. The database knows of both. */

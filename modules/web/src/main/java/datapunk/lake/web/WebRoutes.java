@@ -2,6 +2,7 @@ package datapunk.lake.web;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.mcp.McpEndpoint;
+import datapunk.lake.web.account.AccountRoutes;
 import datapunk.lake.web.alerts.AlertRoutes;
 import datapunk.lake.web.api.AnswerSender;
 import datapunk.lake.web.api.CorrectionRoutes;
@@ -158,6 +159,7 @@ final class WebRoutes {
         MailRoutes.add(router, bus);
         new ImmichRoutes(bus, WebConfig.OWNER).add(router);
         new KeyRoutes(bus).add(router);
+        new AccountRoutes(bus, WebConfig.OWNER, () -> phoneAddress.get()).add(router);
         new SearchRoutes(bus).add(router);
         new McpRoute(mcp).add(router);
         new CorrectionRoutes(bus).add(router);

@@ -43,6 +43,8 @@ tags:
     description: Street maps and tile servers.
   - name: session
     description: Authentication and sessions.
+  - name: accounts
+    description: The members of the lake.
   - name: operation
     description: Health, monitoring, indexes and the cache.
 paths:
@@ -155,7 +157,7 @@ paths:
               type: object
               required: [token]
               properties:
-                token: {type: string, minLength: 1, maxLength: 512, description: 'The access token, or the one-time code from a sign-in link.'}
+                token: {type: string, minLength: 1, maxLength: 512, description: 'The access token, or the one-time code from a sign-in link or an invitation.'}
       responses:
         '200':
           description: Signed in.
@@ -166,6 +168,7 @@ paths:
                 required: [secret]
                 properties:
                   secret: {type: string, description: The session secret. It is only returned here.}
+                  token: {type: string, description: "A member's access token, only at the first sign-in after the account was added or reset."}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       tags: [session]
@@ -222,6 +225,50 @@ paths:
       responses:
         '204':
           description: The session has ended.
+        default: {$ref: '#/components/responses/Problem'}
+  /api/accounts:
+    get:
+      tags: [accounts]
+      operationId: listAccounts
+      x-access: owner
+      summary: List all accounts, oldest first.
+      responses:
+        '200':
+          description: The accounts.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Accounts'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      tags: [accounts]
+      operationId: addAccount
+      x-access: owner
+      summary: Add a member and create an invitation.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [name]
+              additionalProperties: false
+              properties:
+                name: {type: string, maxLength: 64, description: 'Contains a letter, and is unique regardless of case.'}
+                seconds: {$ref: '#/components/schemas/InvitationSeconds'}
+      responses:
+        '201': {$ref: '#/components/responses/Invited'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/accounts/{id}/invitation:
+    post:
+      tags: [accounts]
+      operationId: inviteAccount
+      x-access: owner
+      summary: Create an invitation for a member. Earlier invitations stop working.
+      parameters:
+        - $ref: '#/components/parameters/AccountId'
+      requestBody: {$ref: '#/components/requestBodies/Invitation'}
+      responses:
+        '200': {$ref: '#/components/responses/Invited'}
         default: {$ref: '#/components/responses/Problem'}
   /api/keys:
     get:
@@ -3550,7 +3597,17 @@ components:
       type: http
       scheme: bearer
       description: The access token printed at the first start, or a session secret.
+  requestBodies:
+    Invitation:
+      content:
+        application/json:
+          schema:
+            type: object
+            additionalProperties: false
+            properties:
+              seconds: {$ref: '#/components/schemas/InvitationSeconds'}
   parameters:
+    AccountId: {name: id, in: path, required: true, description: The ID of a member., schema: {type: integer, minimum: 2}}
     After:
       name: after
       in: query
@@ -3641,6 +3698,11 @@ components:
       description: Number of bytes written to disk.
       schema: {type: integer, minimum: 0}
   responses:
+    Invited:
+      description: The account and its invitation. The code is shown only here.
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/InvitedAccount'}
     Kept:
       description: The message is committed. The body is the one that the sending app expects.
       headers:
@@ -4014,6 +4076,44 @@ components:
           description: As in `/api/health`; only for authenticated callers.
           type: array
           items: {$ref: '#/components/schemas/PartHealth'}
+    Account:
+      type: object
+      required: [id, name, role, state, created, lastUsed, invitationExpires]
+      properties:
+        id: {type: integer}
+        name: {type: string}
+        role: {type: string, enum: [administrator, member]}
+        state:
+          description: An account is `invited` until the first sign-in after it was added or reset.
+          type: string
+          enum: [invited, active, disabled]
+        created: {type: string, format: date-time}
+        lastUsed: {type: [string, 'null'], format: date-time, description: 'The last use of a signed-in browser, exact to the hour.'}
+        invitationExpires: {type: [string, 'null'], format: date-time, description: Null if no invitation is valid.}
+    Accounts:
+      type: object
+      required: [accounts]
+      properties:
+        accounts:
+          type: array
+          items: {$ref: '#/components/schemas/Account'}
+    InvitationSeconds: {type: integer, minimum: 1, maximum: 2592000, default: 604800, description: How long the invitation is valid.}
+    InvitedAccount:
+      type: object
+      required: [account, invitation]
+      properties:
+        account: {$ref: '#/components/schemas/Account'}
+        invitation:
+          type: object
+          required: [code, url, reach, expires]
+          properties:
+            code: {type: string, description: Works once as the `token` of `POST /api/session`.}
+            url: {type: string, description: A link that contains the code.}
+            reach:
+              description: Where the link works. It uses `lake.url`, an address in the server's network, or localhost.
+              type: string
+              enum: [configured, network, machine]
+            expires: {type: string, format: date-time}
     SignInCode:
       type: object
       examples:

@@ -199,7 +199,7 @@ public final class WebRig implements AutoCloseable {
             }
             var now = Instant.ofEpochSecond(1_700_000_000);
             sessions.put(open.secretHash(), new SessionApi.Session(UUID.randomUUID(), open.browser(), now, now, false));
-            return Future.succeededFuture(Done.DONE);
+            return Future.succeededFuture(new SessionApi.SessionOpened(false));
         });
         bus.answer(SessionApi.CREATE_CODE, create -> {
             codes.add(create.codeHash());

@@ -18,7 +18,7 @@ public final class SessionApi {
     private static final Duration SHORT = Duration.ofSeconds(10);
 
     /** Opens a session for an access token or a one-time code, which is used up; fault {@code token-unknown}. */
-    public static final Call<OpenSession, Done> OPEN = new Call<>("store.session.open", SHORT);
+    public static final Call<OpenSession, SessionOpened> OPEN = new Call<>("store.session.open", SHORT);
 
     /** The sessions of an account, the last used first. */
     public static final Call<ListSessions, Sessions> LIST = new Call<>("store.sessions.list", SHORT);
@@ -37,8 +37,17 @@ public final class SessionApi {
      * @param keyHash of the access token or code that was shown
      * @param secretHash of the new session's secret
      * @param browser name of the browser, for people
+     * @param tokenHash of the access token that the account gets if it has none
      */
-    public record OpenSession(String keyHash, String secretHash, String browser) implements BusMessage {}
+    public record OpenSession(String keyHash, String secretHash, String browser, String tokenHash)
+            implements BusMessage {}
+
+    /**
+     * A session was opened.
+     *
+     * @param tokenIssued whether the account got the offered access token
+     */
+    public record SessionOpened(boolean tokenIssued) implements BusMessage {}
 
     /** Asks for all sessions of an account. @param secretHash of the secret that the asking browser has */
     public record ListSessions(Owner owner, String secretHash) implements BusMessage {}

@@ -6,6 +6,8 @@ import datapunk.lake.bus.store.StoreApi.Account;
 import datapunk.lake.bus.store.StoreApi.CreateAccount;
 import datapunk.lake.bus.store.StoreApi.FindAccount;
 import datapunk.lake.bus.store.StoreApi.RenewToken;
+import datapunk.lake.bus.store.account.AccountApi;
+import datapunk.lake.bus.store.account.AccountApi.AccountStatus;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.SqlFaults;
@@ -16,14 +18,21 @@ import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /** The accounts of the lake. Failures are faults. */
 public final class Accounts {
     private static final Logger LOG = Logger.getLogger(Accounts.class.getName());
-    private static final int ATTEMPTS = 5;
+    private static final int ATTEMPTS = 50;
+    private static final Fault UNKNOWN = Fault.missing("account-unknown", "Account not found.");
+    private static final Fault NAME_TAKEN =
+            Fault.user("name-taken", "An account with that name already exists. Choose another name.");
 
     private final Pool pool;
     private final Writes writes;
@@ -60,38 +69,70 @@ public final class Accounts {
         return write("account_renew", Tuple.of(question.owner().shard(), question.tokenHash()))
                 .recover(e -> Future.failedFuture(SqlFaults.of(e)))
                 .compose(rows -> rows.size() == 0
-                        ? Future.failedFuture(Fault.user("account-unknown", "Account not found.")
-                                .exception())
+                        ? Future.failedFuture(UNKNOWN.exception())
                         : Future.succeededFuture(account(rows.iterator().next())));
     }
 
     /** Creates an account under the next free shard key; the first one is the owner's. Fault {@code name-taken}. */
     public Future<Account> create(CreateAccount question) {
-        return create(question, ATTEMPTS);
+        return create(Tuple.of(question.name(), question.tokenHash()), ATTEMPTS);
     }
 
-    private Future<Account> create(CreateAccount question, int attempts) {
-        return write("account_create", Tuple.of(question.name(), question.tokenHash()))
-                .map(rows -> account(rows.iterator().next()))
-                .recover(error -> {
-                    String taken = taken(error);
-                    if (taken.equals("account_pkey") && attempts > 1) {
-                        return create(question, attempts - 1);
-                    }
-                    if (taken.equals("account_name_key")) {
-                        return Future.failedFuture(Fault.user(
-                                        "name-taken", "An account with that name already exists. Choose another name.")
-                                .exception());
-                    }
-                    return Future.failedFuture(SqlFaults.of(error));
-                });
+    /** See {@link AccountApi#ADD}. */
+    public Future<Account> addMember(AccountApi.AddMember request) {
+        return create(Tuple.of(request.name()).addString(null), ATTEMPTS);
     }
 
-    /** Name of the violated unique constraint, empty if the error is another one. */
-    private static String taken(Throwable error) {
-        return error instanceof PgException pg && "23505".equals(pg.getSqlState())
-                ? String.valueOf(pg.getConstraint())
-                : "";
+    /** Concurrent statements choose the same key, so all but one fail and check the name again. */
+    private Future<Account> create(Tuple nameAndToken, int attempts) {
+        return write("account_create", nameAndToken)
+                .compose(
+                        rows -> rows.size() == 0
+                                ? Future.failedFuture(NAME_TAKEN.exception())
+                                : Future.succeededFuture(account(rows.iterator().next())),
+                        error -> isCollision(error) && attempts > 1
+                                ? create(nameAndToken, attempts - 1)
+                                : Future.failedFuture(SqlFaults.of(error)));
+    }
+
+    private static boolean isCollision(Throwable error) {
+        return error instanceof PgException pg && "23505".equals(pg.getSqlState());
+    }
+
+    /** See {@link AccountApi#INVITE}. */
+    public Future<AccountStatus> invite(AccountApi.InviteMember request) {
+        int shard = request.owner().shard();
+        return change(
+                "member_invite",
+                Tuple.of(shard, request.codeHash(), request.validity().toSeconds()));
+    }
+
+    /** Runs a statement whose first value is the account, and returns the account's new status. */
+    private Future<AccountStatus> change(String name, Tuple values) {
+        return write(name, values)
+                .recover(error -> Future.failedFuture(SqlFaults.of(error)))
+                .compose(_ -> statuses(values.getInteger(0)))
+                .map(found -> found.stream().findFirst().orElseThrow(UNKNOWN::exception));
+    }
+
+    /** See {@link AccountApi#LIST}. */
+    public Future<AccountApi.AccountStatuses> listStatuses() {
+        return statuses(null).map(AccountApi.AccountStatuses::new);
+    }
+
+    private Future<List<AccountStatus>> statuses(@Nullable Integer shard) {
+        return run("account_statuses", Tuple.tuple().addInteger(shard))
+                .recover(error -> Future.failedFuture(SqlFaults.of(error)))
+                .map(rows -> rows.stream().map(Accounts::status).toList());
+    }
+
+    private static AccountStatus status(Row row) {
+        return new AccountStatus(
+                account(row),
+                AccountApi.State.valueOf(row.getString("state")),
+                row.getOffsetDateTime("created").toInstant(),
+                Optional.ofNullable(row.getOffsetDateTime("last_used")).map(OffsetDateTime::toInstant),
+                Optional.ofNullable(row.getOffsetDateTime("invitation_expires")).map(OffsetDateTime::toInstant));
     }
 
     /** All accounts, oldest first. */

@@ -7,6 +7,7 @@ import datapunk.lake.bus.store.SessionApi.EndSessions;
 import datapunk.lake.bus.store.SessionApi.ListSessions;
 import datapunk.lake.bus.store.SessionApi.OpenSession;
 import datapunk.lake.bus.store.SessionApi.Session;
+import datapunk.lake.bus.store.SessionApi.SessionOpened;
 import datapunk.lake.bus.store.SessionApi.Sessions;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.pg.Sql;
@@ -31,15 +32,21 @@ public final class BrowserSessions {
     }
 
     /** Opens a session; fault {@code token-unknown}. A code is used up, also by two who show it at once. */
-    public Future<Done> open(OpenSession asked) {
-        return write("session_open", Tuple.of(asked.keyHash(), asked.secretHash(), asked.browser()))
-                .compose(rows -> rows.size() == 0
-                        ? Future.failedFuture(Fault.user(
-                                        "token-unknown",
-                                        "Invalid token or link. A link works only once and expires after a short time. Get a new one"
-                                                + " with: " + CommandName.withoutDirectories() + " link")
-                                .exception())
-                        : Future.succeededFuture(Done.DONE));
+    public Future<SessionOpened> open(OpenSession asked) {
+        var values = Tuple.of(asked.keyHash(), asked.secretHash(), asked.browser(), asked.tokenHash());
+        return write("session_open", values).map(rows -> opened(rows.iterator().next()));
+    }
+
+    private static SessionOpened opened(Row row) {
+        if (!row.getBoolean("opened")) {
+            throw Fault.user(
+                            "token-unknown",
+                            "Invalid token or link. A link works only once and expires. Members get a new one from"
+                                    + " the administrator, and the administrator with: "
+                                    + CommandName.withoutDirectories() + " link")
+                    .exception();
+        }
+        return new SessionOpened(row.getBoolean("token_issued"));
     }
 
     /** The sessions of an account. */

@@ -51,7 +51,8 @@ public final class Schema {
             "V036_erasure",
             "V037_mail_people",
             "V038_photo_groups",
-            "V039_immich_sync");
+            "V039_immich_sync",
+            "V040_member_accounts");
 
     private Schema() {}
 

@@ -1,7 +1,13 @@
-with code as (delete from sign_in_code where code_hash = $1 returning shard_key, expires),
-     old as (delete from session where used < now() - interval '90 days')
-insert into session (shard_key, secret_hash, browser)
-select shard_key, $2, $3 from account where token_hash = $1
-union all
-select shard_key, $2, $3 from code where expires > now()
-returning shard_key
+with code as (delete from sign_in_code where code_hash = $1 returning shard_key, expires > now() as valid),
+     old as (delete from session where used < now() - interval '90 days'),
+     opened as (
+         insert into session (shard_key, secret_hash, browser)
+         select shard_key, $2, $3 from account where token_hash = $1
+         union all
+         select shard_key, $2, $3 from code where valid
+         returning shard_key),
+     issued as (
+         update account set token_hash = $4
+         where token_hash is null and shard_key = (select shard_key from code where valid)
+         returning shard_key)
+select exists (select from opened) as opened, exists (select from issued) as token_issued

@@ -51,7 +51,7 @@ class BrowserSessionsIT {
     }
 
     private static void open(String key, String secret) {
-        await(sessions.open(new OpenSession(key, secret, "Firefox on Linux")));
+        await(sessions.open(new OpenSession(key, secret, "Firefox on Linux", "offered-" + secret)));
     }
 
     private static boolean works(String secret) {
@@ -101,13 +101,12 @@ class BrowserSessionsIT {
     void aCodeOpensOneSessionAlsoWhenManyShowItAtOnce() {
         Account cora = account("cora");
         await(sessions.createCode(new CreateCode(cora.owner(), "code", SHORT)));
-        long opened =
-                IntStream.range(0, 8)
-                        .mapToObj(i -> sessions.open(new OpenSession("code", "c" + i, "Chrome")))
-                        .toList()
-                        .stream()
-                        .filter(BrowserSessionsIT::succeeds)
-                        .count();
+        long opened = IntStream.range(0, 8)
+                .mapToObj(i -> sessions.open(new OpenSession("code", "c" + i, "Chrome", "offered-" + i)))
+                .toList()
+                .stream()
+                .filter(BrowserSessionsIT::succeeds)
+                .count();
         assertEquals(1, opened);
         assertEquals(1, list(cora, "").size());
     }

@@ -74,11 +74,16 @@ public final class SessionRoutes {
 
     private void signIn(RoutingContext ctx) {
         String secret = Token.random(SECRET_BYTES);
+        String accessToken = Token.random(SECRET_BYTES);
         var asked = new OpenSession(
                 Token.of(token(ctx)).hex(),
                 Token.of(secret).hex(),
-                BrowserName.of(ctx.request().getHeader(HttpHeaders.USER_AGENT)));
-        send(ctx, bus.ask(SessionApi.OPEN, asked).map(new JsonObject().put("secret", secret)));
+                BrowserName.of(ctx.request().getHeader(HttpHeaders.USER_AGENT)),
+                Token.of(accessToken).hex());
+        send(ctx, bus.ask(SessionApi.OPEN, asked).map(opened -> {
+            var json = new JsonObject().put("secret", secret);
+            return opened.tokenIssued() ? json.put("token", accessToken) : json;
+        }));
     }
 
     private void signOut(RoutingContext ctx) {

@@ -7,7 +7,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 
 /** A secret that was sent with a request. Only its SHA-256 is passed on, and it is never printed. */
-final class Token {
+public final class Token {
     private static final SecureRandom RANDOM = new SecureRandom();
     private final byte[] hash;
 
@@ -15,19 +15,20 @@ final class Token {
         this.hash = hash;
     }
 
-    static Token of(String secret) {
+    /** The token with this secret. */
+    public static Token of(String secret) {
         return new Token(new Sha256().add(secret).bytes());
     }
 
     /** A new random secret of this many bytes, as text that needs no escaping in a URL or a header. */
-    static String random(int bytes) {
+    public static String random(int bytes) {
         byte[] secret = new byte[bytes];
         RANDOM.nextBytes(secret);
         return Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
     }
 
     /** SHA-256 in hex, as the store keeps it. */
-    String hex() {
+    public String hex() {
         return HexFormat.of().formatHex(hash);
     }
 

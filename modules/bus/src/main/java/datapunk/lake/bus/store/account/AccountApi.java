@@ -1,0 +1,68 @@
+package datapunk.lake.bus.store.account;
+
+import datapunk.lake.bus.BusMessage;
+import datapunk.lake.bus.Call;
+import datapunk.lake.bus.store.StoreApi.Account;
+import datapunk.lake.bus.store.StoreApi.ListAccounts;
+import datapunk.lake.model.Owner;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Calls of {@code store} that manage member accounts. Those that name one can fail with {@code account-unknown}. */
+public final class AccountApi {
+    private static final Duration SHORT = Duration.ofSeconds(10);
+
+    /** All accounts with their state, oldest first. */
+    public static final Call<ListAccounts, AccountStatuses> LIST = new Call<>("store.accounts.describe", SHORT);
+
+    /** Adds a member, who gets an access token at the first sign-in; fault {@code name-taken}. */
+    public static final Call<AddMember, Account> ADD = new Call<>("store.member.add", SHORT);
+
+    /** Stores an invitation in place of the account's earlier ones. */
+    public static final Call<InviteMember, AccountStatus> INVITE = new Call<>("store.member.invite", SHORT);
+
+    private AccountApi() {}
+
+    /** Whether an account can be used. */
+    public enum State {
+        /** Nobody has signed in since the account was added or reset. */
+        INVITED,
+        /** The account has an access token. */
+        ACTIVE,
+        /** Every credential of the account is refused. */
+        DISABLED
+    }
+
+    /**
+     * What the administrator knows about an account.
+     *
+     * @param lastUsed the last use of a browser session that has not ended, exact to the hour
+     * @param invitationExpires the end of the unused invitation, if one is valid
+     */
+    public record AccountStatus(
+            Account account,
+            State state,
+            Instant created,
+            Optional<Instant> lastUsed,
+            Optional<Instant> invitationExpires)
+            implements BusMessage {}
+
+    /** All accounts, oldest first. */
+    public record AccountStatuses(List<AccountStatus> accounts) implements BusMessage {
+        public AccountStatuses {
+            accounts = List.copyOf(accounts);
+        }
+    }
+
+    /** Asks for a new member. */
+    public record AddMember(String name) implements BusMessage {}
+
+    /**
+     * Asks for an invitation.
+     *
+     * @param codeHash SHA-256 of its one-time code, hex
+     */
+    public record InviteMember(Owner owner, String codeHash, Duration validity) implements BusMessage {}
+}

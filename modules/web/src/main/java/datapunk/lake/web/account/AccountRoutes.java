@@ -1,0 +1,155 @@
+package datapunk.lake.web.account;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.account.AccountApi;
+import datapunk.lake.bus.store.account.AccountApi.AccountStatus;
+import datapunk.lake.model.Owner;
+import datapunk.lake.model.program.CommandName;
+import datapunk.lake.web.auth.OwnerOnly;
+import datapunk.lake.web.auth.Token;
+import datapunk.lake.web.devices.PhoneAddress;
+import datapunk.lake.web.problem.JsonBody;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Route;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.logging.Logger;
+
+/** Lets the administrator list, add and invite members. */
+public final class AccountRoutes {
+    private static final Logger LOG = Logger.getLogger(AccountRoutes.class.getName());
+    private static final String PATH = "/api/accounts";
+    private static final int CODE_BYTES = 16;
+
+    private final Bus bus;
+    private final Owner administrator;
+    private final Supplier<PhoneAddress> address;
+
+    /**
+     * Routes that ask the store over this bus.
+     *
+     * @param address where other people find the lake
+     */
+    public AccountRoutes(Bus bus, Owner administrator, Supplier<PhoneAddress> address) {
+        this.bus = bus;
+        this.administrator = administrator;
+        this.address = address;
+    }
+
+    /** Adds the routes. */
+    public void add(Router router) {
+        serve(router.get(PATH), _ -> list());
+        serve(router.post(PATH).handler(JsonBody.receiver()), this::addMember);
+        serve(
+                router.post(PATH + "/:id/invitation").handler(JsonBody.receiver()),
+                ctx -> invite(member(ctx), validity(ctx)));
+    }
+
+    private void serve(Route route, Function<RoutingContext, Future<JsonObject>> action) {
+        route.handler(new OwnerOnly(administrator)).handler(ctx -> {
+            ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+            action.apply(ctx).compose(ctx::json).onFailure(ctx::fail);
+        });
+    }
+
+    private Future<JsonObject> list() {
+        return bus.ask(AccountApi.LIST, new StoreApi.ListAccounts())
+                .map(all -> JsonObject.of(
+                        "accounts",
+                        new JsonArray(all.accounts().stream().map(this::json).toList())));
+    }
+
+    private Future<JsonObject> addMember(RoutingContext ctx) {
+        var request = new AccountRequest(JsonBody.of(ctx), AccountRequest.NAME, AccountRequest.SECONDS);
+        Duration validity = request.validity();
+        return bus.ask(AccountApi.ADD, new AccountApi.AddMember(request.name()))
+                .onSuccess(account -> log("added", account.owner()))
+                .compose(account -> invite(account.owner(), validity))
+                .map(added -> {
+                    ctx.response().setStatusCode(201);
+                    return added;
+                });
+    }
+
+    private Future<JsonObject> invite(Owner member, Duration validity) {
+        String code = Token.random(CODE_BYTES);
+        Instant expires = Instant.now().plus(validity);
+        PhoneAddress lake = address.get();
+        return bus.ask(
+                        AccountApi.INVITE,
+                        new AccountApi.InviteMember(member, Token.of(code).hex(), validity))
+                .onSuccess(_ -> log("invited", member))
+                .map(status -> JsonObject.of(
+                        "account",
+                        json(status),
+                        "invitation",
+                        new JsonObject()
+                                .put("code", code)
+                                .put("url", lake.url() + "/#invitation=" + code)
+                                .put("reach", lowerCase(lake.reach()))
+                                .put(
+                                        "expires",
+                                        status.invitationExpires()
+                                                .orElse(expires)
+                                                .toString())));
+    }
+
+    private static Duration validity(RoutingContext ctx) {
+        JsonObject body = ctx.body().isEmpty() ? new JsonObject() : JsonBody.of(ctx);
+        return new AccountRequest(body, AccountRequest.SECONDS).validity();
+    }
+
+    /** The account in the path. A browser must not be able to sign others in as the administrator. */
+    private Owner member(RoutingContext ctx) {
+        String id = ctx.pathParam("id");
+        if (!id.matches("[1-9]\\d{0,8}")) {
+            throw Fault.missing("account-unknown", "Account not found. Use an ID from GET " + PATH + ".")
+                    .exception();
+        }
+        var member = new Owner(Integer.parseInt(id));
+        if (member.equals(administrator)) {
+            throw Fault.user(
+                            "account-is-administrator",
+                            "This works only for members. For a sign-in link of the administrator, run on the server: "
+                                    + CommandName.withoutDirectories() + " link")
+                    .exception();
+        }
+        return member;
+    }
+
+    private JsonObject json(AccountStatus status) {
+        Owner owner = status.account().owner();
+        boolean isAdministrator = owner.equals(administrator);
+        return new JsonObject()
+                .put("id", owner.shard())
+                .put("name", status.account().name())
+                .put("role", isAdministrator ? "administrator" : "member")
+                .put("state", lowerCase(status.state()))
+                .put("created", status.created().toString())
+                .put("lastUsed", status.lastUsed().map(Instant::toString).orElse(null))
+                .put(
+                        "invitationExpires",
+                        status.invitationExpires()
+                                .filter(_ -> !isAdministrator)
+                                .map(Instant::toString)
+                                .orElse(null));
+    }
+
+    private static String lowerCase(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT);
+    }
+
+    private static void log(String change, Owner member) {
+        LOG.info(() -> "event=account-" + change + " account=" + member.shard());
+    }
+}
