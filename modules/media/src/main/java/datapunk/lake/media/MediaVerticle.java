@@ -23,6 +23,7 @@ import datapunk.lake.media.serve.ThumbnailBacklog;
 import datapunk.lake.media.serve.Thumbnails;
 import datapunk.lake.media.source.FileCache;
 import datapunk.lake.media.source.Sources;
+import datapunk.lake.media.work.AccountLanes;
 import datapunk.lake.media.work.Copies;
 import datapunk.lake.media.work.Maintenance;
 import datapunk.lake.media.work.Workspace;
@@ -53,6 +54,12 @@ final class MediaVerticle extends VerticleBase {
     private static final int READERS = 8;
     private static final int DOWNLOADS = 3;
     private static final int DECODERS = Math.clamp(Runtime.getRuntime().availableProcessors(), 1, 4);
+    /** Accounts whose files are located or copied at once. */
+    private static final int MAINTENANCE_LANES = 2;
+
+    /** Accounts that take turns for the decoders. */
+    private static final int THUMBNAIL_LANES = 8;
+
     private static final long EVICT_MILLIS = 60_000;
     private static final long SPACE_MILLIS = 20_000;
     private static final Duration AFTER_CHANGE = Duration.ofSeconds(1);
@@ -73,6 +80,8 @@ final class MediaVerticle extends VerticleBase {
     private final Thumbnails thumbnails;
     private final ThumbnailBacklog backlog;
     private final Copies copies;
+    private final AccountLanes maintenanceLanes;
+    private final AccountLanes renderingLanes;
     private final Job maintenance;
     private final Job rendering;
     private final HealthReporter health;
@@ -98,12 +107,16 @@ final class MediaVerticle extends VerticleBase {
         thumbnails = new Thumbnails(workspace, files);
         backlog = new ThumbnailBacklog(workspace, thumbnails, DECODERS);
         copies = new Copies(workspace, config.confirmAbove());
-        rendering = new Job("media-thumbnails", database, backlog, this::checkHealth);
-        maintenance = new Job(
+        renderingLanes =
+                new AccountLanes("media-thumbnails", THUMBNAIL_LANES, workspace::accounts, backlog, System::nanoTime);
+        rendering = new Job("media-thumbnails", database, renderingLanes, this::checkHealth);
+        maintenanceLanes = new AccountLanes(
                 "media-maintenance",
-                database,
-                new Maintenance(workspace, copies, rendering::request),
-                this::checkHealth);
+                MAINTENANCE_LANES,
+                workspace::accounts,
+                new Maintenance(workspace, copies, this::located),
+                System::nanoTime);
+        maintenance = new Job("media-maintenance", database, maintenanceLanes, this::checkHealth);
     }
 
     private static ExecutorService threads(int count, String name) {
@@ -137,30 +150,31 @@ final class MediaVerticle extends VerticleBase {
         bus.answer(MediaApi.THUMBNAIL, this::thumbnail);
         bus.answer(MediaApi.STATUS, account -> run(readers, () -> status(account.owner())));
         bus.answer(MediaApi.LINK_KEY, account -> linkKey(account.owner()));
-        bus.answer(MediaApi.WAKE, _ -> Future.succeededFuture(wake()));
+        bus.answer(MediaApi.WAKE, account -> Future.succeededFuture(wake(account.owner())));
         bus.answer(
                 MediaApi.CONFIRM_COPY,
                 account -> run(readers, () -> {
                     copies.confirm(account.owner());
-                    return wake();
+                    return wake(account.owner());
                 }));
         bus.answer(
                 MediaApi.RESCAN,
                 account -> run(readers, () -> {
                     workspace.catalogue().write("retry", account.owner().shard(), true);
-                    return wake();
+                    return wake(account.owner());
                 }));
-        bus.subscribe(IngestApi.FINISHED, _ -> wake());
+        bus.subscribe(IngestApi.FINISHED, finished -> wake(finished.owner()));
         bus.subscribe(StoreApi.CHANGED, this::changed);
         vertx.setPeriodic(EVICT_MILLIS, _ -> evict());
         vertx.setPeriodic(SPACE_MILLIS, _ -> {
             lacksSpace = copies.hasLackedSpace();
             if (lacksSpace) {
-                wake();
+                maintenanceLanes.addAll();
+                maintenance.request();
             }
             checkHealth();
         });
-        wake();
+        maintenance.request();
         return health.start(vertx);
     }
 
@@ -186,7 +200,13 @@ final class MediaVerticle extends VerticleBase {
                                 : ", but not of videos (ffmpeg is not installed)."));
     }
 
-    private Done wake() {
+    private void located(Owner owner) {
+        renderingLanes.add(owner);
+        rendering.request();
+    }
+
+    private Done wake(Owner owner) {
+        maintenanceLanes.add(owner);
         maintenance.request();
         return Done.DONE;
     }
@@ -195,6 +215,7 @@ final class MediaVerticle extends VerticleBase {
         if (change.isEverything()
                 || change.kinds().contains(ObservationKind.MEDIA)
                 || change.kinds().contains(ObservationKind.MESSAGE)) {
+            maintenanceLanes.add(change.owner());
             maintenance.schedule(AFTER_CHANGE);
         }
     }

@@ -1,8 +1,8 @@
 package datapunk.lake.media.serve;
 
+import datapunk.lake.media.work.AccountLanes;
 import datapunk.lake.media.work.Workspace;
 import datapunk.lake.model.Owner;
-import datapunk.lake.pg.job.Job;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;
@@ -11,10 +11,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Gatherers;
 
-/** Makes the missing small thumbnails, newest first, while no user waits for one. */
-public final class ThumbnailBacklog implements Job.Work {
+/** Makes the missing small thumbnails, newest first, while no user waits for one. Accounts take turns by batch. */
+public final class ThumbnailBacklog implements AccountLanes.Task {
     /** Starting a decoder takes about as long as half a photo. */
     private static final int BATCH = 16;
 
@@ -25,6 +26,7 @@ public final class ThumbnailBacklog implements Job.Work {
     private final Workspace workspace;
     private final Thumbnails thumbnails;
     private final int lanes;
+    private final Semaphore decoders;
     private int waitingUsers;
 
     /** Runs this many decoders at a time. */
@@ -32,6 +34,7 @@ public final class ThumbnailBacklog implements Job.Work {
         this.workspace = workspace;
         this.thumbnails = thumbnails;
         this.lanes = lanes;
+        this.decoders = new Semaphore(lanes, true);
     }
 
     /** Starts no further batch until the result has been run. */
@@ -64,14 +67,12 @@ public final class ThumbnailBacklog implements Job.Work {
     }
 
     @Override
-    public void run() throws IOException {
+    public void run(Owner owner) throws IOException {
         try (ExecutorService pool = Executors.newFixedThreadPool(
                 lanes, Thread.ofPlatform().name("thumbnails").daemon().factory())) {
-            for (Owner owner : workspace.accounts()) {
-                var after = new Position("infinity", new UUID(0, 0));
-                for (List<Position> page = page(owner, after); !page.isEmpty(); page = page(owner, page.getLast())) {
-                    make(owner, page.stream().map(Position::item).distinct().toList(), pool);
-                }
+            var after = new Position("infinity", new UUID(0, 0));
+            for (List<Position> page = page(owner, after); !page.isEmpty(); page = page(owner, page.getLast())) {
+                make(owner, page.stream().map(Position::item).distinct().toList(), pool);
             }
         }
     }
@@ -93,8 +94,13 @@ public final class ThumbnailBacklog implements Job.Work {
         List<Callable<Boolean>> batches = items.stream()
                 .gather(Gatherers.windowFixed(BATCH))
                 .<Callable<Boolean>>map(batch -> () -> {
-                    awaitTurn();
-                    thumbnails.makeInBackground(owner, batch);
+                    decoders.acquire();
+                    try {
+                        awaitTurn();
+                        thumbnails.makeInBackground(owner, batch);
+                    } finally {
+                        decoders.release();
+                    }
                     return true;
                 })
                 .toList();

@@ -1,25 +1,25 @@
 package datapunk.lake.media.work;
 
 import datapunk.lake.model.Owner;
-import datapunk.lake.pg.job.Job;
 import java.io.IOException;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
-/** One round of the work that keeps the locations in line with the imports. */
-public final class Maintenance implements Job.Work {
+/** One round of the work that keeps an account's locations in line with its imports. */
+public final class Maintenance implements AccountLanes.Task {
     private record Unscanned(UUID id, String place) {}
 
     private final Workspace workspace;
     private final Copies copies;
     private final Cleanup cleanup;
-    private final Runnable located;
-    private final Set<Owner> retried = new HashSet<>();
+    private final Consumer<Owner> located;
+    private final Set<Owner> retried = ConcurrentHashMap.newKeySet();
 
     /** Calls {@code located} whenever there may be new files that can be shown. */
-    public Maintenance(Workspace workspace, Copies copies, Runnable located) {
+    public Maintenance(Workspace workspace, Copies copies, Consumer<Owner> located) {
         this.workspace = workspace;
         this.copies = copies;
         this.cleanup = new Cleanup(workspace);
@@ -27,20 +27,18 @@ public final class Maintenance implements Job.Work {
     }
 
     @Override
-    public void run() throws IOException {
-        for (Owner owner : workspace.accounts()) {
-            retryOnce(owner);
-            cleanup.run(owner);
-            boolean changed = scan(owner);
-            changed |= copies.rewrite(owner);
-            changed |= copies.saveUploads(owner);
-            if (changed) {
-                cleanup.removeOrphans(owner);
-            }
-            if (copies.copyPacked(owner) || changed) {
-                located.run();
-                copies.settle(owner);
-            }
+    public void run(Owner owner) throws IOException {
+        retryOnce(owner);
+        cleanup.run(owner);
+        boolean changed = scan(owner);
+        changed |= copies.rewrite(owner);
+        changed |= copies.saveUploads(owner);
+        if (changed) {
+            cleanup.removeOrphans(owner);
+        }
+        if (copies.copyPacked(owner) || changed) {
+            located.accept(owner);
+            copies.settle(owner);
         }
     }
 
@@ -54,7 +52,7 @@ public final class Maintenance implements Job.Work {
                 workspace.catalogue().write("retry", owner.shard(), false);
             }
             retried.add(owner);
-            located.run();
+            located.accept(owner);
         }
     }
 
@@ -68,7 +66,7 @@ public final class Maintenance implements Job.Work {
                         workspace.places());
         for (Unscanned one : imports) {
             new ImportScan(workspace, owner, one.id(), one.place()).run();
-            located.run();
+            located.accept(owner);
         }
         return !imports.isEmpty();
     }

@@ -22,8 +22,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Repeats some work on a thread of its own, in one process of the lake at a time. Thread-safe. */
 public final class Job {
+    /** The time after which a job runs again by itself. */
+    public static final Duration IDLE = Duration.ofMinutes(10);
+
     private static final Logger LOG = Logger.getLogger(Job.class.getName());
-    private static final Duration IDLE = Duration.ofMinutes(10);
     private static final Duration WHILE_LOCKED = Duration.ofSeconds(3);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(20);
     private static final Duration STOP_TIME = Duration.ofSeconds(5);
