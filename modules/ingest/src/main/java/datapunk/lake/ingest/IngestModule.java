@@ -55,8 +55,8 @@ public final class IngestModule implements LakeModule {
     private static final int SMALL_CELL_CACHE_BITS = 14;
 
     private static final long REPORT_MILLIS = 3_000;
-    /** How often each process asks which folders are to be watched. */
-    private static final Duration FOLDERS_INTERVAL = Duration.ofSeconds(10);
+    /** How often each process asks which folders are to be watched. Those of a disabled account must stop in 10 s. */
+    private static final Duration FOLDERS_INTERVAL = Duration.ofSeconds(5);
 
     private final Vertx vertx;
     private final Bus bus;

@@ -25,6 +25,7 @@ import datapunk.lake.store.query.DatabaseLoadMeter;
 import datapunk.lake.store.query.FixTables;
 import datapunk.lake.store.query.QuestionHandler;
 import datapunk.lake.store.throttle.BackgroundThrottle;
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.sqlclient.Pool;
@@ -115,6 +116,16 @@ final class StoreVerticle extends VerticleBase {
         bus.answer(AccountApi.LIST, _ -> accounts.listStatuses());
         bus.answer(AccountApi.ADD, accounts::addMember);
         bus.answer(AccountApi.INVITE, accounts::invite);
+        bus.answer(AccountApi.RESET, request -> accounts.reset(request).andThen(this::announce));
+        bus.answer(
+                AccountApi.SET_DISABLED,
+                request -> accounts.setDisabled(request).andThen(this::announce));
+    }
+
+    private void announce(AsyncResult<AccountApi.AccountStatus> change) {
+        if (change.succeeded()) {
+            bus.publish(AccountApi.CHANGED, change.result().account());
+        }
     }
 
     /** Background work in this process also gives way to people who ask another one. The database knows of both. */

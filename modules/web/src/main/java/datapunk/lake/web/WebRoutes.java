@@ -159,7 +159,7 @@ final class WebRoutes {
         MailRoutes.add(router, bus);
         new ImmichRoutes(bus, WebConfig.OWNER).add(router);
         new KeyRoutes(bus).add(router);
-        new AccountRoutes(bus, WebConfig.OWNER, () -> phoneAddress.get()).add(router);
+        new AccountRoutes(bus, WebConfig.OWNER, config.open(), () -> phoneAddress.get()).add(router);
         new SearchRoutes(bus).add(router);
         new McpRoute(mcp).add(router);
         new CorrectionRoutes(bus).add(router);

@@ -270,6 +270,40 @@ paths:
       responses:
         '200': {$ref: '#/components/responses/Invited'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/accounts/{id}/reset:
+    post:
+      tags: [accounts]
+      operationId: resetAccount
+      x-access: owner
+      summary: Revoke a member's access token, sessions and API keys, and create an invitation. Data and devices are kept.
+      parameters:
+        - $ref: '#/components/parameters/AccountId'
+      requestBody: {$ref: '#/components/requestBodies/Invitation'}
+      responses:
+        '200': {$ref: '#/components/responses/Invited'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/accounts/{id}/disable:
+    post:
+      tags: [accounts]
+      operationId: disableAccount
+      x-access: owner
+      summary: Stop a member's token, sessions, API keys, devices, watched folders and webhooks, in all processes within 10 seconds.
+      parameters:
+        - $ref: '#/components/parameters/AccountId'
+      responses:
+        '200': {$ref: '#/components/responses/AccountChanged'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/accounts/{id}/enable:
+    post:
+      tags: [accounts]
+      operationId: enableAccount
+      x-access: owner
+      summary: Enable a disabled member. Everything that was stopped works again.
+      parameters:
+        - $ref: '#/components/parameters/AccountId'
+      responses:
+        '200': {$ref: '#/components/responses/AccountChanged'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/keys:
     get:
       tags: [session]
@@ -3698,6 +3732,15 @@ components:
       description: Number of bytes written to disk.
       schema: {type: integer, minimum: 0}
   responses:
+    AccountChanged:
+      description: The account.
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [account]
+            properties:
+              account: {$ref: '#/components/schemas/Account'}
     Invited:
       description: The account and its invitation. The code is shown only here.
       content:

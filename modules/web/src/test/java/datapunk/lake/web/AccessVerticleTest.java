@@ -3,9 +3,12 @@ package datapunk.lake.web;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.web.RoutesTest.Route;
 import datapunk.lake.web.WebRig.Reply;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +72,18 @@ class AccessVerticleTest {
                 assertEquals(
                         200, rig.local(route.method(), route.filledIn(), FOLDER).status(), route.toString());
             }
+        }
+    }
+
+    @Test
+    void anOpenLakeCannotHaveMembers() {
+        try (var rig = new WebRig(folder, true, 1000)) {
+            Reply reply = rig.local(HttpMethod.POST, "/api/accounts", Buffer.buffer("{\"name\": \"Anna\"}"));
+            assertEquals(409, reply.status());
+            assertEquals("lake-open", reply.json().getString("code"));
+
+            rig.accountsReachable = Future.failedFuture(AccountApi.DISABLED.exception());
+            assertEquals("account-disabled", rig.get("/api/session").json().getString("code"));
         }
     }
 

@@ -1,6 +1,7 @@
 package datapunk.lake.app.run;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.SessionApi;
 import datapunk.lake.bus.store.StoreApi;
@@ -41,6 +42,20 @@ final class OwnerAccount {
                 return isValid(bus, token) ? Optional.of(token) : Optional.empty();
             }
             throw e;
+        }
+    }
+
+    /** Fails if the lake has members, any of whom could act as the owner of an open lake. */
+    static void requireNoMembers(Bus bus) {
+        if (retry(() -> bus.ask(StoreApi.LIST_ACCOUNTS, new StoreApi.ListAccounts()))
+                        .accounts()
+                        .size()
+                > 1) {
+            throw Fault.user(
+                            "lake-has-members",
+                            "This lake has members, so it cannot be open: everyone would be its administrator. Start"
+                                    + " it without --open, lake.open and LAKE_OPEN.")
+                    .exception();
         }
     }
 

@@ -126,7 +126,7 @@ public final class RunningLake implements AutoCloseable {
             modules.add(backups(vertx, bus, backedUp, config));
             modules.addAll(backends.modules(vertx, bus));
             modules.add(monitors.alerts(DataFolderId.of(config.data())));
-            startModules(modules, closeables, steps);
+            startModules(modules, config.open(), bus, closeables, steps);
             Optional<String> token = OwnerAccount.createIfAbsent(bus);
             RunningProcess.forgetDead(config.data());
             RunningProcess runningProcess = describe(webConfig, web, certified, first.isEmpty());
@@ -222,10 +222,14 @@ public final class RunningLake implements AutoCloseable {
                 BackupConfig.of(config.backupTarget(), config.backup().keep(), DataFolderId.created(lake.data())));
     }
 
-    private static void startModules(List<LakeModule> modules, Deque<AutoCloseable> closeables, StepPrinter steps) {
+    private static void startModules(
+            List<LakeModule> modules, boolean open, Bus bus, Deque<AutoCloseable> closeables, StepPrinter steps) {
         String names = String.join(", ", modules.stream().map(LakeModule::name).toList());
         steps.run("modules " + names, () -> {
             for (LakeModule module : modules) {
+                if (open && module instanceof WebModule) {
+                    OwnerAccount.requireNoMembers(bus);
+                }
                 Futures.await(module.start());
                 closeables.push(() -> Futures.await(module.stop()));
             }

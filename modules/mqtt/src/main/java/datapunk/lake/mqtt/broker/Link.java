@@ -2,6 +2,7 @@ package datapunk.lake.mqtt.broker;
 
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.bus.store.live.DeviceApi;
 import datapunk.lake.bus.store.live.DeviceKeys;
@@ -127,7 +128,7 @@ final class Link implements Wire.Reader {
 
     static boolean isWrongKey(Throwable error) {
         return error instanceof FaultException e
-                && Set.of(DeviceApi.KEY_UNKNOWN, DeviceApi.KEY_EXPIRED)
+                && Set.of(DeviceApi.KEY_UNKNOWN, DeviceApi.KEY_EXPIRED, AccountApi.DISABLED.code())
                         .contains(e.fault().code());
     }
 }

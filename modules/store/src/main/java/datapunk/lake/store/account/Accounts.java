@@ -52,8 +52,17 @@ public final class Accounts {
                                 Fault.user("token-unknown", "Invalid token or expired session. Sign in again.")
                                         .exception())
                         : Future.succeededFuture(rows.iterator().next()))
+                .map(Accounts::requireEnabled)
                 .onSuccess(row -> noteUse(row, question.tokenHash()))
                 .map(Accounts::account);
+    }
+
+    /** The row of a credential, unless its column {@code disabled} is true; fault {@code account-disabled}. */
+    public static Row requireEnabled(Row row) {
+        if (row.getBoolean("disabled")) {
+            throw AccountApi.DISABLED.exception();
+        }
+        return row;
     }
 
     /** Notes the use of a session once an hour; nobody waits for it, and nobody is refused when it fails. */
@@ -105,6 +114,16 @@ public final class Accounts {
         return change(
                 "member_invite",
                 Tuple.of(shard, request.codeHash(), request.validity().toSeconds()));
+    }
+
+    /** See {@link AccountApi#RESET}. */
+    public Future<AccountStatus> reset(AccountApi.ResetMember request) {
+        return change("account_renew", Tuple.of(request.owner().shard()).addString(null));
+    }
+
+    /** See {@link AccountApi#SET_DISABLED}. */
+    public Future<AccountStatus> setDisabled(AccountApi.SetDisabled request) {
+        return change("member_disable", Tuple.of(request.owner().shard(), request.disabled()));
     }
 
     /** Runs a statement whose first value is the account, and returns the account's new status. */

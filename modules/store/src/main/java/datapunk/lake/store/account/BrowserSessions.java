@@ -38,7 +38,7 @@ public final class BrowserSessions {
     }
 
     private static SessionOpened opened(Row row) {
-        if (!row.getBoolean("opened")) {
+        if (!Accounts.requireEnabled(row).getBoolean("opened")) {
             throw Fault.user(
                             "token-unknown",
                             "Invalid token or link. A link works only once and expires. Members get a new one from"

@@ -50,7 +50,8 @@ public final class KeyTable {
     /** See {@link KeyApi#USE}. */
     public Future<ApiKey> use(KeyApi.UseKey request) {
         return run("key_use", Tuple.of(request.hash()))
-                .map(rows -> key(nonEmpty(rows, UNKNOWN).iterator().next()));
+                .map(rows -> key(Accounts.requireEnabled(
+                        nonEmpty(rows, UNKNOWN).iterator().next())));
     }
 
     /** See {@link KeyApi#REVOKE}. */

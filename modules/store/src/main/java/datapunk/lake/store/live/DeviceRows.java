@@ -21,6 +21,7 @@ import datapunk.lake.model.table.DayTable;
 import datapunk.lake.pg.Queries;
 import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.pg.Writes;
+import datapunk.lake.store.account.Accounts;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.pgclient.PgException;
@@ -161,7 +162,7 @@ public final class DeviceRows {
     }
 
     Future<Device> find(FindKey asked) {
-        return urgent.list("device_find", DeviceRows::unexpired, asked.hash())
+        return urgent.list("device_find", row -> unexpired(Accounts.requireEnabled(row)), asked.hash())
                 .map(found -> found.stream()
                         .findAny()
                         .orElseThrow(() -> Fault.user(

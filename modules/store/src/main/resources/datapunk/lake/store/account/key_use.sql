@@ -6,6 +6,6 @@ with used as (
                       for update skip locked)
       and set_config('synchronous_commit', 'local', true) = 'local'
 )
-select k.shard_key, a.name as account, k.id, k.name, k.kinds, k.created, k.last_used
+select k.shard_key, a.name as account, k.id, k.name, k.kinds, k.created, k.last_used, a.disabled
 from api_key k join account a using (shard_key)
 where k.key_hash = $1

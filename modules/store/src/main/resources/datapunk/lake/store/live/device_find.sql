@@ -1,1 +1,3 @@
-select * from live_device where key_hash = $1
+select d.*, exists (select from account a where a.shard_key = d.shard_key and a.disabled) as disabled
+from live_device d
+where key_hash = $1

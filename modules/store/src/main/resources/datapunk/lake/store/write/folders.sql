@@ -1,1 +1,4 @@
-select shard_key, path, without from watched_folder where place = ? order by shard_key, since, path
+select shard_key, path, without
+from watched_folder
+where place = ? and shard_key not in (select shard_key from account where disabled)
+order by shard_key, since, path

@@ -9,6 +9,7 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.Area;
 import datapunk.lake.bus.store.Change;
+import datapunk.lake.bus.store.FolderStoreApi;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreWriteApi.CloseImport;
@@ -147,6 +148,29 @@ class EventLogIT {
 
     private void update(String table, String set) throws SQLException {
         lake.text("update " + table + " set " + set + " where shard_key = " + lake.owner.shard() + " returning 1");
+    }
+
+    @Test
+    void theWebhooksAndWatchedFoldersOfADisabledAccountWaitUntilItIsEnabled() throws Exception {
+        int shard = lake.owner.shard();
+        lake.text("insert into account (shard_key, name, disabled) values (%d, 'member %1$d', true) returning 1"
+                .formatted(shard));
+        WebhookId hook = addWebhook();
+        var folder = new FolderStoreApi.StoredFolder(lake.owner, "/exports", Set.of());
+        got(BUS.ask(FolderStoreApi.ADD, new FolderStoreApi.AddFolder(folder, List.of())));
+        locate(0, 1);
+        assertEquals(Optional.empty(), claim(UUID.randomUUID()));
+        assertFalse(isWatched(folder));
+
+        update("account", "disabled = false");
+        assertEquals(hook.id(), claim(UUID.randomUUID()).orElseThrow().webhook().id());
+        assertTrue(isWatched(folder));
+    }
+
+    private static boolean isWatched(FolderStoreApi.StoredFolder folder) throws TimeoutException {
+        return got(BUS.ask(FolderStoreApi.LIST, new FolderStoreApi.ListFolders()))
+                .folders()
+                .contains(folder);
     }
 
     @Test

@@ -25,7 +25,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.logging.Logger;
 
-/** Lets the administrator list, add and invite members. */
+/** Lets the administrator list, add, invite, disable, enable and reset members. */
 public final class AccountRoutes {
     private static final Logger LOG = Logger.getLogger(AccountRoutes.class.getName());
     private static final String PATH = "/api/accounts";
@@ -33,16 +33,19 @@ public final class AccountRoutes {
 
     private final Bus bus;
     private final Owner administrator;
+    private final boolean open;
     private final Supplier<PhoneAddress> address;
 
     /**
      * Routes that ask the store over this bus.
      *
+     * @param open whether the lake needs no token, and so cannot have members
      * @param address where other people find the lake
      */
-    public AccountRoutes(Bus bus, Owner administrator, Supplier<PhoneAddress> address) {
+    public AccountRoutes(Bus bus, Owner administrator, boolean open, Supplier<PhoneAddress> address) {
         this.bus = bus;
         this.administrator = administrator;
+        this.open = open;
         this.address = address;
     }
 
@@ -53,6 +56,9 @@ public final class AccountRoutes {
         serve(
                 router.post(PATH + "/:id/invitation").handler(JsonBody.receiver()),
                 ctx -> invite(member(ctx), validity(ctx)));
+        serve(router.post(PATH + "/:id/reset").handler(JsonBody.receiver()), ctx -> reset(member(ctx), validity(ctx)));
+        serve(router.post(PATH + "/:id/disable"), ctx -> setDisabled(member(ctx), true));
+        serve(router.post(PATH + "/:id/enable"), ctx -> setDisabled(member(ctx), false));
     }
 
     private void serve(Route route, Function<RoutingContext, Future<JsonObject>> action) {
@@ -70,6 +76,7 @@ public final class AccountRoutes {
     }
 
     private Future<JsonObject> addMember(RoutingContext ctx) {
+        requireSignIn();
         var request = new AccountRequest(JsonBody.of(ctx), AccountRequest.NAME, AccountRequest.SECONDS);
         Duration validity = request.validity();
         return bus.ask(AccountApi.ADD, new AccountApi.AddMember(request.name()))
@@ -104,6 +111,28 @@ public final class AccountRoutes {
                                                 .toString())));
     }
 
+    private Future<JsonObject> reset(Owner member, Duration validity) {
+        return bus.ask(AccountApi.RESET, new AccountApi.ResetMember(member))
+                .onSuccess(_ -> log("reset", member))
+                .compose(_ -> invite(member, validity));
+    }
+
+    private Future<JsonObject> setDisabled(Owner member, boolean disabled) {
+        return bus.ask(AccountApi.SET_DISABLED, new AccountApi.SetDisabled(member, disabled))
+                .onSuccess(_ -> log(disabled ? "disabled" : "enabled", member))
+                .map(status -> JsonObject.of("account", json(status)));
+    }
+
+    private void requireSignIn() {
+        if (open) {
+            throw Fault.user(
+                            "lake-open",
+                            "An open lake (lake.open, --open or the demo) treats everyone as the administrator, so it"
+                                    + " cannot have members. Restart it without that setting.")
+                    .exception();
+        }
+    }
+
     private static Duration validity(RoutingContext ctx) {
         JsonObject body = ctx.body().isEmpty() ? new JsonObject() : JsonBody.of(ctx);
         return new AccountRequest(body, AccountRequest.SECONDS).validity();
@@ -111,6 +140,7 @@ public final class AccountRoutes {
 
     /** The account in the path. A browser must not be able to sign others in as the administrator. */
     private Owner member(RoutingContext ctx) {
+        requireSignIn();
         String id = ctx.pathParam("id");
         if (!id.matches("[1-9]\\d{0,8}")) {
             throw Fault.missing("account-unknown", "Account not found. Use an ID from GET " + PATH + ".")
@@ -120,7 +150,7 @@ public final class AccountRoutes {
         if (member.equals(administrator)) {
             throw Fault.user(
                             "account-is-administrator",
-                            "This works only for members. For a sign-in link of the administrator, run on the server: "
+                            "The administrator cannot be invited, disabled or reset. For a sign-in link, run on the server: "
                                     + CommandName.withoutDirectories() + " link")
                     .exception();
         }

@@ -7,6 +7,7 @@ import datapunk.lake.bus.store.KeyApi;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreApi.Account;
 import datapunk.lake.bus.store.StoreApi.FindAccount;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.problem.Problem;
 import io.vertx.core.Future;
@@ -36,6 +37,7 @@ public final class Authenticator {
         this.localKey = Token.of(localKey);
         this.localCaller = new Caller(new Account(owner, "owner"), true, Optional.empty());
         this.recent = new RecentAccounts(clock);
+        bus.subscribe(AccountApi.CHANGED, account -> recent.removeAll(account.owner()));
     }
 
     /** The caller with this token or session secret; fault {@code token-unknown}. */
@@ -96,7 +98,13 @@ public final class Authenticator {
                 });
     }
 
-    /** Whether an error means that nobody has this token or session. */
+    /** Whether an error means that nobody has this token or session, or that none was sent. */
+    public static boolean isUnknown(Throwable error) {
+        return isRefused(error)
+                && !(error instanceof FaultException f && f.fault().equals(AccountApi.DISABLED));
+    }
+
+    /** Whether an error means that the token or session is unknown, or that its account is disabled. */
     public static boolean isRefused(Throwable error) {
         return error instanceof FaultException f && Problem.of(f.fault()).status() == 401;
     }

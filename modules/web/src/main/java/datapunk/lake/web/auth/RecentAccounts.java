@@ -1,6 +1,7 @@
 package datapunk.lake.web.auth;
 
 import datapunk.lake.bus.store.StoreApi.Account;
+import datapunk.lake.model.Owner;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
@@ -75,6 +76,10 @@ final class RecentAccounts {
         }
         long now = clock.millis();
         found.put(secretHash, new Found(account, now, now + VALIDITY.toMillis(), now + ASKED_AGAIN.toMillis()));
+    }
+
+    void removeAll(Owner owner) {
+        found.values().removeIf(known -> known.account.owner().equals(owner));
     }
 
     void remove(String secretHash) {

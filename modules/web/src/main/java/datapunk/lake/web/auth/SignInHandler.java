@@ -110,7 +110,7 @@ public final class SignInHandler implements Handler<RoutingContext> {
     }
 
     private Future<Caller> orAnyone(Throwable error) {
-        return Authenticator.isRefused(error) && anyone.isPresent()
+        return Authenticator.isUnknown(error) && anyone.isPresent()
                 ? Future.succeededFuture(anyone.get())
                 : Future.failedFuture(error);
     }

@@ -49,7 +49,7 @@ public final class Senders {
         return accounts.authenticate(key)
                 .compose(
                         caller -> ofAccount(caller.owner()),
-                        error -> Authenticator.isRefused(error) ? keys.find(key) : Future.failedFuture(error));
+                        error -> Authenticator.isUnknown(error) ? keys.find(key) : Future.failedFuture(error));
     }
 
     /** The device that stands for all programs that push with an access token. */

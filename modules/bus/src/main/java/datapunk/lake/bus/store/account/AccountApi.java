@@ -2,6 +2,8 @@ package datapunk.lake.bus.store.account;
 
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.Topic;
 import datapunk.lake.bus.store.StoreApi.Account;
 import datapunk.lake.bus.store.StoreApi.ListAccounts;
 import datapunk.lake.model.Owner;
@@ -22,6 +24,19 @@ public final class AccountApi {
 
     /** Stores an invitation in place of the account's earlier ones. */
     public static final Call<InviteMember, AccountStatus> INVITE = new Call<>("store.member.invite", SHORT);
+
+    /** Resets a member: removes the access token, sessions, API keys and invitations. Devices keep their keys. */
+    public static final Call<ResetMember, AccountStatus> RESET = new Call<>("store.member.reset", SHORT);
+
+    /** Disables or enables a member. Nothing is deleted, so enabling restores every credential. */
+    public static final Call<SetDisabled, AccountStatus> SET_DISABLED = new Call<>("store.member.disable", SHORT);
+
+    /** This process has disabled, enabled or reset an account. Other processes notice within seconds. */
+    public static final Topic<Account> CHANGED = new Topic<>("store.account.changed");
+
+    /** The response to any valid credential of a disabled account. */
+    public static final Fault DISABLED =
+            Fault.user("account-disabled", "This account is disabled. Ask the administrator to enable it.");
 
     private AccountApi() {}
 
@@ -65,4 +80,10 @@ public final class AccountApi {
      * @param codeHash SHA-256 of its one-time code, hex
      */
     public record InviteMember(Owner owner, String codeHash, Duration validity) implements BusMessage {}
+
+    /** Asks to reset a member. */
+    public record ResetMember(Owner owner) implements BusMessage {}
+
+    /** Asks to disable or enable a member. */
+    public record SetDisabled(Owner owner, boolean disabled) implements BusMessage {}
 }

@@ -1,6 +1,7 @@
 package datapunk.lake.bus.store.live;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.model.hash.Sha256;
 import io.vertx.core.Future;
 import java.util.HashMap;
@@ -20,6 +21,7 @@ public final class DeviceKeys {
     public DeviceKeys(Bus bus) {
         this.bus = bus;
         bus.subscribe(DeviceApi.CHANGED, _ -> known.clear());
+        bus.subscribe(AccountApi.CHANGED, _ -> known.clear());
     }
 
     /** SHA-256 of a key in hex, as the store keeps it. */

@@ -1,0 +1,1 @@
+update account set disabled = $2 where shard_key = $1
