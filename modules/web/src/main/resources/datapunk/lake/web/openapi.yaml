@@ -16,6 +16,9 @@ info:
     - `member`: any account. The operation sees only that account's data.
     - `owner`: only the administrator, which is account 1. Members get 403.
     - `local`: only commands on the server's own machine, with the local key.
+
+    With the local key, the header `Lake-Account` selects an account by ID or percent-encoded name. With any other
+    credential, that header is refused.
 servers:
   - url: /
 security:
@@ -253,7 +256,7 @@ paths:
               required: [name]
               additionalProperties: false
               properties:
-                name: {type: string, maxLength: 64, description: 'Contains a letter, and is unique regardless of case.'}
+                name: {type: string, maxLength: 64, description: 'Starts with a letter, and is unique regardless of case.'}
                 seconds: {$ref: '#/components/schemas/InvitationSeconds'}
       responses:
         '201': {$ref: '#/components/responses/Invited'}

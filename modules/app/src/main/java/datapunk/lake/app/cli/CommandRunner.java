@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli;
 
+import datapunk.lake.app.cli.options.AccountOption;
 import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.cli.search.SearchCommand;
 import datapunk.lake.app.config.SystemLocale;
@@ -31,6 +32,8 @@ public final class CommandRunner {
     public int run(String... args) {
         boolean json = Stream.of(args).takeWhile(arg -> !arg.equals("--")).anyMatch("--json"::equals);
         root.setUsageHelpAutoWidth(true)
+                .setExecutionStrategy(
+                        parsed -> AccountOption.run(parsed, () -> new CommandLine.RunLast().execute(parsed)))
                 .setParameterExceptionHandler((error, _) -> fail(usageError(error), ExitCode.USAGE, json))
                 .setExecutionExceptionHandler((error, _, _) -> fail(
                         ErrorMessages.of(error),

@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli;
 
+import datapunk.lake.app.cli.options.AccountOption;
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.LocalPeriod;
@@ -25,6 +26,9 @@ import picocli.CommandLine.Spec;
 final class DeleteCommand implements Callable<Integer> {
     @Mixin
     private GlobalOptions options = new GlobalOptions();
+
+    @Mixin
+    AccountOption account = new AccountOption();
 
     @Spec
     private CommandSpec spec = CommandSpec.create();

@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli;
 
+import datapunk.lake.app.cli.options.AccountOption;
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.DateArgument;
 import datapunk.lake.app.cli.options.GlobalOptions;
@@ -35,6 +36,9 @@ final class DevicesCommand implements Callable<Integer> {
 
     @Mixin
     private GlobalOptions shared = new GlobalOptions();
+
+    @Mixin
+    AccountOption account = new AccountOption();
 
     /** What is said about a new key. */
     static final class KeyOptions {

@@ -1,7 +1,9 @@
 package datapunk.lake.app.cli;
 
 import datapunk.lake.app.cli.media.DecoderFindings;
+import datapunk.lake.app.cli.options.AccountOption;
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.cli.recovery.ArchiveFindings;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.config.ServerUrls;
@@ -39,7 +41,10 @@ final class DoctorCommand implements Callable<Integer> {
     @Mixin
     private GlobalOptions options = new GlobalOptions();
 
-    @Option(names = "--rebuild", description = "Recompute all derived data of the running lake, such as the map index.")
+    @Mixin
+    AccountOption account = new AccountOption();
+
+    @Option(names = "--rebuild", description = "Recompute all derived data of an account, such as the map index.")
     private boolean rebuild;
 
     @Override
@@ -52,6 +57,9 @@ final class DoctorCommand implements Callable<Integer> {
                     .say("Rebuild started. Your data stays available. Check progress with: "
                             + CommandName.with("status"));
             return 0;
+        }
+        if (AccountOption.selected().isPresent()) {
+            throw new UsageException("--account works only together with --rebuild.");
         }
         LakeConfig config = options.config();
         ServerUrls.check(config, notice -> options.terminal().say("  Notice: " + notice));

@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli;
 
+import datapunk.lake.app.cli.accounts.AccountsCommand;
 import datapunk.lake.app.cli.alerts.AlertsCommand;
 import datapunk.lake.app.cli.cluster.ClusterCommand;
 import datapunk.lake.app.cli.diagnostics.LogsCommand;
@@ -55,6 +56,7 @@ import picocli.CommandLine.ScopeType;
             DeleteCommand.class,
             ItemsCommand.class,
             KeysCommand.class,
+            AccountsCommand.class,
             BackupCommand.class,
             RestoreCommand.class,
             ClusterCommand.class,

@@ -1,6 +1,7 @@
 package datapunk.lake.app.cli;
 
 import datapunk.lake.app.cli.edit.DayEdits;
+import datapunk.lake.app.cli.options.AccountOption;
 import datapunk.lake.app.cli.options.DateArgument;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.UsageException;
@@ -26,6 +27,9 @@ final class LifeCommands {
     static final class Day implements Callable<Integer> {
         @Mixin
         private GlobalOptions options = new GlobalOptions();
+
+        @Mixin
+        AccountOption account = new AccountOption();
 
         @Parameters(paramLabel = "DATE", description = "YYYY-MM-DD, today or yesterday.")
         private String date = "";
@@ -66,6 +70,9 @@ final class LifeCommands {
     static final class Year implements Callable<Integer> {
         @Mixin
         private GlobalOptions options = new GlobalOptions();
+
+        @Mixin
+        AccountOption account = new AccountOption();
 
         @Parameters(arity = "0..1", paramLabel = "YEAR", description = "The year, such as 2019. Default: all years.")
         private @Nullable Integer year;

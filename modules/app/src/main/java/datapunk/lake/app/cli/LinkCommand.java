@@ -1,7 +1,8 @@
 package datapunk.lake.app.cli;
 
+import datapunk.lake.app.cli.options.AccountOption;
+import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
-import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.client.MapLink;
 import datapunk.lake.app.run.RunningProcess;
 import io.vertx.core.json.JsonObject;
@@ -16,10 +17,16 @@ final class LinkCommand implements Callable<Integer> {
     @Mixin
     private GlobalOptions options = new GlobalOptions();
 
+    @Mixin
+    AccountOption account = new AccountOption();
+
     @Override
     public Integer call() {
         RunningProcess process = options.requireProcess();
-        try (var lake = new LakeClient(process.url(), process.key())) {
+        if (process.open() && AccountOption.selected().isPresent()) {
+            throw new CommandException("An open lake has no members. Leave out --account.");
+        }
+        try (var lake = options.connect(process)) {
             MapLink link = MapLink.ask(process, lake);
             link.print(options.terminal());
             if (options.json) {

@@ -32,12 +32,18 @@ public final class LakeClient implements AutoCloseable {
             .version(HttpClient.Version.HTTP_1_1)
             .build();
     private final URI base;
-    private final String key;
+    private final Map<String, String> credentials;
 
     /** A client of the lake at this address. @param key access token or local key */
     public LakeClient(URI base, String key) {
+        this(base, key, Optional.empty());
+    }
+
+    /** A client that has the local key and acts for the account with this name or ID, if one is given. */
+    public LakeClient(URI base, String key, Optional<String> account) {
         this.base = base;
-        this.key = key;
+        this.credentials = account.map(name -> Map.of("Authorization", "Bearer " + key, "Lake-Account", encoded(name)))
+                .orElseGet(() -> Map.of("Authorization", "Bearer " + key));
     }
 
     /** Starts an import of files and folders on this machine. @return its id */
@@ -263,7 +269,7 @@ public final class LakeClient implements AutoCloseable {
 
     /** Receives messages from the lake until the result is closed. */
     public LiveConnection listen(LiveConnection.Listener listener) {
-        return LiveConnection.open(http, base.resolve("/ws"), key, listener);
+        return LiveConnection.open(http, base.resolve("/ws"), credentials, listener);
     }
 
     JsonObject send(String method, String path, @Nullable JsonObject body) {
@@ -281,9 +287,9 @@ public final class LakeClient implements AutoCloseable {
     byte[] download(String method, String path, @Nullable JsonObject body) {
         HttpRequest.Builder request = HttpRequest.newBuilder(base.resolve(path))
                 .timeout(Duration.ofMinutes(15))
-                .header("Authorization", "Bearer " + key)
                 .header("Accept", "application/json")
                 .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body.encode()));
+        credentials.forEach(request::header);
         if (body != null) {
             request.header("Content-Type", "application/json");
         }

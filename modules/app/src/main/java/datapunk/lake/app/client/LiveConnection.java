@@ -4,6 +4,7 @@ import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -24,11 +25,11 @@ public final class LiveConnection implements AutoCloseable {
         void onMessage(JsonObject message);
     }
 
-    static LiveConnection open(HttpClient http, URI address, String key, Listener listener) {
+    static LiveConnection open(HttpClient http, URI address, Map<String, String> headers, Listener listener) {
         URI uri = URI.create("ws" + address.toString().substring(4));
-        return new LiveConnection(http.newWebSocketBuilder()
-                .header("Authorization", "Bearer " + key)
-                .buildAsync(uri, new FrameListener(listener))
+        WebSocket.Builder builder = http.newWebSocketBuilder();
+        headers.forEach(builder::header);
+        return new LiveConnection(builder.buildAsync(uri, new FrameListener(listener))
                 .completeOnTimeout(null, 5, TimeUnit.SECONDS)
                 .exceptionally(error -> null)
                 .join());

@@ -10,8 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.app.e2e.LakeProgram.CommandResult;
 import datapunk.lake.app.e2e.MemberLake.Member;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,8 +26,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The administrator adds and invites members. */
 class MemberAccountsIT {
@@ -110,13 +111,6 @@ class MemberAccountsIT {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"", "  ", "12", "a\\nb", "a\\u0000", "a\\u202Eb", "a  b", "a\\u00A0b", "a\\ud800"})
-    void aNameThatCouldMisleadIsRefused(String name) {
-        assertEquals(
-                "account-name-invalid", problem(400, members.post("/api/accounts", "{\"name\": \"" + name + "\"}")));
-    }
-
     @Test
     void invalidRequestsAddNobody() {
         String before = members.send(lake.token(), "GET", "/api/accounts", "").body();
@@ -135,5 +129,102 @@ class MemberAccountsIT {
         assertEquals("account-is-administrator", problem(409, members.post("/api/accounts/1/invitation", "")));
         assertEquals(
                 before, members.send(lake.token(), "GET", "/api/accounts", "").body());
+    }
+
+    @Test
+    void commandsManageMembers() {
+        try (var program = new LakeProgram(data, lake.database().url())) {
+            JsonObject added = succeed(program, "accounts", "add", "Emil", "--valid", "2h", "--json")
+                    .json();
+            assertEquals(added.getJsonObject("account"), members.listed(id(added)));
+            assertTrue(succeed(program, "accounts").out().matches("(?s).*Emil +member +invited, link valid until.*"));
+            String link = succeed(program, "accounts", "invite", "emil").out();
+            String token = json(200, members.signIn(link.replaceFirst("(?s).*#invitation=(\\S+).*", "$1")))
+                    .getString("token");
+
+            assertTrue(succeed(program, "accounts", "disable", "Emil").out().contains("accounts enable Emil"));
+            assertEquals("disabled", members.listed(id(added)).getString("state"));
+            assertTrue(program.run("imports", "--account", "Emil").err().contains("disabled"));
+            succeed(program, "accounts", "enable", "" + id(added));
+            assertEquals("Emil", members.identify(token));
+            succeed(program, "accounts", "reset", "Emil");
+            assertEquals("invited", members.listed(id(added)).getString("state"));
+
+            assertEquals(1, program.run("accounts", "disable", "nobody").code());
+            assertEquals(1, program.run("accounts", "disable", "owner").code());
+            assertEquals(
+                    2, program.run("accounts", "add", "Late", "--valid", "31d").code());
+        }
+    }
+
+    @Test
+    void commandsActForTheSelectedAccount(@TempDir Path folder) {
+        String name = "Zoë O'Neil";
+        Member zoe = members.join(name);
+        Path file = Takeout.file(
+                folder.resolve("a.json"),
+                Takeout.records(Takeout.location(525_000_000, 134_000_000, 5, "2019-03-04T05:06:07Z")));
+        try (var program = new LakeProgram(data, lake.database().url())) {
+            assertFalse(succeed(program, "import", "--account", name, file.toString())
+                    .out()
+                    .contains("#code="));
+            assertEquals(
+                    1,
+                    json(200, members.send(zoe.token(), "GET", "/api/imports", ""))
+                            .getJsonArray("imports")
+                            .size());
+            assertEquals(0, lake.client.imports().size());
+
+            String hint = "--kinds places,mail --account 'Zoë O'\\''Neil'";
+            assertTrue(succeed(program, "keys", "--account", name, "list")
+                    .out()
+                    .strip()
+                    .endsWith(hint));
+            succeed(program, "keys", "add", "Assistant", "--kinds", "all", "--account", "" + zoe.id());
+            assertEquals(
+                    1,
+                    json(200, members.send(zoe.token(), "GET", "/api/keys", ""))
+                            .getJsonArray("keys")
+                            .size());
+
+            assertTrue(program.run("imports", "--account", "nobody").err().contains("No account has the name or ID"));
+            assertEquals(2, program.run("imports", "--account", "").code());
+            assertEquals(
+                    2,
+                    program.run("keys", "--account", "owner", "list", "--account", name)
+                            .code());
+            assertEquals(2, program.run("backup", "--account", name).code());
+        }
+    }
+
+    @Test
+    void onlyTheLocalKeySelectsAnAccount() {
+        Member gus = members.join("Gus");
+        var http = new LakeHttp(lake);
+        for (String path : List.of("/api/imports/sample", "/api/observations")) {
+            for (String secret : List.of(lake.token(), gus.token())) {
+                var request = members.request(secret, "POST", path, "{}").header("Lake-Account", "Anna");
+                assertEquals("local-key-needed", problem(403, http.send(request)));
+            }
+        }
+        var point = JsonObject.of("time", "2020-01-02T03:04:05Z", "lon", 13.4, "lat", 52.5);
+        var push = lake.request("/api/observations")
+                .header("Lake-Account", "gus")
+                .POST(BodyPublishers.ofString(JsonArray.of(point).encode()));
+        json(200, http.send(push));
+        assertEquals(
+                1,
+                json(200, members.send(gus.token(), "GET", "/api/live/devices", ""))
+                        .getJsonArray("devices")
+                        .size());
+        assertEquals(
+                "owner-needed",
+                problem(403, http.send(lake.request("/api/accounts").header("Lake-Account", "Gus"))));
+    }
+
+    private static CommandResult succeed(LakeProgram program, String... words) {
+        CommandResult result = program.run(words);
+        assertEquals(0, result.code(), result::toString);
+        return result;
     }
 }

@@ -1,25 +1,18 @@
 package datapunk.lake.web.account;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.model.account.AccountName;
 import io.vertx.core.json.JsonObject;
-import java.text.Normalizer;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** Reads the fields of requests about accounts. */
 final class AccountRequest {
     static final String NAME = "name";
     static final String SECONDS = "seconds";
 
-    private static final int MAX_NAME_LENGTH = 64;
     private static final Duration DEFAULT_VALIDITY = Duration.ofDays(7);
     private static final Duration MAX_VALIDITY = Duration.ofDays(30);
-
-    /** Control and formatting characters, and any space but a single plain one, would let two names look the same. */
-    private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Z}&&[^ \\u200C\\u200D]]| {2}");
-
-    private static final Pattern LETTER = Pattern.compile("\\p{L}");
 
     private final JsonObject body;
 
@@ -33,21 +26,14 @@ final class AccountRequest {
         this.body = body;
     }
 
-    /** The name of a new account. It contains a letter, so it cannot be mistaken for an ID. */
+    /** The name of a new account. */
     String name() {
-        String name = body.getValue(NAME) instanceof String text
-                ? Normalizer.normalize(text.strip(), Normalizer.Form.NFC)
-                : "";
-        if (name.codePointCount(0, name.length()) > MAX_NAME_LENGTH
-                || !LETTER.matcher(name).find()
-                || INVISIBLE.matcher(name).find()) {
-            throw Fault.user(
-                            "account-name-invalid",
-                            "A name needs at least one letter and at most " + MAX_NAME_LENGTH
-                                    + " characters, with no invisible characters or double spaces.")
-                    .exception();
-        }
-        return name;
+        return AccountName.parse(body.getValue(NAME) instanceof String text ? text : "")
+                .orElseThrow(() -> Fault.user(
+                                "account-name-invalid",
+                                "A name starts with a letter and has at most " + AccountName.MAX_LENGTH
+                                        + " characters, with no invisible characters or double spaces.")
+                        .exception());
     }
 
     /** How long the invitation is valid. */

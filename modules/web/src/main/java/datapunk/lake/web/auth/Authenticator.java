@@ -8,9 +8,14 @@ import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreApi.Account;
 import datapunk.lake.bus.store.StoreApi.FindAccount;
 import datapunk.lake.bus.store.account.AccountApi;
+import datapunk.lake.bus.store.account.AccountApi.AccountStatus;
 import datapunk.lake.model.Owner;
+import datapunk.lake.model.account.AccountName;
+import datapunk.lake.model.program.CommandName;
 import datapunk.lake.web.problem.Problem;
 import io.vertx.core.Future;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +23,9 @@ import java.util.concurrent.TimeoutException;
 
 /** Finds the caller behind an access token or the secret of a session. For one event loop. */
 public final class Authenticator {
+    /** The header with which a command on the server selects an account. */
+    public static final String ACCOUNT_HEADER = "Lake-Account";
+
     /** The start of every read-only API key. */
     static final String KEY_PREFIX = "lake_ro_";
 
@@ -26,6 +34,10 @@ public final class Authenticator {
 
     private static final Fault AWAY = Fault.outside(
             "database-away", "Cannot sign in because the database is unavailable. Try again in a moment.");
+    private static final Fault LOCAL_KEY_NEEDED = Fault.user(
+            "local-key-needed",
+            "Only commands on the server's own machine can act for another account. Remove the header " + ACCOUNT_HEADER
+                    + ".");
     private final Bus bus;
     private final Token localKey;
     private final Caller localCaller;
@@ -48,6 +60,42 @@ public final class Authenticator {
         }
         String hash = token.hex();
         return account(hash).map(account -> new Caller(account, false, Optional.of(hash)));
+    }
+
+    /**
+     * The caller with the local key who acts for the account in this value of {@link #ACCOUNT_HEADER}; faults
+     * {@code local-key-needed}, {@code account-unknown} and {@code account-disabled}.
+     */
+    public Future<Caller> authenticateFor(String secret, String header) {
+        if (!Token.of(secret).same(localKey)) {
+            return Future.failedFuture(LOCAL_KEY_NEEDED.exception());
+        }
+        return bus.ask(AccountApi.LIST, new StoreApi.ListAccounts()).map(all -> {
+            String wanted = decode(header);
+            AccountStatus found = AccountName.find(
+                            wanted,
+                            all.accounts(),
+                            one -> one.account().owner().shard(),
+                            one -> one.account().name())
+                    .orElseThrow(() -> Fault.missing(
+                                    "account-unknown",
+                                    "No account has the name or ID \"" + wanted + "\". List accounts with: "
+                                            + CommandName.with("accounts"))
+                            .exception());
+            if (found.state() == AccountApi.State.DISABLED) {
+                throw AccountApi.DISABLED.exception();
+            }
+            return new Caller(found.account(), true, Optional.empty());
+        });
+    }
+
+    private static String decode(String header) {
+        try {
+            return URLDecoder.decode(header.replace("+", "%2B"), StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException e) {
+            throw Fault.user("account-name-invalid", ACCOUNT_HEADER + " must be an ID or a percent-encoded name.")
+                    .exception();
+        }
     }
 
     /** The caller with this read-only API key. It is looked up every time, so that revoking it takes effect at once. */

@@ -94,6 +94,10 @@ public final class SignInHandler implements Handler<RoutingContext> {
     /** The caller of a request; fails if it is not authenticated. */
     public Future<Caller> caller(RoutingContext ctx) {
         Optional<String> token = shownToken(ctx);
+        String account = ctx.request().getHeader(Authenticator.ACCOUNT_HEADER);
+        if (account != null) {
+            return authenticator.authenticateFor(token.orElse(""), account);
+        }
         if (token.isPresent() && token.get().startsWith(Authenticator.KEY_PREFIX)) {
             return ctx.get(KEYS_ADMITTED, false)
                     ? authenticator.authenticateKey(token.get())

@@ -36,10 +36,19 @@ public final class Senders {
     /** The device of a key, if the limits let its request in; fails like {@link DeviceKeys#find} too. */
     Future<Device> admit(RoutingContext ctx, String key, ReceiverPath path) {
         String address = Client.of(ctx).address();
-        return limits.identify(address, key, () -> find(key, path)).map(device -> {
-            limits.take(address, device).ifPresent(allowance -> LimitHeaders.require(ctx.response(), allowance));
-            return device;
-        });
+        String account = ctx.request().getHeader(Authenticator.ACCOUNT_HEADER);
+        return limits.identify(address, key, () -> account == null ? find(key, path) : findFor(key, path, account))
+                .map(device -> {
+                    limits.take(address, device)
+                            .ifPresent(allowance -> LimitHeaders.require(ctx.response(), allowance));
+                    return device;
+                });
+    }
+
+    /** Only the push API takes the local key. */
+    private Future<Device> findFor(String key, ReceiverPath path, String account) {
+        return accounts.authenticateFor(path.app() == App.API ? key : "", account)
+                .compose(caller -> ofAccount(caller.owner()));
     }
 
     private Future<Device> find(String key, ReceiverPath path) {

@@ -1,6 +1,7 @@
 package datapunk.lake.app.cli.alerts;
 
 import datapunk.lake.app.cli.options.CommandException;
+import datapunk.lake.app.cli.options.DurationArgument;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.client.AlertClient;
@@ -8,12 +9,9 @@ import datapunk.lake.app.client.EditClient;
 import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -28,8 +26,6 @@ import picocli.CommandLine.Parameters;
         synopsisSubcommandLabel = "[COMMAND]")
 public final class AlertsCommand implements Callable<Integer> {
     private static final String ID = "The alert's ID or a unique prefix of it.";
-    private static final Pattern DURATION = Pattern.compile("([1-9][0-9]{0,5})([mhd])");
-    private static final Map<String, Long> MINUTES = Map.of("m", 1L, "h", 60L, "d", 1440L);
 
     @Mixin
     private GlobalOptions shared = new GlobalOptions();
@@ -72,12 +68,7 @@ public final class AlertsCommand implements Callable<Integer> {
             @Parameters(index = "0", paramLabel = "ID", description = ID) String id,
             @Parameters(index = "1", paramLabel = "DURATION", description = "How long, such as 30m, 8h or 7d.")
                     String duration) {
-        Matcher parts = DURATION.matcher(duration);
-        if (!parts.matches()) {
-            throw new UsageException(
-                    "Invalid duration \"" + duration + "\". Use minutes, hours or days, such as 30m, 8h or 7d.");
-        }
-        long minutes = Long.parseLong(parts.group(1)) * MINUTES.getOrDefault(parts.group(2), 1L);
+        long minutes = DurationArgument.parse(duration).toMinutes();
         return mute(options, client -> client.mute(find(client, id), OptionalLong.of(minutes)));
     }
 

@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli.edit;
 
+import datapunk.lake.app.cli.options.AccountOption;
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.LocalPeriod;
@@ -28,6 +29,9 @@ public final class EditCommand implements Runnable {
 
     @Mixin
     private GlobalOptions shared = new GlobalOptions();
+
+    @Mixin
+    AccountOption account = new AccountOption();
 
     /** Without a command it lists the corrections. */
     @Override

@@ -1,6 +1,7 @@
 package datapunk.lake.app.cli.imports;
 
 import datapunk.lake.app.cli.media.CopyNotice;
+import datapunk.lake.app.cli.options.AccountOption;
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.Locations;
@@ -46,6 +47,9 @@ public final class ImportCommand implements Callable<Integer> {
 
     @Mixin
     private GlobalOptions options = new GlobalOptions();
+
+    @Mixin
+    AccountOption account = new AccountOption();
 
     @Parameters(
             arity = "1..*",
@@ -97,9 +101,9 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     private int loadInto(RunningProcess process) {
-        try (var lake = new LakeClient(process.url(), process.key())) {
-            int code = load(lake, ImportRun.CONTINUES_IN_LAKE);
-            if (!options.json) {
+        try (var lake = options.connect(process)) {
+            int code = load(lake, ImportRun.continuesInLake());
+            if (!options.json && AccountOption.selected().isEmpty()) {
                 printLink(process, lake);
             }
             return code;
@@ -125,7 +129,7 @@ public final class ImportCommand implements Callable<Integer> {
                 var shutdownHook = new ShutdownHook(lake::close)) {
             lake.token().ifPresent(token -> out.say("  Your access token, shown only this once: " + token));
             RunningProcess runningProcess = lake.process();
-            try (var client = new LakeClient(runningProcess.url(), runningProcess.key())) {
+            try (var client = options.connect(runningProcess)) {
                 int code = load(client, ImportRun.CONTINUES_AT_START);
                 out.say("");
                 out.say("  View it on your map with: " + CommandName.with("up"));

@@ -15,10 +15,6 @@ import java.util.function.Function;
 
 /** Starts an import and shows its progress until it ends. */
 public final class ImportRun {
-    /** Message when the lake continues to run without this process. */
-    public static final String CONTINUES_IN_LAKE =
-            "The import continues in the background. Check its progress with: " + CommandName.with("imports");
-
     /** Message when the lake ends with this process. */
     public static final String CONTINUES_AT_START =
             "Stopping. Records imported so far are kept. The import resumes at the next start: "
@@ -45,6 +41,11 @@ public final class ImportRun {
         this.lake = lake;
         this.out = out;
         this.interruptedMessage = interruptedMessage;
+    }
+
+    /** The message for when the lake continues to run without this process. */
+    static String continuesInLake() {
+        return "The import continues in the background. Check its progress with: " + CommandName.with("imports");
     }
 
     /** Whether the import of this ledger has not ended. */

@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli.imports;
 
+import datapunk.lake.app.cli.options.AccountOption;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.client.ImportIds;
 import datapunk.lake.app.output.LedgerPrinter;
@@ -20,6 +21,9 @@ import picocli.CommandLine.Parameters;
 public final class ImportsCommand implements Callable<Integer> {
     @Mixin
     private GlobalOptions options = new GlobalOptions();
+
+    @Mixin
+    AccountOption account = new AccountOption();
 
     @Parameters(arity = "0..1", paramLabel = "ID", description = "Import ID or a unique prefix of it.")
     private @Nullable String id;

@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli.imports;
 
+import datapunk.lake.app.cli.options.AccountOption;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.client.ImportIds;
 import datapunk.lake.app.client.LakeClient;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,6 +26,9 @@ public final class PauseCommands {
         @Mixin
         private GlobalOptions options = new GlobalOptions();
 
+        @Mixin
+        AccountOption account = new AccountOption();
+
         @Parameters(
                 arity = "0..1",
                 paramLabel = "ID",
@@ -32,14 +37,14 @@ public final class PauseCommands {
 
         private final Predicate<String> isMeant;
         private final BiConsumer<LakeClient, String> change;
-        private final String done;
+        private final Supplier<String> done;
 
         /**
          * @param isMeant whether an import with this status is among all of them
          * @param change changes one import
          * @param done what is said of the changed imports
          */
-        Change(Predicate<String> isMeant, BiConsumer<LakeClient, String> change, String done) {
+        Change(Predicate<String> isMeant, BiConsumer<LakeClient, String> change, Supplier<String> done) {
             this.isMeant = isMeant;
             this.change = change;
             this.done = done;
@@ -56,7 +61,7 @@ public final class PauseCommands {
                                 .toList()
                         : List.of(ImportIds.find(lake, id));
                 ids.forEach(one -> change.accept(lake, one));
-                options.terminal().say(TextFormat.number(ids.size(), "import") + " " + done);
+                options.terminal().say(TextFormat.number(ids.size(), "import") + " " + done.get());
                 if (options.json) {
                     System.out.println(new JsonObject().put("imports", ids).encode());
                 }
@@ -74,7 +79,7 @@ public final class PauseCommands {
             super(
                     status -> ImportRun.RUNNING.contains(status) && !status.equals("paused"),
                     LakeClient::pause,
-                    "paused. Resume with: " + CommandName.with("resume"));
+                    () -> "paused. Resume with: " + CommandName.with("resume"));
         }
     }
 
@@ -82,7 +87,10 @@ public final class PauseCommands {
     @Command(name = "resume", description = "Resume paused imports.")
     public static final class Resume extends Change {
         Resume() {
-            super("paused"::equals, LakeClient::resume, "resumed. Check progress with: " + CommandName.with("imports"));
+            super(
+                    "paused"::equals,
+                    LakeClient::resume,
+                    () -> "resumed. Check progress with: " + CommandName.with("imports"));
         }
     }
 }

@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli.imports;
 
+import datapunk.lake.app.cli.options.AccountOption;
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.client.ImportIds;
@@ -27,6 +28,9 @@ import picocli.CommandLine.Parameters;
 public final class RemoveCommand implements Callable<Integer> {
     @Mixin
     private GlobalOptions options = new GlobalOptions();
+
+    @Mixin
+    AccountOption account = new AccountOption();
 
     @Parameters(index = "0", paramLabel = "KIND", description = "The kind of data to remove.")
     private String kind = "";

@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli.imports;
 
+import datapunk.lake.app.cli.options.AccountOption;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.client.ImportIds;
@@ -31,6 +32,9 @@ import picocli.CommandLine.Parameters;
 public final class RereadCommand implements Callable<Integer> {
     @Mixin
     private GlobalOptions options = new GlobalOptions();
+
+    @Mixin
+    AccountOption account = new AccountOption();
 
     @Parameters(arity = "0..1", paramLabel = "ID", description = "Import ID or a unique prefix of it.")
     private @Nullable String id;
@@ -80,7 +84,7 @@ public final class RereadCommand implements Callable<Integer> {
         int result = 0;
         try (var lake = options.requireRunning()) {
             for (String started : start(lake, out, readOptions)) {
-                JsonObject ledger = new ImportRun(lake, out, ImportRun.CONTINUES_IN_LAKE).follow(client -> started);
+                JsonObject ledger = new ImportRun(lake, out, ImportRun.continuesInLake()).follow(client -> started);
                 LedgerPrinter.print(out, ledger);
                 ledgers.add(LedgerPrinter.json(ledger));
                 result = LedgerPrinter.anyUnreadable(ledger) ? 1 : result;

@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli.imports;
 
+import datapunk.lake.app.cli.options.AccountOption;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.client.ImportIds;
 import datapunk.lake.app.output.Terminal;
@@ -19,6 +20,9 @@ public final class UndoCommand implements Callable<Integer> {
     @Mixin
     private GlobalOptions options = new GlobalOptions();
 
+    @Mixin
+    AccountOption account = new AccountOption();
+
     @Parameters(arity = "1", paramLabel = "ID", description = "Import ID or a unique prefix of it.")
     private String id = "";
 
@@ -30,7 +34,7 @@ public final class UndoCommand implements Callable<Integer> {
             String found = ImportIds.find(lake, id);
             if (ImportRun.isRunning(lake.ledger(found))) {
                 out.say("The import is still running. Cancelling it first.");
-                new ImportRun(lake, out, ImportRun.CONTINUES_IN_LAKE).follow(client -> {
+                new ImportRun(lake, out, ImportRun.continuesInLake()).follow(client -> {
                     client.cancel(found);
                     return found;
                 });

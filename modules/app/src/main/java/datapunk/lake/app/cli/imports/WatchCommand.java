@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli.imports;
 
+import datapunk.lake.app.cli.options.AccountOption;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.Locations;
 import datapunk.lake.app.cli.options.UsageException;
@@ -34,6 +35,9 @@ public final class WatchCommand implements Callable<Integer> {
 
     @Mixin
     private GlobalOptions options = new GlobalOptions();
+
+    @Mixin
+    AccountOption account = new AccountOption();
 
     @Parameters(
             arity = "0..1",

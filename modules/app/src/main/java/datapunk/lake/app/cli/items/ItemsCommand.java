@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli.items;
 
+import datapunk.lake.app.cli.options.AccountOption;
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.client.ItemClient;
@@ -27,6 +28,9 @@ public final class ItemsCommand implements Callable<Integer> {
 
     @Mixin
     private GlobalOptions shared = new GlobalOptions();
+
+    @Mixin
+    AccountOption account = new AccountOption();
 
     /** What happens to uploaded files. */
     static final class Originals {

@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli.media;
 
+import datapunk.lake.app.cli.options.AccountOption;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.client.MediaClient;
 import datapunk.lake.app.output.TextFormat;
@@ -21,6 +22,9 @@ import picocli.CommandLine.Mixin;
 public final class MediaCommand implements Callable<Integer> {
     @Mixin
     private GlobalOptions shared = new GlobalOptions();
+
+    @Mixin
+    AccountOption account = new AccountOption();
 
     @Override
     public Integer call() {

@@ -76,7 +76,11 @@ public final class GlobalOptions {
 
     /** A client of the running lake; if there is none, an exception says how to start one. */
     public LakeClient requireRunning() {
-        RunningProcess running = requireProcess();
-        return new LakeClient(running.url(), running.key());
+        return connect(requireProcess());
+    }
+
+    /** A client of this process that acts for the selected account. */
+    public LakeClient connect(RunningProcess process) {
+        return new LakeClient(process.url(), process.key(), AccountOption.selected());
     }
 }

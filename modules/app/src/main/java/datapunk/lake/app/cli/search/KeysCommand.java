@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli.search;
 
+import datapunk.lake.app.cli.options.AccountOption;
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.UsageException;
@@ -29,6 +30,9 @@ public final class KeysCommand implements Callable<Integer> {
 
     @Mixin
     private GlobalOptions shared = new GlobalOptions();
+
+    @Mixin
+    AccountOption account = new AccountOption();
 
     @Override
     public Integer call() {

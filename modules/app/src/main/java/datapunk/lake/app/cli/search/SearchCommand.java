@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli.search;
 
+import datapunk.lake.app.cli.options.AccountOption;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.client.SearchClient;
@@ -32,6 +33,9 @@ import picocli.CommandLine.Option;
 public final class SearchCommand implements Callable<Integer> {
     @Mixin
     private GlobalOptions options = new GlobalOptions();
+
+    @Mixin
+    AccountOption account = new AccountOption();
 
     @Mixin
     private SearchOptions search = new SearchOptions();

@@ -1,0 +1,105 @@
+package datapunk.lake.app.cli.accounts;
+
+import datapunk.lake.app.cli.options.Installation;
+import datapunk.lake.app.client.EditClient;
+import datapunk.lake.app.output.Terminal;
+import datapunk.lake.model.program.CommandName;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+
+/** Prints the responses of {@code /api/accounts} for people. */
+final class AccountPrinter {
+    private final Terminal out;
+    private final DateTimeFormatter time;
+
+    AccountPrinter(Terminal out, ZoneId zone) {
+        this.out = out;
+        this.time = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT).withZone(zone);
+    }
+
+    void printList(JsonObject response) {
+        List<JsonObject> accounts =
+                EditClient.objects(response.getJsonArray("accounts")).toList();
+        int width = accounts.stream()
+                .mapToInt(one -> one.getString("name").length())
+                .reduce(4, Math::max);
+        String row = "%3s  %-" + width + "s  %-13s  %s";
+        out.say(row.formatted("ID", "Name", "Role", "State"));
+        for (JsonObject account : accounts) {
+            out.say(row.formatted(
+                    account.getInteger("id"),
+                    account.getString("name"),
+                    account.getString("role"),
+                    describeState(account)));
+        }
+        if (accounts.size() == 1) {
+            out.say("");
+            out.say("No members yet. Add one with: " + CommandName.with("accounts add NAME"));
+        }
+    }
+
+    private String describeState(JsonObject account) {
+        var text = new StringBuilder(account.getString("state"));
+        Instant used = account.getInstant("lastUsed");
+        Instant expires = account.getInstant("invitationExpires");
+        if (used != null) {
+            text.append(", last used ").append(time.format(used));
+        }
+        if (expires != null) {
+            text.append(", link valid until ").append(time.format(expires));
+        } else if (account.getString("state").equals("invited")) {
+            text.append(", link expired");
+        }
+        return text.toString();
+    }
+
+    void printAdded(JsonObject response) {
+        out.say("Added " + name(response) + " as account "
+                + response.getJsonObject("account").getInteger("id") + ".");
+        printInvitation(response);
+    }
+
+    void printReset(JsonObject response) {
+        out.say("Revoked the access token, browser sessions and API keys of " + name(response)
+                + ". Data and devices are kept.");
+        printInvitation(response);
+    }
+
+    void printInvitation(JsonObject response) {
+        JsonObject invitation = response.getJsonObject("invitation");
+        out.say("Send this link to " + name(response) + " privately. It works once, until "
+                + time.format(invitation.getInstant("expires")) + ":");
+        out.say("");
+        out.say("  " + invitation.getString("url"));
+        out.say("");
+        if (invitation.getString("reach").equals("machine")) {
+            out.say("The link works only on this computer. To reach the lake from other devices, see docs/network.md.");
+        } else {
+            out.qrCode(invitation.getString("url"));
+        }
+        if (response.getJsonObject("account").getString("state").equals("disabled")) {
+            out.say("The account is disabled, so the link works only after: " + enableCommand(response));
+        }
+    }
+
+    void printDisabled(JsonObject response) {
+        out.say("Disabled " + name(response) + ". All access stops within 10 seconds, and the data is kept.");
+        out.say("Undo with: " + enableCommand(response));
+    }
+
+    void printEnabled(JsonObject response) {
+        out.say("Enabled " + name(response) + ".");
+    }
+
+    private static String enableCommand(JsonObject response) {
+        return CommandName.with("accounts enable " + Installation.quoted(name(response)));
+    }
+
+    private static String name(JsonObject response) {
+        return response.getJsonObject("account").getString("name");
+    }
+}

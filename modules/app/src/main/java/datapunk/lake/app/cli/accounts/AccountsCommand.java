@@ -1,0 +1,117 @@
+package datapunk.lake.app.cli.accounts;
+
+import datapunk.lake.app.cli.options.DurationArgument;
+import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.cli.options.UsageException;
+import datapunk.lake.app.client.AccountClient;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Lists, adds, invites, disables, enables and resets members. */
+@Command(
+        name = "accounts",
+        description = "List, add or disable the members of the lake. Each has a separate history.",
+        synopsisSubcommandLabel = "[COMMAND]")
+public final class AccountsCommand implements Runnable {
+    private static final String MEMBER = "The member's name or ID.";
+    private static final Duration MAX_VALIDITY = Duration.ofDays(30);
+
+    @Mixin
+    private GlobalOptions shared = new GlobalOptions();
+
+    /** The option of the commands that create an invitation. */
+    static final class Validity {
+        @Option(
+                names = "--valid",
+                paramLabel = "DURATION",
+                description = "How long the invitation is valid, such as 30m or 8h. Default: 7d. At most 30d.")
+        String text = "7d";
+
+        Duration parse() {
+            Duration validity = DurationArgument.parse(text);
+            if (validity.compareTo(MAX_VALIDITY) > 0) {
+                throw new UsageException("An invitation is valid for at most 30d, not " + text + ".");
+            }
+            return validity;
+        }
+    }
+
+    @Override
+    public void run() {
+        list(shared);
+    }
+
+    @Command(name = "list", description = "List all accounts with their state and last use.")
+    void list(@Mixin GlobalOptions options) {
+        request(options, AccountClient::list, AccountPrinter::printList);
+    }
+
+    @Command(
+            name = "add",
+            description = {
+                "Add a member and print an invitation link that works once.",
+                "Example: ${sys:lake.command:-./lake} accounts add Anna"
+            })
+    void add(
+            @Mixin GlobalOptions options,
+            @Mixin Validity validity,
+            @Parameters(paramLabel = "NAME", description = "The new member's name.") String name) {
+        Duration duration = validity.parse();
+        request(options, client -> client.add(name, duration), AccountPrinter::printAdded);
+    }
+
+    @Command(name = "invite", description = "Print a new invitation link for a member. Earlier links stop working.")
+    void invite(
+            @Mixin GlobalOptions options,
+            @Mixin Validity validity,
+            @Parameters(paramLabel = "NAME", description = MEMBER) String member) {
+        Duration duration = validity.parse();
+        request(options, client -> client.invite(member, duration), AccountPrinter::printInvitation);
+    }
+
+    @Command(
+            name = "disable",
+            description = "Stop a member's access token, browsers, API keys, devices, watched folders and webhooks."
+                    + " Nothing is deleted.")
+    void disable(@Mixin GlobalOptions options, @Parameters(paramLabel = "NAME", description = MEMBER) String member) {
+        request(options, client -> client.setDisabled(member, true), AccountPrinter::printDisabled);
+    }
+
+    @Command(name = "enable", description = "Undo disable.")
+    void enable(@Mixin GlobalOptions options, @Parameters(paramLabel = "NAME", description = MEMBER) String member) {
+        request(options, client -> client.setDisabled(member, false), AccountPrinter::printEnabled);
+    }
+
+    @Command(
+            name = "reset",
+            description = "Revoke a member's access token, browser sessions and API keys, and print a new invitation"
+                    + " link. Data and devices are kept.")
+    void reset(
+            @Mixin GlobalOptions options,
+            @Mixin Validity validity,
+            @Parameters(paramLabel = "NAME", description = MEMBER) String member) {
+        Duration duration = validity.parse();
+        request(options, client -> client.reset(member, duration), AccountPrinter::printReset);
+    }
+
+    private void request(
+            GlobalOptions options,
+            Function<AccountClient, JsonObject> request,
+            BiConsumer<AccountPrinter, JsonObject> print) {
+        try (var lake = options.requireRunning()) {
+            JsonObject response = request.apply(new AccountClient(lake));
+            if (options.json || shared.json) {
+                System.out.println(response.encode());
+            } else {
+                print.accept(new AccountPrinter(options.terminal(), ZoneId.systemDefault()), response);
+            }
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package datapunk.lake.app.client;
+
+import datapunk.lake.model.account.AccountName;
+import datapunk.lake.model.program.CommandName;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+
+/** Requests about the accounts of a lake. Members are given by name or ID. */
+public final class AccountClient {
+    private static final String PATH = "/api/accounts";
+
+    private final LakeClient lake;
+
+    /** Sends its requests with this client. */
+    public AccountClient(LakeClient lake) {
+        this.lake = lake;
+    }
+
+    /** All accounts. */
+    public JsonObject list() {
+        return lake.send("GET", PATH, null);
+    }
+
+    /** Adds a member, and returns the account and its invitation. */
+    public JsonObject add(String name, Duration validity) {
+        return lake.send("POST", PATH, JsonObject.of("name", name, "seconds", validity.toSeconds()));
+    }
+
+    /** Returns the account and a new invitation. */
+    public JsonObject invite(String member, Duration validity) {
+        return lake.send("POST", path(member) + "/invitation", JsonObject.of("seconds", validity.toSeconds()));
+    }
+
+    /** Revokes a member's access, and returns the account and a new invitation. */
+    public JsonObject reset(String member, Duration validity) {
+        return lake.send("POST", path(member) + "/reset", JsonObject.of("seconds", validity.toSeconds()));
+    }
+
+    /** Disables or enables a member, and returns the account. */
+    public JsonObject setDisabled(String member, boolean disabled) {
+        return lake.send("POST", path(member) + (disabled ? "/disable" : "/enable"), null);
+    }
+
+    private String path(String member) {
+        List<JsonObject> accounts =
+                EditClient.objects(list().getJsonArray("accounts")).toList();
+        return AccountName.find(member, accounts, one -> one.getInteger("id"), one -> one.getString("name"))
+                .map(account -> PATH + "/" + account.getInteger("id"))
+                .orElseThrow(() -> new LakeClientException(
+                        "No account has the name or ID \"" + member + "\". List accounts with: "
+                                + CommandName.with("accounts"),
+                        false));
+    }
+}
