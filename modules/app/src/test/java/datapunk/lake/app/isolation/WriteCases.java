@@ -1,0 +1,141 @@
+package datapunk.lake.app.isolation;
+
+import static datapunk.lake.app.isolation.Case.Scope.ADMINISTRATOR;
+import static datapunk.lake.app.isolation.Case.Scope.BY_ID;
+import static datapunk.lake.app.isolation.Case.Scope.BY_ID_OR_IGNORED;
+import static datapunk.lake.app.isolation.Case.Scope.FORBIDDEN;
+import static datapunk.lake.app.isolation.Case.Scope.OWN;
+import static datapunk.lake.app.isolation.Storage.FILES;
+
+import datapunk.lake.app.isolation.Case.Scope;
+import datapunk.lake.app.isolation.Case.Write;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The cases of operations that change something. They run in this order, so whatever uses a thing precedes its end. */
+final class WriteCases {
+    private static final String QUERY = "?lat={lat}&lon={lon}&timestamp={later}";
+    private static final String FEATURES = "{'locations':[{'type':'Feature','geometry':{'type':'Point',"
+            + "'coordinates':[{lon},{lat}]},'properties':{'timestamp':'{later}'}}]}";
+
+    private final List<Write> cases = new ArrayList<>();
+
+    private WriteCases() {}
+
+    static List<Write> all() {
+        var all = new WriteCases();
+        all.addReceivers();
+        all.addDevices("{tracker}", "{journal}", BY_ID);
+        all.addDevices("{id=tablet}", "{tabletJournal}", OWN);
+        all.addSettings();
+        all.addEdits();
+        all.addUploads();
+        all.addImports();
+        return all.cases;
+    }
+
+    private void add(Scope scope, String line, String body, String table) {
+        cases.add(new Write(Request.of(line, body), scope, table));
+    }
+
+    /** A point from the sender's phone. Every account has a device with that ID. */
+    private void addPoint(String line, String body) {
+        cases.add(new Write(Request.of(line, body).using("phoneKey"), OWN, "block"));
+    }
+
+    private void addReceivers() {
+        for (String path : List.of("/in", "/in/{credential}")) {
+            addPoint("GET " + path + QUERY, "");
+            addPoint("POST " + path, Belongings.LOCATION);
+            addPoint("PUT " + path, Belongings.LOCATION);
+        }
+        addPoint("POST /api/v1/owntracks/points?api_key={credential}", Belongings.LOCATION);
+        addPoint("POST /api/v1/overland/batches?api_key={credential}", FEATURES);
+        addPoint(
+                "POST /api/v1/traccar/points?api_key={credential}",
+                "{'device_id':'phone','location':{'timestamp':'{later}','latitude':{lat},'longitude':{lon}}}");
+        addPoint("POST /api/v1/points", FEATURES);
+        addPoint("POST /pub?u=member&d=tracker-2", Belongings.LOCATION);
+        addPoint("POST /api/webhook/{credential}", "{'type':'update_location','data':{'gps':[{lat},{lon}]}}");
+        addPoint("GET /logGet/{credential}/{device=tracker-2}" + QUERY, "");
+        addPoint("POST /logPost/{credential}/{device=tracker-2}" + QUERY, "");
+        addPoint("POST /logPostMultiple/{credential}/{device=tracker-2}", "{'points':[[{lat},{lon},{later}]]}");
+        addPoint("GET /log/{app=gpslogger}/{credential}/{device=tracker-2}" + QUERY, "");
+        addPoint("POST /log/{app=owntracks}/{credential}/{device=tracker-2}", Belongings.LOCATION);
+        String observation = "{'time':{later},'lat':{lat},'lon':{lon},'device':'tracker-2'}";
+        addPoint("POST /api/observations", observation);
+        cases.add(new Write(
+                Request.of("POST /api/observations", observation).withHeader("Idempotency-Key", "same"), OWN, "block"));
+    }
+
+    /** For a device that only one member has, and for an ID that every account has. */
+    private void addDevices(String id, String day, Scope scope) {
+        String device = " /api/live/devices/" + id;
+        add(scope, "PATCH" + device, "{'name':'Renamed'}", "live_device");
+        add(scope, "POST" + device + "/reread", "", "");
+        add(scope, "POST" + device + "/key", "{}", "live_device");
+        add(scope, "DELETE" + device + "/key", "", "live_device");
+        add(scope, "DELETE" + device + "/journals/" + day, "", "journal");
+        add(scope, "DELETE" + device + "?forget=true", "", "live_device");
+    }
+
+    private void addSettings() {
+        add(OWN, "POST /api/live/devices", "{'name':'Bicycle','app':'other'}", "live_device");
+        add(FORBIDDEN, "POST /api/live/devices", "{'name':'Car','app':'other','key':'{phoneKey}'}", "");
+        add(BY_ID_OR_IGNORED, "DELETE /api/sessions/{sessionId}", "", "session");
+        cases.add(new Write(Request.of("DELETE /api/session").using("session"), OWN, "session"));
+        add(OWN, "POST /api/session", "{'token':'{credential}'}", "session");
+        add(OWN, "DELETE /api/sessions", "", "session");
+        // The member who goes first needs a session again, which the other one must not end.
+        add(OWN, "POST /api/session", "{'token':'{credential}'}", "session");
+        add(OWN, "POST /api/keys", "{'name':'Script','kinds':['mail']}", "api_key");
+        add(BY_ID, "DELETE /api/keys/{key}", "", "api_key");
+        add(OWN, "PUT /api/search/settings", "{'meaning':false}", "embedding_state");
+        // Members may not post to this machine, and a test must not name another one.
+        add(ADMINISTRATOR, "POST /api/webhooks", "{'url':'{receiver}','type':['import']}", "webhook");
+        add(BY_ID, "POST /api/webhooks/{webhook}/test", "", "webhook");
+        add(BY_ID, "DELETE /api/webhooks/{webhook}", "", "webhook");
+        add(BY_ID_OR_IGNORED, "DELETE /api/folders?path={folder}", "", "watched_folder");
+    }
+
+    private void addEdits() {
+        add(
+                OWN,
+                "POST /api/corrections",
+                "{'corrections':[{'kind':'set-note','subject':'day','date':'2019-04-02','text':'Changed'}]}",
+                "correction");
+        add(
+                OWN,
+                "POST /api/corrections",
+                "{'corrections':[{'kind':'delete','start':'2019-04-{day}T01:00:00Z','end':'2019-04-{day}T03:00:00Z',"
+                        + "'originals':'keep'}]}",
+                "block");
+        add(BY_ID, "DELETE /api/corrections/{correction}", "", "correction");
+        add(BY_ID_OR_IGNORED, "POST /api/items/restore", "{'ids':['{hidden}']}", "hidden_item");
+        add(BY_ID_OR_IGNORED, "POST /api/items/hide", "{'ids':['{appointment}']}", "hidden_item");
+        add(BY_ID_OR_IGNORED, "POST /api/items/delete", "{'ids':['{photo}','{mail}'],'originals':'keep'}", "item");
+        add(OWN, "POST /api/media/copy", "", "");
+        add(OWN, "POST /api/media/scan", "", "");
+        add(OWN, "POST /api/rebuild", "", "");
+    }
+
+    private void addUploads() {
+        add(OWN, "POST /api/uploads", "{'name':'a.json','size':10}", FILES);
+        add(BY_ID, "PATCH /api/uploads/{upload}?offset={uploaded}", "more", FILES);
+        add(BY_ID_OR_IGNORED, "DELETE /api/uploads/{upload}", "", FILES);
+        add(FORBIDDEN, "POST /api/imports", "{'uploads':[{'sha256':'{archiveHash}','name':'a.zip'}]}", "");
+        add(FORBIDDEN, "POST /api/imports", "{'paths':['{folderPath}']}", "");
+    }
+
+    private void addImports() {
+        add(BY_ID, "DELETE /api/imports/{import}/kinds/{kind=health}", "", "series");
+        add(BY_ID, "POST /api/imports", "{'uploads':[{'id':'{completeUpload}'}]}", "import");
+        add(BY_ID, "DELETE /api/imports/{commonImport}", "", "import");
+        add(BY_ID, "POST /api/imports/{import}/reread?acceptFewer=true", "", "import");
+        add(OWN, "POST /api/imports/sample", "", "import");
+        add(BY_ID, "POST /api/imports/{pausedImport}/pause", "", "import");
+        add(BY_ID, "POST /api/imports/{unwantedImport}/cancel", "", "import");
+        add(BY_ID, "POST /api/imports/{pausedImport}/resume", "", "import");
+        add(OWN, "DELETE /api/kinds/{kind=contacts}", "", "item");
+    }
+}
