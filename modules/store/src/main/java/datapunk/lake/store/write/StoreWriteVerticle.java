@@ -18,6 +18,7 @@ import datapunk.lake.model.Owner;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.store.originals.OriginalRows;
 import datapunk.lake.store.throttle.BackgroundThrottle;
+import datapunk.lake.store.throttle.SerialWrites;
 import datapunk.lake.store.throttle.SqlThreads;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -33,6 +34,7 @@ public final class StoreWriteVerticle extends VerticleBase {
     private final BackgroundThrottle throttle;
     private final Function<Change, Future<Void>> publish;
     private final SqlThreads threads;
+    private final SerialWrites removals = new SerialWrites();
 
     /**
      * Answers with this writer.
@@ -97,12 +99,12 @@ public final class StoreWriteVerticle extends VerticleBase {
         answerOriginals(writer.originals());
         bus.answer(
                 StoreWriteApi.UNDO,
-                undo -> threads.write(() -> writer.undo(undo))
+                undo -> removing(undo.owner(), () -> writer.undo(undo))
                         .compose(done -> afterPublishing(done.change(), new StoreWriteApi.Undone(done.removed()))));
         bus.answer(
                 StoreWriteApi.REMOVE_KINDS,
                 remove -> clearHeld(remove.owner(), remove.id().isEmpty() ? remove.kinds() : Set.of())
-                        .compose(_ -> threads.write(() -> writer.removeKinds(remove)))
+                        .compose(_ -> removing(remove.owner(), () -> writer.removeKinds(remove)))
                         .compose(done -> afterPublishing(done.change(), done.removed())));
         return Future.succeededFuture();
     }
@@ -126,10 +128,18 @@ public final class StoreWriteVerticle extends VerticleBase {
         return bus.ask(TailApi.FOLD, new TailApi.FoldTail(owner)).compose(_ -> threads.write(task));
     }
 
+    /** Runs a removal, which can hold a connection for minutes. */
+    private <A> Future<A> removing(Owner owner, SqlThreads.Task<A> task) {
+        return removals.run(owner, () -> threads.write(task));
+    }
+
     /** A correction has to find all that devices have sent so far. */
     private Future<StoreApi.Corrected> correct(StoreApi.Correct asked) {
         boolean deletes = asked.corrections().stream().anyMatch(Correction.Delete.class::isInstance);
-        return afterFolding(asked.owner(), () -> writer.correct(asked))
+        return bus.ask(TailApi.FOLD, new TailApi.FoldTail(asked.owner()))
+                .compose(_ -> deletes
+                        ? removing(asked.owner(), () -> writer.correct(asked))
+                        : threads.write(() -> writer.correct(asked)))
                 .compose(done -> afterPublishing(done.change(), new StoreApi.Corrected(done.ids(), done.deleted())))
                 .compose(done -> deletes ? clearHeld(asked.owner(), Set.of()).map(done) : Future.succeededFuture(done));
     }
