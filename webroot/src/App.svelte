@@ -2,7 +2,8 @@
   import type { Component } from 'svelte'
   import { onMount } from 'svelte'
   import { isTyping } from './logic/keys'
-  import type { Page } from './logic/url'
+  import { isSystemPage, type Page } from './logic/url'
+  import InvitationPage from './pages/InvitationPage.svelte'
   import SignInPage from './pages/SignInPage.svelte'
   import Away from './parts/Away.svelte'
   import Bar from './parts/Bar.svelte'
@@ -10,6 +11,7 @@
   import Hatch from './parts/Hatch.svelte'
   import KeysDialog from './parts/KeysDialog.svelte'
   import Toasts from './parts/Toasts.svelte'
+  import { invitation } from './state/invitation.svelte'
   import { lake } from './state/lake.svelte'
   import { look } from './state/look.svelte'
   import { router } from './state/router.svelte'
@@ -45,15 +47,17 @@
     traces: () => import('./pages/TracesPage.svelte'),
     alerts: () => import('./pages/AlertsPage.svelte'),
     indexes: () => import('./pages/IndexesPage.svelte'),
+    accounts: () => import('./pages/AccountsPage.svelte'),
     sessions: () => import('./pages/SessionsPage.svelte'),
     about: () => import('./pages/AboutPage.svelte'),
     parts: () => import('./pages/PartsPage.svelte'),
   }
 
   const page = $derived(router.route.page)
-  const loading = $derived(PAGES[page]())
+  const isLocked = $derived(isSystemPage(page) && !lake.isOwner)
+  const loading = $derived(isLocked ? import('./pages/AdministratorOnlyPage.svelte') : PAGES[page]())
 
-  onMount(() => void lake.connect())
+  onMount(() => void (invitation.code || lake.connect()))
 
   $effect(() => {
     document.title = `${[w.pages[page], page === 'mail' || page === 'people' ? '' : router.route.id].filter(Boolean).join(' ')} · Datapunk Lake`
@@ -97,7 +101,9 @@
 <svelte:window onkeydown={onKeydown} />
 <Hatch />
 
-{#if lake.status === 'signed-out'}
+{#if invitation.code || invitation.token}
+  <InvitationPage />
+{:else if lake.status === 'signed-out'}
   <SignInPage />
 {:else}
   <a class="skip button primary" href="#main" onclick={skipToContent}>{w.bar.skip}</a>

@@ -1,6 +1,7 @@
 import { GENERATION, Generations } from './generation'
 import { untilNotBusy } from './retry'
 import { SessionSecret } from './secret'
+import { AccountStorage } from '../logic/account-storage'
 import { w } from '../words'
 
 /** A failed request, with a message for people. `status` is the HTTP status, or 0 if the server could not be reached. */
@@ -26,6 +27,8 @@ const STALE_SINCE = 'Lake-Stale-Since'
 export const generations = new Generations(sessionStorage)
 
 export const secret = new SessionSecret(localStorage)
+
+export const accountStorage = new AccountStorage(localStorage)
 
 /** The headers of every request to the lake, also of those that the maps send themselves. */
 export const lakeHeaders = (): Record<string, string> => ({ ...generations.headers, ...secret.headers })

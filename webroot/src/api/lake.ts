@@ -18,10 +18,11 @@ interface Period {
 
 export const session = () => getJson<Session>('/api/session')
 
-/** Opens a session with the access token, or with the code of a printed link, and keeps its secret. */
-export async function signIn(token: string): Promise<void> {
-  const opened = (await (await postJson('/api/session', { token })).json()) as { secret: string }
+/** Opens a session with the access token, or with the code of a printed link, and keeps its secret. Returns a member's new access token. */
+export async function signIn(token: string): Promise<string | undefined> {
+  const opened = (await (await postJson('/api/session', { token })).json()) as { secret: string; token?: string }
   secret.keep(opened.secret)
+  return opened.token
 }
 
 /** Ends the session of this browser. The secret is forgotten in any case. */

@@ -21,6 +21,11 @@ export class SessionSecret {
     this.storage.removeItem(STORAGE_KEY)
   }
 
+  /** Whether another tab has signed in or out. */
+  isChangedBy(event: Pick<StorageEvent, 'key'>): boolean {
+    return event.key === STORAGE_KEY
+  }
+
   /** The header to send with every request. */
   get headers(): Record<string, string> {
     return this.value ? { Authorization: `Bearer ${this.value}` } : {}

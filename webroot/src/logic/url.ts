@@ -13,8 +13,13 @@ export interface View {
 }
 
 /** Pages without more in their address than a name and an id. */
-const PAGES = ['life', 'map', 'day', 'places', 'place', 'trips', 'trip', 'years', 'memories', 'photos', 'mail', 'people', 'vitals', 'search', 'add', 'devices', 'settings', 'status', 'cache', 'cluster', 'pipeline', 'traces', 'alerts', 'indexes', 'sessions', 'about', 'parts'] as const
+const PAGES = ['life', 'map', 'day', 'places', 'place', 'trips', 'trip', 'years', 'memories', 'photos', 'mail', 'people', 'vitals', 'search', 'add', 'devices', 'settings', 'status', 'cache', 'cluster', 'pipeline', 'traces', 'alerts', 'indexes', 'accounts', 'sessions', 'about', 'parts'] as const
 export type Page = (typeof PAGES)[number]
+
+/** The pages that only the administrator may open, besides the status page that links to them. */
+export const SYSTEM_PAGES = ['accounts', 'alerts', 'pipeline', 'traces', 'indexes', 'cache', 'cluster'] as const
+
+export const isSystemPage = (page: Page): boolean => page === 'status' || SYSTEM_PAGES.some((other) => other === page)
 
 /** The filters and settings of the search page. As in a range, the day `to` is not included. */
 export interface SearchOptions {
@@ -136,3 +141,6 @@ export function formatRoute(r: Route): string {
 
 /** The one-time code in the hash of a printed link, such as `#code=abc`. */
 export const codeIn = (hash: string): string | undefined => /^#code=([\w-]+)$/.exec(hash)?.[1]
+
+/** The one-time code in the hash of an invitation, such as `#invitation=abc`. */
+export const invitationIn = (hash: string): string | undefined => /^#invitation=([\w-]+)$/.exec(hash)?.[1]

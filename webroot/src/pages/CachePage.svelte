@@ -21,10 +21,7 @@
 </script>
 
 <div class="page" data-idle={imports.loaded && cache.status !== 'loading'}>
-  {#if cache.status === 'forbidden'}
-    <h1>{s.forbidden}</h1>
-    <p class="lead dim">{s.forbiddenText(lake.session?.account.name ?? s.somebody)} <a class="link" href="#/life">{s.back}</a></p>
-  {:else if status}
+  {#if status}
     <p><a class="link" href="#/status">{w.settings.system}</a></p>
     <h1 lang="en" data-testid="verdict">{status.verdict}</h1>
     <div class="about">

@@ -19,9 +19,7 @@
 
 <div class="page" data-idle={Boolean(status ?? cluster.error)}>
   <p><a class="link" href="#/status">{w.settings.system}</a></p>
-  {#if cluster.forbidden}
-    <h1>{s.forbidden}</h1>
-  {:else if !status}
+  {#if !status}
     <h1>{s.title}</h1>
     <p class="lead dim" role="status">{cluster.error ? s.retrying(cluster.error) : s.loading}</p>
   {:else if !status.clustered}

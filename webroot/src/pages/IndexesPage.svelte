@@ -32,9 +32,7 @@
 
 <div class="page" data-idle={Boolean(overview ?? error)}>
   <p><a class="link" href="#/status">{w.settings.system}</a></p>
-  {#if indexes.overview.forbidden}
-    <h1>{s.forbidden}</h1>
-  {:else if !overview}
+  {#if !overview}
     <h1>{s.title}</h1>
     <p class="lead dim" role="status">{error ? s.retrying(error) : s.loading}</p>
   {:else}

@@ -40,9 +40,7 @@
 
 <div class="page" data-idle={Boolean(status ?? pipeline.error)}>
   <p><a class="link" href="#/status">{w.settings.system}</a></p>
-  {#if pipeline.forbidden}
-    <h1>{s.forbidden}</h1>
-  {:else if !status}
+  {#if !status}
     <h1>{s.title}</h1>
     <p class="lead dim" role="status">{pipeline.error ? s.retrying(pipeline.error) : s.loading}</p>
   {:else}

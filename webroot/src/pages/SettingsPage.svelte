@@ -92,7 +92,7 @@
     <h1 class="large"><Rich text={amiss ? amiss.title : s.well} /></h1>
     <p class="lead dim">{lead}</p>
   </header>
-  {#if matter && amiss}
+  {#if matter && amiss?.action}
     <p class="actions">
       {#if matter === 'away'}<button class="button primary" onclick={() => void health.load()}>{amiss.action}</button>
       {:else}<a class="button primary" href={matter === 'ingest' ? '#/add' : '#/status'}>{amiss.action}</a>{/if}
@@ -128,6 +128,9 @@
           </div>
         {/if}
       </Section>
+      {#if lake.session && !lake.isOwner}
+        <Section title={w.accounts.yours}><p class="line"><span><bdi>{lake.session.account.name}</bdi> <span class="dim">{w.accounts.privacy}</span></span></p></Section>
+      {/if}
       <Section title={s.browsers}>
         {#if lake.session?.open}<p class="line">{s.open}</p>
         {:else}
@@ -156,8 +159,7 @@
         </tbody>
       </table>
       <nav aria-label={s.system}>
-        <a class="button" href="#/status">{s.health}</a>
-        {#if lake.isOwner}<SystemLinks />{/if}
+        {#if lake.isOwner}<a class="button" href="#/status">{s.health}</a><SystemLinks />{/if}
         <a class="button plain" href="#/about">{s.about}</a>
       </nav>
     </aside>

@@ -1,13 +1,14 @@
 <script lang="ts">
   import Lock from '@lucide/svelte/icons/lock'
   import { command } from '../api/command'
-  import { ApiError, errorText, generations } from '../api/http'
+  import { ApiError, errorText } from '../api/http'
   import * as api from '../api/lake'
   import { hereOn, today } from '../logic/format'
   import { Life } from '../logic/life'
   import { yearsLayout } from '../logic/ribbon'
   import Rich from '../parts/Rich.svelte'
   import Ribbon from '../parts/Ribbon.svelte'
+  import { invitation } from '../state/invitation.svelte'
   import { lake } from '../state/lake.svelte'
   import { w } from '../words'
 
@@ -19,7 +20,7 @@
   const ARRIVAL = 900
 
   let token = $state('')
-  let error = $state('')
+  let error = $state(lake.isDisabled ? w.accounts.isDisabled : '')
   let busy = $state(false)
   let width = $state(0)
   let life = $state.raw<Life | undefined>()
@@ -30,15 +31,14 @@
     busy = true
     error = ''
     try {
-      await api.signIn(token.trim())
-      generations.reset()
+      await invitation.signIn(token.trim())
       await showColours()
       lake.status = 'connecting'
       lake.linkRefused = false
       await lake.connect()
     } catch (failure) {
       const rejected = failure instanceof ApiError && failure.status === 401
-      error = rejected ? s.wrong : errorText(failure)
+      error = !rejected ? errorText(failure) : failure.code === 'account-disabled' ? w.accounts.isDisabled : s.wrong
     } finally {
       busy = false
     }
@@ -67,6 +67,7 @@
     </form>
     {#if error}<p class="wrong" id="token-error" role="alert">{error}</p>{/if}
     <p class="dim help">{lake.linkRefused ? `${s.usedText} ` : ''}<Rich text={s.help(command('link'))} /></p>
+    <p class="dim help">{w.accounts.signInHelp}</p>
   </div>
   <div class="ribbon" bind:clientWidth={width} aria-hidden="true">
     <svg {width} height={ROWS * ROW}>
@@ -107,6 +108,7 @@
   }
 
   .help {
+    margin-bottom: var(--s8);
     max-width: 560px;
     text-wrap: pretty;
   }

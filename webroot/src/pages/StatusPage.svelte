@@ -20,7 +20,7 @@
   const LOG = 8
 
   $effect(() => health.poll())
-  $effect(() => (lake.isOwner ? cache.poll() : undefined))
+  $effect(() => cache.poll())
 
   const name = (part: string) => s.parts[part]?.[0] ?? words(part)
   const title = $derived.by(() => {
@@ -58,7 +58,7 @@
   <p><a class="link" href="#/settings">{w.bar.settings}</a></p>
   <h1 class="large"><Rich text={title} /></h1>
   <p class="lead dim">{uptime ? s.running(version, duration(uptime)) : version && s.version(version)}</p>
-  {#if lake.isOwner}<nav class="actions" aria-label={w.settings.system}><SystemLinks /></nav>{/if}
+  <nav class="actions" aria-label={w.settings.system}><SystemLinks /></nav>
   <div class="columns">
     <div class="sections">
       <section>
@@ -67,7 +67,7 @@
           {#each health.latest?.parts ?? [] as p (p.name)}
             <li class="part {p.status}">
               {#if p.status === 'up'}<Check size={18} aria-label={s.status['up']} />{:else}<TriangleAlert size={18} aria-label={s.status[p.status]} />{/if}
-              <b>{#if p.name === 'cluster' && lake.isOwner}<a class="link" href="#/cluster">{name(p.name)}</a>{:else}{name(p.name)}{/if}</b>
+              <b>{#if p.name === 'cluster'}<a class="link" href="#/cluster">{name(p.name)}</a>{:else}{name(p.name)}{/if}</b>
               <span class="dim" lang="en">{p.detail}</span>
               <span class="num">{figures[p.name] ?? ''}</span>
             </li>
@@ -76,30 +76,28 @@
           {/each}
         </ul>
       </section>
-      {#if lake.isOwner}
-        <section>
-          <h2>{s.pipeline}<button class="link" title={s.againTitle} onclick={runAgain}>{s.again}</button></h2>
-          <table class="facts">
-            <thead class="small dim"><tr><td></td><th scope="col">{s.columns.records}</th><td></td><th scope="col">{s.columns.time}</th></tr></thead>
-            <tbody>
-              {#each pipeline as p (p.stage)}
-                <tr><th scope="row">{s.stages[p.stage]}</th><td class="num">{count(p.records)}</td><td class="bar"><i style:width="{(p.seconds / longest) * 100}%"></i></td><td class="dim">{shortDuration(p.seconds)}</td></tr>
-              {/each}
-            </tbody>
-          </table>
-        </section>
-        <section>
-          <h2>{w.settings.cache}<a class="link" href="#/cache" data-testid="to-cache">{s.more}</a></h2>
-          <table class="facts">
-            <thead class="small dim"><tr><td></td><th scope="col">{s.columns.size}</th><th scope="col">{s.columns.hits}</th><th scope="col">{s.columns.kept}</th></tr></thead>
-            <tbody>
-              {#each cache.current?.regions ?? [] as r (r.name)}
-                <tr><th scope="row">{regionName(r.name)}</th><td class="num">{memory(r.bytes)}</td><td class="num">{percent(r.hitRatio)}</td><td class="dim">{r.ttlSeconds ? duration(r.ttlSeconds) : s.untilChange}</td></tr>
-              {/each}
-            </tbody>
-          </table>
-        </section>
-      {/if}
+      <section>
+        <h2>{s.pipeline}<button class="link" title={s.againTitle} onclick={runAgain}>{s.again}</button></h2>
+        <table class="facts">
+          <thead class="small dim"><tr><td></td><th scope="col">{s.columns.records}</th><td></td><th scope="col">{s.columns.time}</th></tr></thead>
+          <tbody>
+            {#each pipeline as p (p.stage)}
+              <tr><th scope="row">{s.stages[p.stage]}</th><td class="num">{count(p.records)}</td><td class="bar"><i style:width="{(p.seconds / longest) * 100}%"></i></td><td class="dim">{shortDuration(p.seconds)}</td></tr>
+            {/each}
+          </tbody>
+        </table>
+      </section>
+      <section>
+        <h2>{w.settings.cache}<a class="link" href="#/cache" data-testid="to-cache">{s.more}</a></h2>
+        <table class="facts">
+          <thead class="small dim"><tr><td></td><th scope="col">{s.columns.size}</th><th scope="col">{s.columns.hits}</th><th scope="col">{s.columns.kept}</th></tr></thead>
+          <tbody>
+            {#each cache.current?.regions ?? [] as r (r.name)}
+              <tr><th scope="row">{regionName(r.name)}</th><td class="num">{memory(r.bytes)}</td><td class="num">{percent(r.hitRatio)}</td><td class="dim">{r.ttlSeconds ? duration(r.ttlSeconds) : s.untilChange}</td></tr>
+            {/each}
+          </tbody>
+        </table>
+      </section>
     </div>
     <aside>
       <h2>{s.log}</h2>

@@ -39,14 +39,14 @@
 {:else}
   <div class="page" data-idle={Boolean(list.latest ?? list.error)}>
     <p><a class="link" href="#/status">{w.settings.system}</a></p>
-    <h1>{list.forbidden ? s.forbidden : s.title}</h1>
+    <h1>{s.title}</h1>
     {#if list.latest?.enabled}
       <p class="lead dim">{s.lead(millis(list.latest.slow_millis))}</p>
       {#if list.error}<p class="wrong num" role="status">{w.settings.cluster.asOf(clock(list.receivedAt), list.error)}</p>{/if}
       <TraceList list={list.latest} />
     {:else if list.latest}
       <p class="lead dim">{s.off}</p>
-    {:else if !list.forbidden}
+    {:else}
       <p class="lead dim" role="status">{list.error ? w.settings.cluster.retrying(list.error) : s.loading}</p>
     {/if}
   </div>

@@ -1,8 +1,6 @@
 <script lang="ts">
+  import { SYSTEM_PAGES } from '../logic/url'
   import { w } from '../words'
-
-  /** Links to the pages for the owner of the lake. */
-  const PAGES = ['alerts', 'pipeline', 'traces', 'indexes', 'cache', 'cluster'] as const
 </script>
 
-{#each PAGES as page (page)}<a class="button plain" href="#/{page}">{w.pages[page]}</a>{/each}
+{#each SYSTEM_PAGES as page (page)}<a class="button plain" href="#/{page}">{w.pages[page]}</a>{/each}

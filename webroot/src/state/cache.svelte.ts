@@ -14,7 +14,7 @@ class Cache {
   latest = $state.raw<CacheStatus | undefined>()
   /** When `latest` was received, in milliseconds. */
   receivedAt = $state(0)
-  status = $state<'loading' | 'ready' | 'forbidden' | 'failed'>('loading')
+  status = $state<'loading' | 'ready' | 'failed'>('loading')
   error = $state('')
   /** Messages for settings that could not be changed, by `region.field` or `warmer`. */
   fieldErrors = $state.raw<Record<string, string>>({})
@@ -32,13 +32,12 @@ class Cache {
   poll(): () => void {
     let timer: ReturnType<typeof setTimeout> | undefined
     let ended = false
-    if (!lake.isOwner) this.latest = undefined
     const loadNext = async () => {
       clearTimeout(timer)
       if (document.hidden) return
       await this.load()
       clearTimeout(timer)
-      if (!ended && this.status !== 'forbidden') timer = setTimeout(() => void loadNext(), POLL_INTERVAL)
+      if (!ended) timer = setTimeout(() => void loadNext(), POLL_INTERVAL)
     }
     const onVisibility = () => void loadNext()
     document.addEventListener('visibilitychange', onVisibility)
@@ -56,8 +55,7 @@ class Cache {
       this.receivedAt = Date.now()
       this.status = 'ready'
     } catch (e) {
-      this.status = e instanceof ApiError && e.status === 403 ? 'forbidden' : 'failed'
-      if (this.status === 'forbidden') this.latest = undefined
+      this.status = 'failed'
       this.error = errorText(e)
       if (e instanceof ApiError && (e.status === 0 || e.status === 401)) lake.report(e)
     }

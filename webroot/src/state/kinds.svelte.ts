@@ -1,3 +1,4 @@
+import { accountStorage } from '../api/http'
 import * as api from '../api/lake'
 import type { ImportId, Kind } from '../api/types'
 import { kindName, separateKinds } from '../logic/kinds'
@@ -10,7 +11,7 @@ const KEY = 'lake-without'
 
 function kept(): string[] {
   try {
-    return JSON.parse(localStorage.getItem(KEY) ?? '[]') as string[]
+    return JSON.parse(accountStorage.getItem(KEY) ?? '[]') as string[]
   } catch {
     return []
   }
@@ -30,7 +31,7 @@ class Kinds {
 
   want(name: string, on: boolean): void {
     this.without = on ? this.without.filter((o) => o !== name) : [...this.without, name]
-    localStorage.setItem(KEY, JSON.stringify(this.without))
+    accountStorage.setItem(KEY, JSON.stringify(this.without))
   }
 
   /** Removes what one import says of a kind, or all of them, and offers to read it again. */

@@ -1,14 +1,16 @@
 import type { PositionFrame } from '../api/devices'
-import { ApiError, errorText, generations, onStale, secret } from '../api/http'
+import { accountStorage, ApiError, errorText, generations, onStale, secret } from '../api/http'
 import * as api from '../api/lake'
 import { backoff, connectLive } from '../api/live'
 import type { Frame, Session } from '../api/types'
+import { ADMINISTRATOR } from '../logic/account-storage'
 import { hereOn, today } from '../logic/format'
 import { Life } from '../logic/life'
 import { codeIn } from '../logic/url'
 import { w } from '../words'
 import { devices } from './devices.svelte'
 import { imports } from './imports.svelte'
+import { invitation } from './invitation.svelte'
 import { router } from './router.svelte'
 import { toasts } from './toasts.svelte'
 
@@ -18,7 +20,6 @@ const IMPORT_REFRESH_DELAY = 6000
 /** While devices send, changes never end. Their positions move at once, all else in this rhythm. */
 const LIVE_REFRESH_INTERVAL = 5000
 const STALE_CHECK_DELAY = 4000
-const OWNER_ACCOUNT = 1
 
 /** Connection, session and summary of the lake. */
 class Lake {
@@ -38,6 +39,8 @@ class Lake {
   staleSince = $state<string | undefined>()
   /** Whether the page was opened with a link that had been used before or was too old. */
   linkRefused = $state(false)
+  /** Whether the session was refused because the administrator has disabled the account. */
+  isDisabled = $state(false)
   /** While the code of a link is exchanged for a session. Until then nothing can be asked, not even a tile of the map. */
   entering = $state(codeIn(location.hash) !== undefined)
   /** Grows whenever the data may have changed. Components read it to load again. */
@@ -54,11 +57,12 @@ class Lake {
   constructor() {
     onStale((since) => this.#setStaleSince(since))
     document.addEventListener('visibilitychange', () => this.#isBehind && void this.refresh())
+    addEventListener('storage', (event) => secret.isChangedBy(event) && this.session && void this.connect())
   }
 
-  /** Whether the signed-in account is the owner, who may see and change the cache. */
+  /** Whether the signed-in account is the administrator. */
   get isOwner(): boolean {
-    return this.session?.account.id === OWNER_ACCOUNT
+    return this.session?.account.id === ADMINISTRATOR
   }
 
   get isEmpty(): boolean {
@@ -71,7 +75,6 @@ class Lake {
     const code = codeIn(location.hash)
     if (code) await this.#enter(code)
     const refreshed = this.refresh()
-    const before = this.session?.account.id
     try {
       this.session = await api.session()
     } catch (e) {
@@ -80,7 +83,10 @@ class Lake {
       return
     }
     // Nothing that was loaded for another account may stay in this page.
-    if (before !== undefined && before !== this.session.account.id) return location.reload()
+    if (accountStorage.account !== this.session.account.id) {
+      accountStorage.switchTo(this.session.account.id)
+      return location.reload()
+    }
     this.#attempt = 0
     this.online = true
     this.status = 'ready'
@@ -94,8 +100,7 @@ class Lake {
     history.replaceState(null, '', '#/life')
     router.update({ page: 'life' })
     try {
-      await api.signIn(code)
-      generations.reset()
+      await invitation.signIn(code)
     } catch (e) {
       this.linkRefused = e instanceof ApiError && e.status === 401
       if (!this.linkRefused) this.report(e)
@@ -122,7 +127,7 @@ class Lake {
 
   /** Shows an error to the person: as the sign-in page, the offline banner, or a message. */
   report(e: unknown, retry?: () => void): void {
-    if (e instanceof ApiError && e.status === 401) this.#endSession()
+    if (e instanceof ApiError && e.status === 401) this.#endSession(e.code === 'account-disabled')
     else if (e instanceof ApiError && e.status === 0) this.online = false
     else if (!(e instanceof DOMException && e.name === 'AbortError')) {
       toasts.error(errorText(e), retry && { label: w.tryAgain, run: retry })
@@ -134,7 +139,8 @@ class Lake {
     this.#endSession()
   }
 
-  #endSession(): void {
+  #endSession(isDisabled = false): void {
+    this.isDisabled = isDisabled
     generations.reset()
     this.#closeSocket?.()
     this.#closeSocket = undefined

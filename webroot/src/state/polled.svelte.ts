@@ -6,7 +6,6 @@ export class Polled<T> {
   latest = $state.raw<T | undefined>()
   /** When `latest` was received, in milliseconds. */
   receivedAt = $state(0)
-  forbidden = $state(false)
   /** Why the last request failed; empty if it succeeded. */
   error = $state('')
   readonly #read: () => Promise<T>
@@ -33,10 +32,8 @@ export class Polled<T> {
     try {
       this.latest = await this.#read()
       this.receivedAt = Date.now()
-      this.forbidden = false
       this.error = ''
     } catch (e) {
-      this.forbidden = e instanceof ApiError && e.status === 403
       this.error = errorText(e)
       if (e instanceof ApiError && e.status === 401) lake.report(e)
     }

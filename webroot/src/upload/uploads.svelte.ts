@@ -1,4 +1,4 @@
-import { ApiError, errorText } from '../api/http'
+import { accountStorage, ApiError, errorText } from '../api/http'
 import * as api from '../api/lake'
 import { backoff } from '../api/live'
 import { addMap } from '../api/maps'
@@ -14,6 +14,7 @@ import type { NamedFile } from './dropped'
 
 /** Most files of one import. */
 const IMPORT_FILES = 10_000
+const STREET_MAP = /\.pmtiles$/i
 /** How often to repeat a request that gets in the way of another one. */
 const CONFLICTS = 10
 
@@ -52,7 +53,7 @@ async function persist<T>(uploads: Upload[], ask: () => Promise<T>): Promise<T> 
       else if (e.status !== 409) for (const u of uploads) u.problem = w.add.away
     }
     await sleep(backoff(failures))
-    while (lake.status === 'signed-out') await sleep(500)
+    while (lake.status !== 'ready') await sleep(500)
     for (const u of uploads) u.abort.signal.throwIfAborted()
   }
 }
@@ -64,12 +65,12 @@ async function persist<T>(uploads: Upload[], ask: () => Promise<T>): Promise<T> 
 class Uploads {
   list = $state<Upload[]>([])
   /** Uploads of an earlier visit that are not complete. */
-  interrupted = $state.raw(new BegunUploads(localStorage).list)
+  interrupted = $state.raw(new BegunUploads(accountStorage).list)
   /** Whether the lake keeps the files. Undefined: as its settings say. */
   keep = $state<boolean | undefined>()
   /** How fast files arrive, in bytes per second; 0 while unknown. */
   speed = $state(0)
-  readonly #begun = new BegunUploads(localStorage)
+  readonly #begun = new BegunUploads(accountStorage)
   #groups = 0
   #running = false
 
@@ -118,7 +119,7 @@ class Uploads {
     this.#running = true
     for (let u = this.#next(); u; u = this.#next()) {
       await this.#upload(u)
-      if (u.phase === 'ready' && /\.pmtiles$/i.test(u.name)) await this.#addStreets(u)
+      if (u.phase === 'ready' && STREET_MAP.test(u.name)) await this.#addStreets(u)
       await this.#startImport(u.group)
     }
     this.#running = false
@@ -131,12 +132,13 @@ class Uploads {
   async #upload(u: Upload): Promise<void> {
     u.phase = 'sending'
     try {
+      if (STREET_MAP.test(u.name) && lake.session && !lake.isOwner) throw new Error(w.accounts.streetMaps)
       await this.#send(u)
       u.phase = 'ready'
     } catch (e) {
       if (u.abort.signal.aborted) return
       u.phase = 'failed'
-      u.problem = errorText(e)
+      u.problem = e instanceof ApiError && e.code === 'upload-quota' ? w.accounts.quota : errorText(e)
     }
   }
 

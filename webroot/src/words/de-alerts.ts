@@ -9,7 +9,6 @@ const validity = (hours: number) => (hours < 48 ? `weniger als ${plural(hours + 
 export const alerts: typeof english = {
   title: 'Warnungen',
   loading: 'Warnungen werden geladen…',
-  forbidden: 'Nur der Eigentümer dieses Lakes kann Warnungen sehen.',
   badge: (n) => plural(n, 'aktive Warnung', 'aktive Warnungen'),
   headline: (firing, muted) =>
     firing ? `*${plural(firing, 'Warnung', 'Warnungen')}* ${firing === 1 ? 'ist' : 'sind'} aktiv` : muted ? `*Keine neuen Warnungen,* ${count(muted)} stummgeschaltet` : '*Keine aktiven Warnungen*',

@@ -6,7 +6,6 @@ const down = (title: string, service: string) => (host: string) => `${title} auf
 export const cluster: typeof english = {
   title: 'Cluster',
   loading: 'Cluster-Status wird geladen …',
-  forbidden: 'Nur der Eigentümer dieses Lakes kann den Cluster einsehen.',
   retrying: (why) => `${why} Der Abruf wird automatisch wiederholt.`,
   asOf: (time, why) => `Stand ${time}. ${why}`,
   single: '*Dieser Lake läuft auf einem Rechner*',

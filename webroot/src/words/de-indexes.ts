@@ -9,7 +9,6 @@ const without = (extension: string) => `Die Erweiterung ${extension} steht diese
 export const indexes: typeof english = {
   title: 'Indizes',
   loading: 'Indizes werden geladen …',
-  forbidden: 'Nur der Eigentümer dieses Lakes kann die Indizes einsehen.',
   retrying: (why) => `${why} Der Abruf wird automatisch wiederholt.`,
   asOf: (time, why) => `Stand ${time}. ${why}`,
   problems: (n) => `*Indizes:* ${problemCount(n)}`,

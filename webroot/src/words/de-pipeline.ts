@@ -4,7 +4,6 @@ import type { pipeline as english } from './en-pipeline'
 export const pipeline: typeof english = {
   title: 'Pipeline',
   loading: 'Pipeline wird geladen …',
-  forbidden: 'Nur der Eigentümer dieses Lakes kann die Pipeline einsehen.',
   retrying: (why) => `${why} Der Abruf wird automatisch wiederholt.`,
   asOf: (time, why) => `Stand ${time}. ${why}`,
   states: { idle: '*Die Pipeline* ist im Leerlauf', import: '*In der letzten Minute aktiv:* Importe', live: '*In der letzten Minute aktiv:* Live-Daten', both: '*In der letzten Minute aktiv:* Importe und Live-Daten' },

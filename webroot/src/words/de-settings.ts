@@ -99,6 +99,7 @@ export const settings: typeof import('./en-settings').settings = {
     backups: { title: '*Die letzte Sicherung ist fehlgeschlagen*', text: 'Alles andere funktioniert.', action: 'Details anzeigen' },
     derived: { title: '*Einige Tage sind nicht aktuell*', text: 'Neue Daten erscheinen noch nicht überall. Die Aktualisierung wird automatisch wiederholt.', action: 'Details anzeigen' },
     redis: { title: '*Redis ist nicht erreichbar*', text: 'Alles funktioniert, aber manche Seiten laden langsamer.', action: 'Details anzeigen' },
+    withheld: { title: '*Der Server braucht Aufmerksamkeit*', text: 'Nur der Administrator kann die Details sehen.', action: '' },
     other: { title: '*Eine Komponente meldet ein Problem*', text: 'Deine Daten sind nicht betroffen.', action: 'Details anzeigen' },
   },
 

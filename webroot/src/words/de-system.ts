@@ -31,10 +31,6 @@ export const system: typeof import('./en-system').system = {
   },
 
   cachePage: {
-    forbidden: 'Nur der Eigentümer dieses Lakes kann den Cache einsehen.',
-    forbiddenText: (name) => `Du bist als ${name} angemeldet. Der Cache arbeitet für alle Konten gleich.`,
-    somebody: 'anderer Benutzer',
-    back: 'Zur Startseite',
     failed: 'Der Cache-Status konnte nicht geladen werden.',
     tries: (why) => `${why} Der Abruf wird automatisch wiederholt.`,
     asking: 'Cache-Status wird geladen …',

@@ -4,7 +4,6 @@ import type { traces as english } from './en-traces'
 export const traces: typeof english = {
   title: 'Traces',
   loading: 'Traces werden geladen …',
-  forbidden: 'Nur der Eigentümer dieses Lakes kann Traces einsehen.',
   off: 'Tracing ist ausgeschaltet. Setze lake.traces auf true und starte den Lake neu, um es einzuschalten.',
   lead: (slow) => `Die letzten Anfragen, die fehlgeschlagen sind oder mindestens ${slow} gedauert haben, und die letzten Importe. Sie bleiben bis zum Neustart dieses Servers erhalten.`,
   show: 'Anzeigen',

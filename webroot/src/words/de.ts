@@ -10,6 +10,7 @@ import { immich } from './de-immich'
 import { items } from './de-items'
 import { people } from './de-people'
 import { vitals } from './de-vitals'
+import { accounts } from './de-accounts'
 import { apiKeys } from './de-keys'
 import { search } from './de-search'
 import { settings } from './de-settings'
@@ -71,7 +72,7 @@ export const de: Words = {
   pages: {
     life: 'Leben', day: 'Tag', map: 'Karte', places: 'Orte', place: 'Ort', trips: 'Reisen', trip: 'Reise', years: 'Jahre', memories: 'Rückblick',
     photos: 'Fotos', mail: 'E-Mail', people: 'Personen', vitals: 'Gesundheit',
-    search: 'Suche', add: 'Daten hinzufügen', settings: 'Einstellungen', devices: 'Geräte', status: 'Status', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Warnungen', indexes: 'Indizes', sessions: 'Angemeldete Browser', about: 'Info', parts: 'Komponenten',
+    search: 'Suche', add: 'Daten hinzufügen', settings: 'Einstellungen', devices: 'Geräte', status: 'Status', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Warnungen', indexes: 'Indizes', accounts: 'Konten', sessions: 'Angemeldete Browser', about: 'Info', parts: 'Komponenten',
   } satisfies Record<Page, string>,
   failed: { title: 'Diese Seite konnte nicht geladen werden', text: 'Prüfe deine Verbindung.', broken: 'Ein Fehler ist aufgetreten', brokenText: 'Diese Seite kann wegen eines Programmfehlers nicht angezeigt werden. Deine Daten sind nicht betroffen.' },
   away: {
@@ -372,6 +373,7 @@ export const de: Words = {
   immich,
   vitals,
   apiKeys,
+  accounts,
   settings,
   add,
 }

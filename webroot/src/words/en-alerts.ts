@@ -119,7 +119,6 @@ const rules: Record<RuleName, RuleWords> = {
 export const alerts = {
   title: 'Alerts',
   loading: 'Loading alerts…',
-  forbidden: 'Only the owner of this lake can view alerts.',
   badge: (n: number) => `${plural(n, 'alert needs', 'alerts need')} attention`,
   headline: (firing: number, muted: number): string =>
     firing ? `*${plural(firing, 'alert')}* ${firing === 1 ? 'needs' : 'need'} attention` : muted ? `*No new alerts,* ${count(muted)} muted` : '*No active alerts*',

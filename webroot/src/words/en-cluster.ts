@@ -4,7 +4,6 @@ import { plural } from '../logic/format'
 export const cluster = {
   title: 'Cluster',
   loading: 'Loading cluster status…',
-  forbidden: 'Only the owner of this lake can view the cluster.',
   retrying: (why: string) => `${why} Retrying automatically.`,
   asOf: (time: string, why: string) => `Last updated at ${time}. ${why}`,
   single: '*This lake runs on one machine*',

@@ -7,7 +7,6 @@ const indexCount = (n: number) => plural(n, 'index', 'indexes')
 export const indexes = {
   title: 'Indexes',
   loading: 'Loading indexes…',
-  forbidden: 'Only the owner of this lake can view the indexes.',
   retrying: (why: string) => `${why} Retrying automatically.`,
   asOf: (time: string, why: string) => `Last updated at ${time}. ${why}`,
   problems: (n: number) => `*Indexes:* ${plural(n, 'problem')}`,

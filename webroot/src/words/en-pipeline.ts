@@ -4,7 +4,6 @@ import { count, plural } from '../logic/format'
 export const pipeline = {
   title: 'Pipeline',
   loading: 'Loading the pipeline…',
-  forbidden: 'Only the owner of this lake can view the pipeline.',
   retrying: (why: string) => `${why} Retrying automatically.`,
   asOf: (time: string, why: string) => `Last updated at ${time}. ${why}`,
   states: { idle: '*The pipeline* is idle', import: '*Active in the last minute:* imports', live: '*Active in the last minute:* live data', both: '*Active in the last minute:* imports and live data' },

@@ -101,6 +101,7 @@ export const settings = {
     backups: { title: '*The last backup failed*', text: 'Everything else is working.', action: 'View details' },
     derived: { title: '*Some days are out of date*', text: 'Recently added data does not appear everywhere yet. The update is retried automatically.', action: 'View details' },
     redis: { title: '*Redis is unavailable*', text: 'Everything works, but some pages may load more slowly.', action: 'View details' },
+    withheld: { title: '*The server needs attention*', text: 'Only the administrator can see the details.', action: '' },
     other: { title: '*A component needs attention*', text: 'Your data is not affected.', action: 'View details' },
   },
 

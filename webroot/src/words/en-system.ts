@@ -32,10 +32,6 @@ export const system = {
   },
 
   cachePage: {
-    forbidden: 'Only the owner of this lake can view the cache.',
-    forbiddenText: (name: string) => `You are signed in as ${name}. Caching works the same for every account.`,
-    somebody: 'another user',
-    back: 'Back to Life',
     failed: 'Could not load the cache status.',
     tries: (why: string) => `${why} Retrying automatically.`,
     asking: 'Loading cache status…',

@@ -4,7 +4,6 @@ import { plural } from '../logic/format'
 export const traces = {
   title: 'Traces',
   loading: 'Loading traces…',
-  forbidden: 'Only the owner of this lake can view traces.',
   off: 'Tracing is turned off. Set lake.traces to true and restart the lake to turn it on.',
   lead: (slow: string) => `Recent requests that failed or took ${slow} or more, and recent imports. They are kept until this server restarts.`,
   show: 'Show',

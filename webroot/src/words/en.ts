@@ -10,6 +10,7 @@ import { immich } from './en-immich'
 import { items } from './en-items'
 import { people } from './en-people'
 import { vitals } from './en-vitals'
+import { accounts } from './en-accounts'
 import { apiKeys } from './en-keys'
 import { search } from './en-search'
 import { settings } from './en-settings'
@@ -64,7 +65,7 @@ export const en = {
   pages: {
     life: 'Life', day: 'Day', map: 'Map', places: 'Places', place: 'Place', trips: 'Trips', trip: 'Trip', years: 'Years', memories: 'Memories',
     photos: 'Photos', mail: 'Email', people: 'People', vitals: 'Health',
-    search: 'Search', add: 'Add data', settings: 'Settings', devices: 'Devices', status: 'Status', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Alerts', indexes: 'Indexes', sessions: 'Signed-in browsers', about: 'About', parts: 'Components',
+    search: 'Search', add: 'Add data', settings: 'Settings', devices: 'Devices', status: 'Status', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Alerts', indexes: 'Indexes', accounts: 'Accounts', sessions: 'Signed-in browsers', about: 'About', parts: 'Components',
   } satisfies Record<Page, string>,
   failed: { title: 'This page could not be loaded', text: 'Check your connection.', broken: 'Something went wrong', brokenText: 'This page could not be displayed because of a bug. Your data is not affected.' },
   away: {
@@ -369,6 +370,7 @@ export const en = {
   immich,
   vitals,
   apiKeys,
+  accounts,
   settings,
   add,
 }

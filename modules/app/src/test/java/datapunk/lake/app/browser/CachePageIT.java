@@ -126,15 +126,6 @@ class CachePageIT extends BrowserTestCase {
     }
 
     @Test
-    void anybodyButTheOwnerIsRefusedWithASentence() {
-        try (BrowserSession session = open(Screen.DESKTOP).expecting("status of 403")) {
-            session.page.route("**/api/cache", route -> route.fulfill(new Route.FulfillOptions().setStatus(403)));
-            session.go(CACHE).awaitText("Only the owner of this lake can view the cache.");
-            session.assertAccessible();
-        }
-    }
-
-    @Test
     void everyRequestAfterTheFirstStatesItsGeneration() {
         try (BrowserSession session = openWithWebGl(Screen.DESKTOP)) {
             var tiles = new ConcurrentLinkedQueue<Request>();

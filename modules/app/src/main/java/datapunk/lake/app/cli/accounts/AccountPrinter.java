@@ -77,7 +77,8 @@ final class AccountPrinter {
         out.say("  " + invitation.getString("url"));
         out.say("");
         if (invitation.getString("reach").equals("machine")) {
-            out.say("The link works only on this computer. To reach the lake from other devices, see docs/network.md.");
+            out.say(
+                    "The link works only on this computer. To reach the lake from other devices, see docs/remote-access.md.");
         } else {
             out.qrCode(invitation.getString("url"));
         }

@@ -1,0 +1,174 @@
+<script lang="ts">
+  import { type Account, addMember, type InvitedAccount, inviteMember, listAccounts, resetMember, setDisabled } from '../api/accounts'
+  import { ApiError, errorText } from '../api/http'
+  import { clock, recentDay } from '../logic/format'
+  import { invitationLink } from '../logic/invitation-link'
+  import ConfirmDialog from '../parts/ConfirmDialog.svelte'
+  import CopyValue from '../parts/CopyValue.svelte'
+  import { lake } from '../state/lake.svelte'
+  import { Polled } from '../state/polled.svelte'
+  import { toasts } from '../state/toasts.svelte'
+  import { w } from '../words'
+
+  /** The administrator adds, invites, disables and resets members. */
+  const s = w.accounts
+  const accounts = new Polled(listAccounts, 5000)
+  let invited = $state.raw<InvitedAccount | undefined>()
+  let resetting = $state.raw<Account | undefined>()
+  let confirming = $state(false)
+  let name = $state('')
+  let problem = $state('')
+  let busy = $state(false)
+  let nameInput = $state<HTMLInputElement>()
+
+  $effect(() => accounts.poll())
+
+  async function change(action: () => Promise<unknown>) {
+    if (busy) return
+    busy = true
+    problem = ''
+    try {
+      await action()
+    } catch (e) {
+      const known = e instanceof ApiError ? s.errors[e.code ?? ''] : undefined
+      if (known) problem = known
+      else toasts.error(errorText(e))
+    }
+    busy = false
+    await accounts.load()
+  }
+
+  function add(e: SubmitEvent) {
+    e.preventDefault()
+    void change(async () => {
+      invited = await addMember(name)
+      name = ''
+    })
+  }
+
+  const invite = (account: Account, request: typeof inviteMember) => change(async () => (invited = await request(account.id)))
+
+  const toggle = (account: Account, disabled: boolean): Promise<void> => change(async () => {
+    await setDisabled(account.id, disabled)
+    toasts.info(disabled ? s.disabled(account.name) : s.enabled(account.name), { label: w.undo, run: () => void toggle(account, !disabled) })
+  })
+
+  function dismiss() {
+    invited = undefined
+    nameInput?.focus()
+  }
+
+  function describe({ role, state, lastUsed, invitationExpires: expires }: Account): string {
+    if (role === 'administrator') return s.you
+    const link = expires ? s.validUntil(recentDay(expires), clock(expires)) : state === 'invited' && s.expired
+    return [s.states[state], lastUsed && s.used(recentDay(lastUsed)), link].filter(Boolean).join(' · ')
+  }
+</script>
+
+{#snippet action(account: Account, label: string, onclick: () => unknown)}
+  <button class="link" aria-label="{label}: {account.name}" {onclick}>{label}</button>
+{/snippet}
+
+<div class="page" data-idle={!!accounts.latest}>
+  <p><a class="link" href="#/settings">{w.bar.settings}</a></p>
+  <h1>{w.pages.accounts}</h1>
+  <p class="lead dim">{lake.session?.open ? s.open : s.lead}</p>
+  <div class="columns">
+    <div>
+      {#if !lake.session?.open}
+        <form onsubmit={add}>
+          <input class="input" aria-label={s.name} placeholder={s.name} bind:value={name} bind:this={nameInput} autocomplete="off" required aria-invalid={!!problem} aria-describedby={problem ? 'name-error' : undefined} />
+          <button class="button primary">{s.add}</button>
+        </form>
+        {#if problem}<p class="wrong" id="name-error" role="alert">{problem}</p>{/if}
+      {/if}
+      {#key invited}
+        {#if invited}
+          {@const link = invitationLink(invited.invitation, location)}
+          <div class="card" role="group" aria-label={s.link} tabindex="-1" {@attach (card) => card.focus()} data-testid="invitation">
+            <p><b>{s.send(invited.account.name)}</b> {s.once}</p>
+            <dl><CopyValue label={s.link} value={link.url} /></dl>
+            {#if link.isLocal}<p class="dim">{s.onlyHere}</p>{/if}
+            <p><button class="button" onclick={dismiss}>{s.done}</button></p>
+          </div>
+        {/if}
+      {/key}
+      {#if accounts.error}<p class="wrong" role="status">{w.settings.cluster.retrying(accounts.error)}</p>{/if}
+      <ul class="rows">
+        {#each accounts.latest ?? [] as account (account.id)}
+          {@const isDisabled = account.state === 'disabled'}
+          <li data-testid="account">
+            <p><b><bdi>{account.name}</bdi></b><br /><span class="dim">{describe(account)}</span></p>
+            {#if account.role === 'member'}
+              <p class="member-actions">
+                {#if !isDisabled}{@render action(account, s.invite, () => invite(account, inviteMember))}{/if}
+                {@render action(account, s.reset, () => ([resetting, confirming] = [account, true]))}
+                {@render action(account, isDisabled ? s.enable : s.disable, () => toggle(account, !isDisabled))}
+              </p>
+            {/if}
+          </li>
+        {:else}
+          {#if !accounts.error}<li><div class="skeleton"></div></li>{/if}
+        {/each}
+      </ul>
+      {#if accounts.latest?.length === 1 && !lake.session?.open}<p class="dim">{s.none}</p>{/if}
+    </div>
+    <aside>
+      <h2>{s.seesTitle}</h2>
+      <p class="dim">{s.sees}</p>
+      <h2>{s.actionsTitle}</h2>
+      <p class="dim">{s.actions}</p>
+    </aside>
+  </div>
+</div>
+{#if resetting}<ConfirmDialog bind:open={confirming} title={s.resetTitle} confirm={s.reset} onconfirm={() => resetting && invite(resetting, resetMember)}>{s.resetText(resetting.name)}</ConfirmDialog>{/if}
+
+<style>
+  form {
+    display: flex;
+    gap: var(--s8);
+    max-width: 480px;
+    margin-bottom: var(--s8);
+  }
+
+  input {
+    flex: 1;
+    min-width: 0;
+  }
+
+  .card {
+    display: grid;
+    gap: var(--s8);
+    margin-top: var(--s16);
+    padding: var(--s16);
+    outline: 0;
+    overflow-wrap: anywhere;
+  }
+
+  ul {
+    margin: var(--s16) 0;
+  }
+
+  li,
+  .member-actions {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--s8) var(--s16);
+  }
+
+  li {
+    padding: var(--s12) 0;
+    overflow-wrap: anywhere;
+  }
+
+  .skeleton {
+    width: 100%;
+    height: 48px;
+  }
+
+  aside p {
+    margin: var(--s8) 0 var(--s24);
+  }
+</style>
