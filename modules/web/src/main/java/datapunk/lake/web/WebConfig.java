@@ -20,6 +20,7 @@ import java.util.function.Supplier;
  * @param uploads folder of uploaded files, created when absent
  * @param maps folder of street maps, created when absent
  * @param uploadLimit largest upload, bytes
+ * @param uploadQuota bytes of uploads that each member may keep; 0 for no limit
  * @param keepOriginals whether uploaded files stay after their import, unless the import says otherwise
  * @param sample creates the sample archive if necessary, which blocks, and returns its path
  * @param version version of the lake, as shown to people
@@ -33,6 +34,7 @@ public record WebConfig(
         Path uploads,
         Path maps,
         long uploadLimit,
+        long uploadQuota,
         boolean keepOriginals,
         Optional<Supplier<Path>> sample,
         String version) {

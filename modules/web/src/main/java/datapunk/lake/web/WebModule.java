@@ -63,7 +63,8 @@ public final class WebModule implements LakeModule {
     /** Starts to listen; fault {@code port-taken}. */
     @Override
     public Future<?> start() {
-        var uploads = new Uploads(vertx, bus, originals, config.uploadLimit(), WebConfig.OWNER);
+        var limits = new Uploads.Limits(config.uploadLimit(), config.uploadQuota());
+        var uploads = new Uploads(vertx, bus, originals, limits, WebConfig.OWNER);
         var guard = new ConnectionGuard(InstantSource.system(), edge);
         var webRoutes = new WebRoutes(vertx, bus, config, uploads, guard);
         routes = Optional.of(webRoutes);

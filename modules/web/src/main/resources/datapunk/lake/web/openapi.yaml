@@ -3407,8 +3407,8 @@ paths:
       summary: Start a file upload.
       description: |
         The server computes the file's SHA-256 as the data arrives. An upload is deleted after 7 days without activity.
-        `upload-too-large` (413) and `disk-full` (507) are reported before any data is sent. Only the account that
-        started an upload can use its ID, and only on the same host.
+        `upload-too-large` and a member's `upload-quota` (413), and `disk-full` (507), are reported before any data is
+        sent. Only the account that started an upload can use its ID, and only on the same host.
       requestBody:
         required: true
         content:

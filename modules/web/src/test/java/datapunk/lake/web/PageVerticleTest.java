@@ -132,6 +132,7 @@ class PageVerticleTest {
                 folder,
                 folder,
                 1,
+                0,
                 true,
                 Optional.empty(),
                 "0.1.0");

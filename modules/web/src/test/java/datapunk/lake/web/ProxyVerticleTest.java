@@ -87,6 +87,7 @@ class ProxyVerticleTest {
                             folder,
                             folder,
                             1,
+                            0,
                             true,
                             Optional.empty(),
                             "0.1.0"));

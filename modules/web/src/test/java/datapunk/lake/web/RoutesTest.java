@@ -78,13 +78,18 @@ class RoutesTest {
                     folder,
                     folder,
                     1,
+                    0,
                     true,
                     Optional.empty(),
                     "0.1.0");
             var guard = new ConnectionGuard(
                     InstantSource.system(), new EdgeModule(vertx, bus, config.edge(), Optional.empty()));
             var webRoutes = new WebRoutes(
-                    vertx, bus, config, new Uploads(vertx, bus, OriginalStore.in(folder), 1, WebConfig.OWNER), guard);
+                    vertx,
+                    bus,
+                    config,
+                    new Uploads(vertx, bus, OriginalStore.in(folder), new Uploads.Limits(1, 0), WebConfig.OWNER),
+                    guard);
             Set<String> served = webRoutes.router(new LiveRoute(bus, InstantSource.system())).getRoutes().stream()
                     .filter(route -> !route.isRegexPath() || isParameterised(route))
                     .filter(route -> route.methods() != null && !route.getPath().equals("/"))

@@ -21,6 +21,7 @@ class WebConfigTest {
                 Path.of("uploads"),
                 Path.of("maps"),
                 limit,
+                0,
                 true,
                 Optional.empty(),
                 "0.1.0");

@@ -110,6 +110,7 @@ public final class WebRig implements AutoCloseable {
                 folder.resolve("uploads"),
                 folder.resolve("maps"),
                 uploadLimit,
+                0,
                 true,
                 Optional.of(() -> folder.resolve("sample.zip")),
                 "0.1.0");

@@ -26,6 +26,7 @@ import java.util.function.Consumer;
  * @param redisUrl Redis to use; a private one when empty
  * @param cache settings of the cache by key, as they were given; the cache checks them and ignores invalid ones
  * @param uploadBytes largest upload
+ * @param uploadQuota bytes of uploads that each member may keep; 0 for no limit
  * @param keepOriginals whether uploaded files stay after their import
  * @param maskSecrets whether passwords, tokens and card numbers in imported text are masked
  * @param search the embedding model, and whether it is used
@@ -45,6 +46,7 @@ public record LakeConfig(
         Optional<String> redisUrl,
         Map<String, String> cache,
         long uploadBytes,
+        long uploadQuota,
         boolean keepOriginals,
         boolean maskSecrets,
         SearchConfig search,
@@ -99,6 +101,7 @@ public record LakeConfig(
                 ServerUrls.redis(s, data),
                 s.withPrefix(CACHE),
                 s.number(Setting.UPLOAD_BYTES, 1 << 20, 1L << 42),
+                s.number(Setting.UPLOAD_QUOTA, 0, 1L << 50),
                 s.flag(Setting.KEEP_ORIGINALS),
                 s.flag(Setting.MASK_SECRETS),
                 new SearchConfig(
@@ -168,6 +171,7 @@ public record LakeConfig(
                 redisUrl,
                 cache,
                 uploadBytes,
+                uploadQuota,
                 keepOriginals,
                 maskSecrets,
                 search,
@@ -190,6 +194,7 @@ public record LakeConfig(
                 redisUrl,
                 cache,
                 uploadBytes,
+                uploadQuota,
                 keepOriginals,
                 maskSecrets,
                 search,
@@ -212,6 +217,7 @@ public record LakeConfig(
                 redisUrl,
                 cache,
                 uploadBytes,
+                uploadQuota,
                 keepOriginals,
                 maskSecrets,
                 search,

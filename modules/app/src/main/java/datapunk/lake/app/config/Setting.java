@@ -44,6 +44,8 @@ public enum Setting {
     REDIS_KEY("lake.redis.key", ""),
     /** Largest upload, bytes. */
     UPLOAD_BYTES("lake.upload.bytes", "64g"),
+    /** Bytes of uploaded files that each member may keep; 0 for no limit. */
+    UPLOAD_QUOTA("lake.upload.quota", "0"),
     /** Whether uploaded files stay after their import, so that they can be read again. */
     KEEP_ORIGINALS("lake.originals.keep", "true"),
     /** Bucket or shared folder of uploaded files; empty for the data folder. */

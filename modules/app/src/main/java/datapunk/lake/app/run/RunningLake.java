@@ -255,6 +255,7 @@ public final class RunningLake implements AutoCloseable {
                 uploads(config),
                 config.data().resolve("maps"),
                 config.uploadBytes(),
+                config.uploadQuota(),
                 config.keepOriginals(),
                 Optional.of(sample::get),
                 version);

@@ -10,15 +10,19 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.e2e.LakeProgram.CommandResult;
 import datapunk.lake.app.e2e.MemberLake.Member;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
@@ -37,7 +41,7 @@ class MemberAccountsIT {
 
     @BeforeAll
     static void start() {
-        lake = LakeUnderTest.fresh(data);
+        lake = LakeUnderTest.withSettings(LakeUnderTest.newDatabase(), data, Map.of("LAKE_UPLOAD_QUOTA", "1k"));
         members = new MemberLake(lake);
     }
 
@@ -220,6 +224,49 @@ class MemberAccountsIT {
         assertEquals(
                 "owner-needed",
                 problem(403, http.send(lake.request("/api/accounts").header("Lake-Account", "Gus"))));
+    }
+
+    @Test
+    void theQuotaCountsAMembersKeptAndUnfinishedUploads() {
+        String token = members.join("Hana").token();
+        String records = Takeout.records(Takeout.location(525_000_000, 134_000_000, 5, "2019-03-04T05:06:07Z"));
+        String upload = json(201, beginUpload(token, records.length())).getString("id");
+        int free = 1024 - records.length();
+        assertEquals("upload-quota", problem(413, beginUpload(token, free + 1)));
+
+        assertEquals(
+                204,
+                members.send(token, "PATCH", "/api/uploads/" + upload + "?offset=0", records)
+                        .statusCode());
+        String start = JsonObject.of("uploads", JsonArray.of(JsonObject.of("id", upload)))
+                .encode();
+        String imported =
+                json(202, members.send(token, "POST", "/api/imports", start)).getString("id");
+        String detail = json(413, beginUpload(token, free + 1)).getString("detail");
+        assertTrue(
+                detail.contains("Kept files take " + records.length() + " bytes, and unfinished uploads 0."), detail);
+        String rest = json(201, beginUpload(token, free)).getString("id");
+        assertEquals("upload-quota", problem(413, beginUpload(token, 1)));
+        json(201, beginUpload(members.join("Ivo").token(), 1024));
+        json(201, beginUpload(lake.token(), 1025));
+
+        assertEquals(
+                204, members.send(token, "DELETE", "/api/uploads/" + rest, "").statusCode());
+        try (var client = new LakeClient(URI.create(lake.url()), token)) {
+            LakeUnderTest.awaitEnd(client, imported);
+            client.undo(imported);
+        }
+        Await.until(
+                "the undone import has freed its file",
+                () -> beginUpload(token, 1024).statusCode() == 201);
+    }
+
+    private static HttpResponse<String> beginUpload(String token, int bytes) {
+        return members.send(
+                token,
+                "POST",
+                "/api/uploads",
+                JsonObject.of("name", "a.json", "size", bytes).encode());
     }
 
     private static CommandResult succeed(LakeProgram program, String... words) {

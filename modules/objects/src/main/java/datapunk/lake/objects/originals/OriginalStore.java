@@ -1,5 +1,6 @@
 package datapunk.lake.objects.originals;
 
+import datapunk.lake.model.Owner;
 import datapunk.lake.objects.FolderStore;
 import datapunk.lake.objects.LocalCopy;
 import datapunk.lake.objects.ObjectStore;
@@ -91,6 +92,14 @@ public record OriginalStore(Path folder, Optional<ObjectStore> shared) {
         Map<String, Long> all = listLocal();
         all.putAll(listShared());
         return all;
+    }
+
+    /** The total size of one account's originals. */
+    public long countBytes(Owner owner) throws IOException {
+        String prefix = OriginalKey.of(owner, "");
+        Map<String, Long> all = sizes(Files.isDirectory(folder) ? new FolderStore(folder).list(prefix) : List.of());
+        all.putAll(sizes(shared.isEmpty() ? List.of() : shared.get().list(prefix)));
+        return all.values().stream().mapToLong(Long::longValue).sum();
     }
 
     private static Map<String, Long> sizes(List<StoredObject> objects) {

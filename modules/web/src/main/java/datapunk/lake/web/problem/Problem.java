@@ -48,6 +48,7 @@ public record Problem(int status, String code, String detail) {
             Map.entry("upload-incomplete", 409),
             Map.entry("length-missing", 411),
             Map.entry("upload-too-large", 413),
+            Map.entry("upload-quota", 413),
             Map.entry("body-too-large", 413),
             Map.entry("too-many-records", 413),
             Map.entry("address-too-long", 414),

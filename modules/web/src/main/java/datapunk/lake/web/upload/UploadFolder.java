@@ -1,6 +1,7 @@
 package datapunk.lake.web.upload;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.ingest.IngestApi.InputPath;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.hash.Sha256;
@@ -64,6 +65,57 @@ final class UploadFolder {
         Files.createFile(part(id));
         announce(id, new Announcement(name, bytes, Optional.empty()));
         return id;
+    }
+
+    /**
+     * Begins an upload if it fits into a quota; fault {@code upload-quota}. It is announced before the others are
+     * counted, so two processes on one folder cannot both take the last free bytes.
+     */
+    synchronized String beginWithin(long quota, String name, long bytes) throws IOException {
+        if (bytes > quota) {
+            throw overQuota(quota, bytes, "");
+        }
+        String id = begin(name, bytes);
+        boolean fits = false;
+        try {
+            // Unfinished uploads are counted first, so that one that is completed meanwhile is not missed.
+            long unfinished = countUnfinishedBytes() - bytes;
+            long kept = originals.countBytes(owner);
+            fits = kept + unfinished + bytes <= quota;
+            if (!fits) {
+                throw overQuota(
+                        quota,
+                        bytes,
+                        " Kept files take " + kept + " bytes, and unfinished uploads " + unfinished + ".");
+            }
+            return id;
+        } finally {
+            if (!fits) {
+                delete(id);
+            }
+        }
+    }
+
+    private long countUnfinishedBytes() throws IOException {
+        long bytes = 0;
+        for (String key : begun()) {
+            try {
+                bytes += Files.exists(part(key)) ? announcement(key).bytes() : 0;
+            } catch (FaultException e) {
+                // It was deleted meanwhile, or is being completed.
+                bytes += part(key).toFile().length();
+            }
+        }
+        return bytes;
+    }
+
+    private static RuntimeException overQuota(long quota, long bytes, String usage) {
+        return Fault.user(
+                        "upload-quota",
+                        "This file of " + bytes + " bytes does not fit in your upload quota of " + quota + " bytes."
+                                + usage + " Discard unfinished uploads, undo imports that you no longer need, or ask"
+                                + " the administrator to raise lake.upload.quota.")
+                .exception();
     }
 
     private void announce(String id, Announcement announcement) throws IOException {

@@ -50,17 +50,27 @@ public final class Uploads {
     private final Vertx vertx;
     private final OriginalStore originals;
     private final long limit;
+    private final long quota;
     private final Owner owner;
     private final WorkerExecutor hashing;
     private final UploadCompletion completion;
     private final Map<Owner, UploadFolder> folders = new ConcurrentHashMap<>();
     private final Map<Path, Work> busy = new ConcurrentHashMap<>();
 
-    /** Uploads into this store. @param limit largest upload, bytes @param owner of the lake */
-    public Uploads(Vertx vertx, Bus bus, OriginalStore originals, long limit, Owner owner) {
+    /**
+     * Limits in bytes.
+     *
+     * @param file the largest upload
+     * @param quota what each member's kept and unfinished uploads may take together; 0 for no limit
+     */
+    public record Limits(long file, long quota) {}
+
+    /** Uploads into this store. @param owner of the lake */
+    public Uploads(Vertx vertx, Bus bus, OriginalStore originals, Limits limits, Owner owner) {
         this.vertx = vertx;
         this.originals = originals;
-        this.limit = limit;
+        this.limit = limits.file();
+        this.quota = limits.quota();
         this.owner = owner;
         this.hashing = vertx.createSharedWorkerExecutor("lake-hashing", 2, 1, TimeUnit.HOURS);
         this.completion = new UploadCompletion(vertx, bus, hashing);
@@ -113,11 +123,13 @@ public final class Uploads {
         }
     }
 
-    /** Begins an upload. @return its id; faults {@code upload-too-large}, {@code disk-full} */
+    /** Begins an upload. @return its id; faults {@code upload-too-large}, {@code upload-quota}, {@code disk-full} */
     Future<String> begin(Owner account, String name, long bytes) {
         return bytes > limit
                 ? Future.failedFuture(tooLarge())
-                : blocking(() -> folder(account).begin(name, bytes));
+                : blocking(() -> quota == 0 || account.equals(owner)
+                        ? folder(account).begin(name, bytes)
+                        : folder(account).beginWithin(quota, name, bytes));
     }
 
     /** Number of bytes of this upload that have arrived. */
