@@ -109,7 +109,7 @@ paths:
       tags: [operation]
       operationId: metrics
       x-access: owner
-      summary: Get all metrics in the Prometheus text format 0.0.4. Owner only.
+      summary: Get all metrics in the Prometheus text format 0.0.4. Administrator only.
       responses:
         '200':
           description: The metrics.
@@ -1617,7 +1617,7 @@ paths:
       operationId: immichStatus
       x-access: owner
       summary: Get the Immich server and the state of its sync.
-      description: Owner only. The API key is never returned.
+      description: Administrator only. The API key is never returned.
       responses:
         '200':
           description: The status.
@@ -1630,7 +1630,7 @@ paths:
       operationId: connectImmich
       x-access: owner
       summary: Connect an Immich server and start a sync.
-      description: Owner only. Fails with `immich-failed` (502) if the server cannot be reached or refuses the key.
+      description: Administrator only. Fails with `immich-failed` (502) if the server cannot be reached or refuses the key.
       requestBody:
         required: true
         content:
@@ -1653,7 +1653,7 @@ paths:
       operationId: disconnectImmich
       x-access: owner
       summary: Disconnect the Immich server.
-      description: Owner only.
+      description: Administrator only.
       parameters:
         - {name: remove, in: query, description: Also removes its photos from the lake., schema: {type: boolean, default: false}}
       responses:
@@ -1669,7 +1669,7 @@ paths:
       operationId: syncImmich
       x-access: owner
       summary: Start a sync with Immich.
-      description: Owner only. It runs in the background.
+      description: Administrator only. It runs in the background.
       parameters:
         - {name: full, in: query, description: 'Compares all assets, not only changed ones.', schema: {type: boolean, default: false}}
       responses:
@@ -2819,7 +2819,7 @@ paths:
       operationId: addWebhook
       x-access: member
       summary: Create a webhook. Events are signed as Standard Webhooks and delivered in order, at least once.
-      description: The filters are the same as for `/api/events`. Only the owner can use a private address (`address-forbidden`, 403).
+      description: The filters are the same as for `/api/events`. Only the administrator can use a private address (`address-forbidden`, 403).
       requestBody:
         required: true
         content:
@@ -2967,7 +2967,7 @@ paths:
       tags: [operation]
       operationId: showCluster
       x-access: owner
-      summary: Get the roles, quorum, lag, slots and archive of the cluster. Owner only.
+      summary: Get the roles, quorum, lag, slots and archive of the cluster. Administrator only.
       responses:
         '200':
           description: The cluster as this host sees it. A lake on a single machine has only the field clustered.
@@ -3039,7 +3039,7 @@ paths:
       x-access: owner
       summary: Get the rate, queue, latency and rejects of every ingestion stage, with their history.
       description: |
-        For the owner only. `recent` covers this process; `history` and `total` cover all processes that use its data
+        For the administrator only. `recent` covers this process; `history` and `total` cover all processes that use its data
         folder. It works while the database is unavailable, if the caller can be authenticated.
       parameters:
         - name: period
@@ -3058,7 +3058,7 @@ paths:
       tags: [operation]
       operationId: listIndexes
       x-access: owner
-      summary: List all indexes with their purpose, size, use, bloat, status and backlog. Owner only.
+      summary: List all indexes with their purpose, size, use, bloat, status and backlog. Administrator only.
       responses:
         '200':
           description: The indexes, from the catalogue and the statistics. Nothing is verified.
@@ -3086,7 +3086,7 @@ paths:
       tags: [operation]
       operationId: startIndexJob
       x-access: owner
-      summary: Start a check, advice, or a rebuild, addition or removal of indexes. Owner only.
+      summary: Start a check, advice, or a rebuild, addition or removal of indexes. Administrator only.
       description: One job runs at a time across all processes. Another one gets 409, as does dropping a required index.
       requestBody:
         required: true
@@ -3114,7 +3114,7 @@ paths:
       tags: [operation]
       operationId: showIndexJob
       x-access: owner
-      summary: Get one of this process's last 20 index jobs. Owner only.
+      summary: Get one of this process's last 20 index jobs. Administrator only.
       responses:
         '200':
           description: The job.
@@ -3126,7 +3126,7 @@ paths:
       tags: [operation]
       operationId: cancelIndexJob
       x-access: owner
-      summary: Ask an index job to stop. Owner only.
+      summary: Ask an index job to stop. Administrator only.
       responses:
         '200':
           description: The job, which may still be running.
@@ -3139,7 +3139,7 @@ paths:
       tags: [operation]
       operationId: listAlerts
       x-access: owner
-      summary: List active and recently resolved alerts, the rules and the receivers. Owner only.
+      summary: List active and recently resolved alerts, the rules and the receivers. Administrator only.
       responses:
         '200':
           description: The alerts. This also works while the database is down.
@@ -3152,7 +3152,7 @@ paths:
       tags: [operation]
       operationId: checkAlerts
       x-access: owner
-      summary: Evaluate all rules now. Owner only.
+      summary: Evaluate all rules now. Administrator only.
       responses:
         '200':
           description: The alerts afterwards.
@@ -3167,7 +3167,7 @@ paths:
       tags: [operation]
       operationId: muteAlert
       x-access: owner
-      summary: Silence an alert for some minutes, or without them, dismiss it until it resolves. Owner only.
+      summary: Silence an alert for some minutes, or without them, dismiss it until it resolves. Administrator only.
       requestBody:
         required: true
         content:
@@ -3188,7 +3188,7 @@ paths:
       tags: [operation]
       operationId: unmuteAlert
       x-access: owner
-      summary: Undo the dismissal or silence of an alert. Owner only.
+      summary: Undo the dismissal or silence of an alert. Administrator only.
       responses:
         '200':
           description: The alert.
@@ -3201,7 +3201,7 @@ paths:
       tags: [operation]
       operationId: changeAlertRule
       x-access: owner
-      summary: Turn a rule on or off, or change its threshold. Owner only.
+      summary: Turn a rule on or off, or change its threshold. Administrator only.
       parameters:
         - {name: rule, in: path, required: true, description: 'The rule, such as device-silent.', schema: {type: string}}
       requestBody:
@@ -3226,7 +3226,7 @@ paths:
       tags: [operation]
       operationId: testAlertReceiver
       x-access: owner
-      summary: Send a test notification to a configured receiver. Owner only.
+      summary: Send a test notification to a configured receiver. Administrator only.
       parameters:
         - {name: name, in: path, required: true, description: The receiver., schema: {type: string, enum: [ntfy, email, webhook]}}
       responses:
@@ -3241,7 +3241,7 @@ paths:
       tags: [operation]
       operationId: listTraces
       x-access: owner
-      summary: List the recent slow requests, failed requests and imports of this process. Owner only.
+      summary: List the recent slow requests, failed requests and imports of this process. Administrator only.
       responses:
         '200':
           description: The kept traces, newest first.
@@ -3262,7 +3262,7 @@ paths:
       tags: [operation]
       operationId: showTrace
       x-access: owner
-      summary: Get a trace with its spans. Owner only.
+      summary: Get a trace with its spans. Administrator only.
       parameters:
         - {name: id, in: path, required: true, schema: {type: string}}
       responses:
@@ -3277,7 +3277,7 @@ paths:
       tags: [operation]
       operationId: showLogLevel
       x-access: owner
-      summary: Get the log level of this process. Owner only.
+      summary: Get the log level of this process. Administrator only.
       responses:
         '200':
           description: The level.
@@ -3289,7 +3289,7 @@ paths:
       tags: [operation]
       operationId: setLogLevel
       x-access: owner
-      summary: Change the log level of this process until it restarts. Owner only.
+      summary: Change the log level of this process until it restarts. Administrator only.
       requestBody:
         required: true
         content:
@@ -3307,7 +3307,7 @@ paths:
       tags: [operation]
       operationId: recordProfile
       x-access: owner
-      summary: Profile this process with Java Flight Recorder. Owner only.
+      summary: Profile this process with Java Flight Recorder. Administrator only.
       description: The response starts when the recording ends. During a recording, another request gets 409.
       requestBody:
         required: true
@@ -3330,7 +3330,7 @@ paths:
       tags: [operation]
       operationId: showCache
       x-access: owner
-      summary: Get the cache status. Owner only.
+      summary: Get the cache status. Administrator only.
       responses:
         '200':
           description: A summary, the regions and the state of cache warming.
@@ -3429,7 +3429,7 @@ paths:
         in: path
         required: true
         description: |
-          The ID from `POST /api/uploads`. The owner can instead use the file's SHA-256 in hex without starting an
+          The ID from `POST /api/uploads`. The administrator can instead use the file's SHA-256 in hex without starting an
           upload first; the data is then verified against it.
         schema: {type: string, pattern: '^([0-9a-fA-F]{64}|[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12})$'}
     head:
@@ -3500,7 +3500,7 @@ paths:
       description: |
         Moves the uploaded file into the folder atomically. An existing map with the same name is replaced if it covers
         the same area; otherwise a number is added to the new name. If the file cannot be shown, `map-unusable` (422)
-        gives the reason and the upload is kept. Owner only.
+        gives the reason and the upload is kept. Administrator only.
       requestBody:
         required: true
         content:
@@ -3541,7 +3541,7 @@ paths:
       tags: [maps]
       operationId: deleteStreetMap
       x-access: owner
-      summary: Delete a street map. Owner only.
+      summary: Delete a street map. Administrator only.
       responses:
         '204':
           description: The file was deleted.
@@ -3554,7 +3554,7 @@ paths:
       summary: Set or replace the tile server.
       description: |
         The server first fetches the world tile as a test. If that fails, `tile-server-failed` (502) gives the reason
-        and nothing changes. The tile server can see which tiles are viewed. Owner only.
+        and nothing changes. The tile server can see which tiles are viewed. Administrator only.
       requestBody:
         required: true
         content:
@@ -3571,7 +3571,7 @@ paths:
       tags: [maps]
       operationId: removeTileServer
       x-access: owner
-      summary: Remove the tile server. Owner only.
+      summary: Remove the tile server. Administrator only.
       responses:
         '204':
           description: The tile server was removed.
@@ -5252,7 +5252,7 @@ components:
         kind: {type: string, enum: [vector, raster]}
         tiles: {type: string, description: URL template of the proxied tiles.}
         attribution: {type: string, description: Plain text that must be shown with the map.}
-        url: {type: string, description: 'The configured URL. Owner only, because it may contain an API key.'}
+        url: {type: string, description: 'The configured URL. Administrator only, because it may contain an API key.'}
     Started:
       type: object
       required: [id]

@@ -19,7 +19,7 @@ public final class OwnerOnly implements Handler<RoutingContext> {
         if (!Caller.of(ctx).owner().equals(owner)) {
             throw Fault.user(
                             "owner-needed",
-                            "Only the owner of this lake can view or change this. Sign in as the owner.")
+                            "Only the administrator of this lake can view or change this.")
                     .exception();
         }
         ctx.next();

@@ -117,7 +117,7 @@ public final class Uploads {
         if (UploadFolder.isHash(key) && !asking.equals(owner)) {
             throw Fault.missing(
                             "upload-unknown",
-                            "Only the owner can refer to a file by its SHA-256. Start an upload with POST /api/uploads"
+                            "Only the administrator can refer to a file by its SHA-256. Start an upload with POST /api/uploads"
                                     + " and use the returned ID.")
                     .exception();
         }
