@@ -12,6 +12,7 @@ import datapunk.lake.search.vector.VectorRows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,8 @@ import org.apache.lucene.util.IOUtils;
 
 /** The index and the embeddings of each account. Accounts share nothing but the model. Thread-safe. */
 final class Accounts {
+    private static final int IDLE_CHECKS_PER_MINUTE = 10;
+
     private final Bus bus;
     private final Function<Owner, VectorRows> rows;
     private final Path folder;
@@ -61,6 +64,14 @@ final class Accounts {
     /** The accounts that have been used. */
     Set<Owner> known() {
         return Set.copyOf(accounts.keySet());
+    }
+
+    /**
+     * How often an account without changes is checked for work that another process has left. With many accounts it grows,
+     * so that an idle lake costs the same however many it has.
+     */
+    Duration idleInterval() {
+        return Duration.ofMinutes(Math.max(1, Math.ceilDiv(accounts.size(), IDLE_CHECKS_PER_MINUTE)));
     }
 
     /** Lists the accounts in the database, and deletes the indexes that a restore or a rebuild has left. Blocks. */

@@ -20,7 +20,6 @@ import java.util.logging.Logger;
 final class EmbeddingVerticle extends VerticleBase {
     private static final Logger LOG = Logger.getLogger(EmbeddingVerticle.class.getName());
     private static final Duration WHILE_WAITING = Duration.ofSeconds(2);
-    private static final Duration WHILE_IDLE = Duration.ofMinutes(1);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
 
     /** During an import, embedding pauses this many times as long as it worked. */
@@ -60,7 +59,7 @@ final class EmbeddingVerticle extends VerticleBase {
             pausedUntil.put(owner, now + IMPORT_PAUSE_FACTOR * (now - start));
         }
         return switch (outcome) {
-            case DONE -> WHILE_IDLE;
+            case DONE -> accounts.idleInterval();
             case MORE -> Duration.ZERO;
             case YIELD, WAIT -> WHILE_WAITING;
         };

@@ -31,9 +31,6 @@ final class IndexVerticle extends VerticleBase {
     private static final Duration WHILE_DATABASE_IS_DOWN = Duration.ofSeconds(2);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
 
-    /** Finds what a process on the same folder has left unfinished. */
-    private static final Duration WHILE_IDLE = Duration.ofMinutes(1);
-
     /** While an import is running and nobody searches, the index is updated this rarely. */
     private static final Duration DURING_IMPORT = Duration.ofMinutes(1);
 
@@ -91,7 +88,7 @@ final class IndexVerticle extends VerticleBase {
             onUpdated.accept(owner);
         }
         return switch (outcome) {
-            case CURRENT -> WHILE_IDLE;
+            case CURRENT -> accounts.idleInterval();
             case MORE -> Duration.ZERO;
             case LOCKED -> WHILE_LOCKED;
         };
