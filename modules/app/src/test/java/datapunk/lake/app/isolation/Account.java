@@ -25,6 +25,10 @@ import java.util.stream.Stream;
 final class Account {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(?!credential)(\\w+)(?:=([^}]*))?}");
 
+    /** Texts that only one member has. The two coordinates of a position count together, as each could be any number. */
+    private static final List<String> SECRETS =
+            List.of("{town}", "{awayTown}", "{awayCountry}", "{year}-05-05", "{lat} {lon}", "{awayLat} {awayLon}");
+
     final int number;
     private final HttpClient http;
     private final String url;
@@ -109,9 +113,9 @@ final class Account {
         return builder.build();
     }
 
-    /** Fails if a text has the word, a town or a position of this account. One coordinate alone could be any number. */
+    /** Fails if a text has a secret of this account, or its word in any case. */
     void assertAbsentFrom(String text, Object where) {
-        for (String secret : List.of("{town}", "{awayTown}", "{awayCountry}", "{lat} {lon}", "{awayLat} {awayLon}")) {
+        for (String secret : SECRETS) {
             assertFalse(
                     Stream.of(fill(secret).split(" ")).allMatch(text::contains),
                     () -> fill(secret) + " of " + this + " is revealed: " + where);

@@ -58,9 +58,7 @@ record Belongings(Account member, TestDatabase database) {
         byte[] archive = Life.archive(member);
         member.put("archiveHash", new Sha256().add(archive).hex());
         member.put("import", load(member, "{word}.zip", archive));
-        member.put(
-                "commonImport",
-                load(member, "History.json", Life.COMMON_PAGE.formatted(1).getBytes(UTF_8)));
+        member.put("commonImport", load(member, "History.json", Life.pageVisit("2019-03-01")));
         member.put(
                 "upload",
                 upload(
@@ -69,7 +67,7 @@ record Belongings(Account member, TestDatabase database) {
                         10_000,
                         member.fill("{word}".repeat(member.number)).getBytes(UTF_8)));
         member.put("uploaded", member.get("word").length() * member.number);
-        byte[] page = Life.COMMON_PAGE.formatted(2).getBytes(UTF_8);
+        byte[] page = Life.pageVisit("2019-03-02");
         member.put("completeUpload", upload(member, "History.json", page.length, page));
         member.put(
                 "key",
@@ -185,6 +183,7 @@ record Belongings(Account member, TestDatabase database) {
         member.put("appointment", entry(member, "2019-04-02", "Dinner"));
         member.put("person", member.own("GET /api/people").at("/people/0/id"));
         member.put("video", member.own("GET /api/photos").at("/photos/0/id"));
+        member.put("photoFile", member.own("GET /api/photos").at("/photos/1/file/id"));
         member.put("photo", member.own("GET /api/photos").at("/photos/1/id"));
         member.put("photoLink", member.own("GET /api/media/{photo}").at("/url").replaceFirst(".*link=", ""));
         member.put("videoLink", member.own("GET /api/media/{video}").at("/url").replaceFirst(".*link=", ""));

@@ -55,7 +55,7 @@ final class Household implements AutoCloseable {
         // The lake generates its sample archive only if there is none, and that would take seconds.
         Files.write(
                 Files.createDirectories(data.resolve("sample")).resolve("eleven-years.zip"),
-                Life.zip(Map.of("History.json", Life.COMMON_PAGE.formatted(9).getBytes(UTF_8))));
+                Life.zip(Map.of("History.json", Life.pageVisit("2019-03-09"))));
         receiver = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", exchange -> {
             try (exchange) {
                 posted.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));

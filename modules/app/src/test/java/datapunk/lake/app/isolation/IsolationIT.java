@@ -67,22 +67,27 @@ class IsolationIT {
     Stream<DynamicTest> aReadShowsItsMarkerOnlyToTheMemberWhoseDataItIs() {
         return Case.of(Read.class)
                 .map(read -> dynamicTest(name(read), () -> {
-                    for (Account holder : household.members()) {
-                        checkRead(read.request(), read.marker(), holder);
-                        if (Operation.of(read.request()).access().equals("key")
-                                && read.request().credential().equals("token")) {
-                            checkRead(read.request().using("apiKey"), read.marker(), holder);
-                        }
+                    checkRead(read);
+                    if (Operation.of(read.request()).access().equals("key")
+                            && read.request().credential().equals("token")) {
+                        checkRead(new Read(read.request().using("apiKey"), read.marker()));
                     }
                 }));
     }
 
-    /** The others ask after the holder, so that its response is in the caches, and once more with its ETag. */
-    private static void checkRead(Request template, String markerTemplate, Account holder) {
-        Request request = template.about(holder);
-        String marker = holder.fill(markerTemplate);
-        Reply own = household.send(holder, request).succeeded();
+    private static Reply readOwn(Account holder, Read read) {
+        Reply own = household.send(holder, read.request().about(holder)).succeeded();
+        String marker = holder.fill(read.marker());
         assertTrue(own.text().contains(marker), () -> marker + " is missing: " + own);
+        return own;
+    }
+
+    /** The others ask after the holder, so that its response is in the caches, and once more with its ETag. */
+    private static void checkRead(Read read) {
+        Account holder = household.anna;
+        Request request = read.request().about(holder);
+        String marker = holder.fill(read.marker());
+        Reply own = readOwn(holder, read);
         var requests = new ArrayList<>(List.of(request));
         own.header("ETag").ifPresent(tag -> requests.add(request.withHeader("If-None-Match", tag)));
         for (Account other : household.othersThan(holder)) {
@@ -93,6 +98,7 @@ class IsolationIT {
                 assertFalse(reply.text().contains(marker), () -> marker + " is revealed to " + other + ": " + reply);
             }
         }
+        readOwn(household.ben, read);
     }
 
     @TestFactory

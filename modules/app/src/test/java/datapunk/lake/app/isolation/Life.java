@@ -23,11 +23,6 @@ import java.util.zip.ZipOutputStream;
  * account condition joins their rows. They differ in a word, in their towns, in their figures and in one year.
  */
 final class Life {
-    /** A page visit that is the same for all members, so that their parse results and items have the same IDs. */
-    static final String COMMON_PAGE = """
-            {"Browser History":[{"page_transition":"LINK","title":"Timetable","url":"https://trains.example/%d",
-             "client_id":"a","time_usec":155%<d000000000000}]}""";
-
     private static final Instant START = Instant.parse("2019-04-01T00:00:00Z");
     private static final Instant LEAVE = Instant.parse("2019-04-08T10:00:00Z");
     private static final Instant BACK = Instant.parse("2019-04-11T16:00:00Z");
@@ -138,6 +133,13 @@ final class Life {
                     Objects.requireNonNull(clip).readAllBytes());
         }
         return zip(life.files);
+    }
+
+    /** A browser history that is the same for all members, so that their parse results and items have the same IDs. */
+    static byte[] pageVisit(String day) {
+        return """
+                {"Browser History":[{"page_transition":"LINK","title":"Timetable","url":"https://trains.example/",
+                 "client_id":"a","time_usec":%d000}]}""".formatted(Instant.parse(day + "T12:00:00Z").toEpochMilli()).getBytes(UTF_8);
     }
 
     static byte[] zip(Map<String, byte[]> files) throws IOException {

@@ -73,6 +73,9 @@ final class ReadCases {
             GET /api/media/{photo}/thumbnail | image/jpeg
             GET /api/media/{photo}/thumbnail?size=1024 | image/jpeg
             GET /api/media/{photo}/original | free{word}
+            GET /api/media/{photoFile} | {word}
+            GET /api/media/{photoFile}/thumbnail | image/jpeg
+            GET /api/media/{photoFile}/original | free{word}
             GET /api/media/{mail}/original | The soup of {word}
             GET /api/media/{video}/playback | free{word}
             GET /api/histogram | {year}-05-01

@@ -30,6 +30,9 @@ final class StreamCheck implements AutoCloseable {
                                     Stream.of(new Subscription(request, false), new Subscription(request, true))))
             .toList();
 
+    /** A day on which nobody has data at first. */
+    private static final String DAY = "2014-05-13";
+
     private final Household household;
     private final List<Runnable> closers = new ArrayList<>();
 
@@ -64,15 +67,14 @@ final class StreamCheck implements AutoCloseable {
                 .own("POST /api/webhooks", "{'url':'{receiver}'}")
                 .at("/id");
 
-        String page = anna.fill(Life.COMMON_PAGE.formatted(3).replace("155300", "140000"));
-        String imported = Belongings.load(anna, "{word}.json", page.getBytes(UTF_8));
-        String moved = move(anna, "trackerKey");
-        own.forEach(inbox -> inbox.await(moved));
+        String imported = Belongings.load(anna, "{word}.json", Life.pageVisit(DAY));
         for (Inbox unfiltered :
                 own.stream().filter(inbox -> !inbox.line().contains("?")).toList()) {
             unfiltered.await(imported);
-            unfiltered.await("2014-05-13");
+            unfiltered.await(DAY);
         }
+        String moved = move(anna, "trackerKey");
+        own.forEach(inbox -> inbox.await(moved));
 
         for (Account other : household.othersThan(anna)) {
             String later = move(other, "phoneKey");
@@ -90,7 +92,7 @@ final class StreamCheck implements AutoCloseable {
     private void assertNothingOfAnna(Account reader, String channel, String text, String imported) {
         String where = channel + " of " + reader + " got " + text;
         household.assertNoSecrets(reader, text, where);
-        for (String marker : List.of(imported, "2014-05-13", "{import}", "{pausedImport}", "'{tracker}'")) {
+        for (String marker : List.of(imported, DAY, "{import}", "{pausedImport}", "'{tracker}'")) {
             assertFalse(text.contains(household.anna.fill(marker)), where);
         }
     }

@@ -95,7 +95,7 @@ final class WriteCases {
         add(ADMINISTRATOR, "POST /api/webhooks", "{'url':'{receiver}','type':['import']}", "webhook");
         add(BY_ID, "POST /api/webhooks/{webhook}/test", "", "webhook");
         add(BY_ID, "DELETE /api/webhooks/{webhook}", "", "webhook");
-        add(BY_ID_OR_IGNORED, "DELETE /api/folders?path={folder}", "", "watched_folder");
+        add(BY_ID, "DELETE /api/folders?path={folder}", "", "watched_folder");
     }
 
     private void addEdits() {
@@ -111,9 +111,9 @@ final class WriteCases {
                         + "'originals':'keep'}]}",
                 "block");
         add(BY_ID, "DELETE /api/corrections/{correction}", "", "correction");
-        add(BY_ID_OR_IGNORED, "POST /api/items/restore", "{'ids':['{hidden}']}", "hidden_item");
-        add(BY_ID_OR_IGNORED, "POST /api/items/hide", "{'ids':['{appointment}']}", "hidden_item");
-        add(BY_ID_OR_IGNORED, "POST /api/items/delete", "{'ids':['{photo}','{mail}'],'originals':'keep'}", "item");
+        add(BY_ID, "POST /api/items/restore", "{'ids':['{hidden}']}", "hidden_item");
+        add(BY_ID, "POST /api/items/hide", "{'ids':['{appointment}']}", "hidden_item");
+        add(BY_ID, "POST /api/items/delete", "{'ids':['{photo}','{mail}'],'originals':'keep'}", "item");
         add(OWN, "POST /api/media/copy", "", "");
         add(OWN, "POST /api/media/scan", "", "");
         add(OWN, "POST /api/rebuild", "", "");
