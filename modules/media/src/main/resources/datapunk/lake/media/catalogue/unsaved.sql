@@ -3,3 +3,5 @@ select s.origin, s.place, s.path as source_path, s.key, s.name, s.bytes, s.modif
 from media_unsaved() u
 join media_source s on s.shard_key = u.shard_key and s.key = u.key and s.key <> '' and s.origin = 'upload'
 where u.shard_key = $1
+  -- The function reads the uploads of all accounts, so it is skipped for an account that keeps all of its own.
+  and exists (select from import i where i.shard_key = $1 and (not i.keep or cardinality(i.dropped) > 0))
