@@ -22,6 +22,7 @@ import picocli.CommandLine.Command;
             FilesBench.class,
             CalendarBench.class,
             PeopleBench.class,
+            AccountsBench.class,
             MediaBench.class,
             SeriesBench.class,
             LiveBench.class,

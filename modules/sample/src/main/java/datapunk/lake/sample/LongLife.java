@@ -10,6 +10,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.function.Consumer;
 
 /**
  * A Records.json of 33 years until the end of 2025, with about 850 fixes a day and ten million together: the eleven
@@ -35,17 +36,28 @@ public final class LongLife {
         var json = new RecordsJsonWriter(out);
         for (int before = TIMES - 1; before >= 0; before--) {
             long shift = before * length * 1000;
-            var life = new LifeGenerator(first, before);
-            var tracker = new Tracker(SamplingIntervals.FREQUENT, before);
-            for (Episode episode = life.next(); episode.start() < end; episode = life.next()) {
-                tracker.follow(episode, fix -> {
-                    if (fix.millis() < end * 1000) {
-                        add(fix.earlier(shift), json);
-                    }
-                });
-            }
+            follow(first, end, before, fix -> add(fix.earlier(shift), json));
         }
         json.end();
+    }
+
+    /** Writes the days from the first until before the last only once. Each seed gives other days. */
+    public static void writeOnce(LocalDate first, LocalDate last, long seed, OutputStream out) throws IOException {
+        var json = new RecordsJsonWriter(out);
+        follow(first, last.atStartOfDay(ZoneOffset.UTC).toEpochSecond(), seed, fix -> add(fix, json));
+        json.end();
+    }
+
+    private static void follow(LocalDate first, long end, long seed, Consumer<PhoneFix> fixes) {
+        var life = new LifeGenerator(first, seed);
+        var tracker = new Tracker(SamplingIntervals.FREQUENT, seed);
+        for (Episode episode = life.next(); episode.start() < end; episode = life.next()) {
+            tracker.follow(episode, fix -> {
+                if (fix.millis() < end * 1000) {
+                    fixes.accept(fix);
+                }
+            });
+        }
     }
 
     private static void add(PhoneFix fix, RecordsJsonWriter json) {

@@ -184,7 +184,12 @@ public final class LakeProcess implements AutoCloseable {
 
     /** Changes a region of the cache until the next start. */
     public void changeCache(String region, JsonObject change) throws IOException, InterruptedException {
-        send("PATCH", "/api/cache/regions/" + region, key, BodyPublishers.ofString(change.encode()));
+        patch("/api/cache/regions/" + region, change);
+    }
+
+    /** Sends a change as the owner. */
+    public void patch(String path, JsonObject change) throws IOException, InterruptedException {
+        send("PATCH", path, key, BodyPublishers.ofString(change.encode()));
     }
 
     /** The ledger of an import. */
@@ -209,8 +214,12 @@ public final class LakeProcess implements AutoCloseable {
 
     /** A JSON answer. */
     public JsonObject json(String path, String token) throws IOException, InterruptedException {
-        return new JsonObject(
-                Buffer.buffer(send("GET", path, token, BodyPublishers.noBody()).body()));
+        return new JsonObject(get(path, token));
+    }
+
+    /** The body of a response. */
+    public Buffer get(String path, String token) throws IOException, InterruptedException {
+        return Buffer.buffer(send("GET", path, token, BodyPublishers.noBody()).body());
     }
 
     /** Seconds until the whole answer has arrived. */

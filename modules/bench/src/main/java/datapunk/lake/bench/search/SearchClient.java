@@ -13,10 +13,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The search API of a lake, which is stopped on closing. */
-public record SearchClient(LakeProcess lake) implements AutoCloseable {
+/** The search API of a lake, which is stopped on closing. @param token that of the account that searches */
+public record SearchClient(LakeProcess lake, String token) implements AutoCloseable {
     private static final int POLL_MILLIS = 1_000;
     private static final Duration STALLED_AFTER = Duration.ofMinutes(5);
+
+    /** The API as the owner sees it. */
+    public SearchClient(LakeProcess lake) {
+        this(lake, lake.key());
+    }
 
     /** Imports files, and fails unless exactly this many records are stored. */
     void importFiles(List<Path> files, long records) throws IOException, InterruptedException {
@@ -33,16 +38,26 @@ public record SearchClient(LakeProcess lake) implements AutoCloseable {
     }
 
     /** Waits until everything is searchable in all modes, and returns the number of embedded records. */
-    long awaitMeaning() throws IOException, InterruptedException {
-        JsonObject meaning = await(status -> status.getLong("pending") == 0).getJsonObject("meaning");
+    public long awaitMeaning() throws IOException, InterruptedException {
+        return awaitMeaning(status -> status.getLong("pending") == 0);
+    }
+
+    private long awaitMeaning(Predicate<JsonObject> done) throws IOException, InterruptedException {
+        JsonObject meaning = await(done).getJsonObject("meaning");
         if (!"on".equals(meaning.getString("state"))) {
             throw new IOException("Search by meaning is not on: " + meaning.encode());
         }
         return meaning.getLong("embedded");
     }
 
+    /** Waits until the model has embedded a record. */
+    public void awaitFirstEmbedding() throws IOException, InterruptedException {
+        awaitMeaning(
+                status -> status.getJsonObject("meaning").getLong("embedded") > 0 || status.getLong("pending") == 0);
+    }
+
     JsonObject status() throws IOException, InterruptedException {
-        return lake.json("/api/search/status", lake.key());
+        return lake.json("/api/search/status", token);
     }
 
     private JsonObject await(Predicate<JsonObject> done) throws IOException, InterruptedException {
@@ -64,7 +79,7 @@ public record SearchClient(LakeProcess lake) implements AutoCloseable {
     /** The times of the best ten results. Every text of a benchmark has a different time, which identifies it. */
     List<Instant> top10(String query, String parameters) throws IOException, InterruptedException {
         JsonArray results =
-                lake.json(path(query, "limit=10&" + parameters), lake.key()).getJsonArray("results");
+                lake.json(path(query, "limit=10&" + parameters), token).getJsonArray("results");
         List<Instant> times = new ArrayList<>();
         for (int i = 0; i < results.size(); i++) {
             times.add(Instant.parse(results.getJsonObject(i).getString("time")));
@@ -74,7 +89,7 @@ public record SearchClient(LakeProcess lake) implements AutoCloseable {
 
     /** Requests a first page of the default size, with snippets and counts, and returns the number of results. */
     int firstPage(String query, String mode) throws IOException, InterruptedException {
-        return lake.json(path(query, "mode=" + mode), lake.key())
+        return lake.json(path(query, "mode=" + mode), token)
                 .getJsonArray("results")
                 .size();
     }
