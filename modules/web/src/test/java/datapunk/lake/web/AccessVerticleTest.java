@@ -3,6 +3,8 @@ package datapunk.lake.web;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.StoreApi.Account;
 import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.web.RoutesTest.Route;
 import datapunk.lake.web.WebRig.Reply;
@@ -84,6 +86,21 @@ class AccessVerticleTest {
 
             rig.accountsReachable = Future.failedFuture(AccountApi.DISABLED.exception());
             assertEquals("account-disabled", rig.get("/api/session").json().getString("code"));
+        }
+    }
+
+    @Test
+    void anOpenLakeRequiresSignInOnceAnotherProcessHasAddedAMember() {
+        try (var rig = new WebRig(folder, true, 1000)) {
+            assertEquals(
+                    200,
+                    rig.send(HttpMethod.GET, "/api/session", Map.of(), EMPTY).status());
+            var accounts = new StoreApi.Accounts(
+                    List.of(new Account(WebConfig.OWNER, "owner"), new Account(WebRig.ANNA, "anna")));
+            rig.bus.answer(StoreApi.LIST_ACCOUNTS, _ -> Future.succeededFuture(accounts));
+            WebRig.awaitTrue(() ->
+                    rig.send(HttpMethod.GET, "/api/session", Map.of(), EMPTY).status() == 401);
+            assertEquals(false, rig.get("/api/session").json().getBoolean("open"));
         }
     }
 

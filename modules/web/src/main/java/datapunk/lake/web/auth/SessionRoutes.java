@@ -32,13 +32,13 @@ public final class SessionRoutes {
 
     private static final Duration CODE_VALIDITY = Duration.ofMinutes(15);
     private final Bus bus;
-    private final boolean open;
+    private final OpenAccess access;
     private final String version;
 
-    /** Sessions that the store keeps, over this bus. @param open whether the lake needs no token */
-    public SessionRoutes(Bus bus, boolean open, String version) {
+    /** Sessions that the store keeps, over this bus. @param access whether the lake needs no token */
+    public SessionRoutes(Bus bus, OpenAccess access, String version) {
         this.bus = bus;
-        this.open = open;
+        this.access = access;
         this.version = version;
     }
 
@@ -68,7 +68,7 @@ public final class SessionRoutes {
                 ctx,
                 Future.succeededFuture(new JsonObject()
                         .put("account", account)
-                        .put("open", open)
+                        .put("open", access.isOpen())
                         .put("version", version)));
     }
 

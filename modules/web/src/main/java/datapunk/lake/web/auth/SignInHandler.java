@@ -37,13 +37,15 @@ public final class SignInHandler implements Handler<RoutingContext> {
     private static final int MOST_WAITING = 16;
 
     private final Authenticator authenticator;
-    private final Optional<Caller> anyone;
+    private final OpenAccess access;
+    private final Caller anyone;
     private int waiting;
 
-    /** Checks tokens with this authenticator. @param open the owner, when the lake is open and everyone is the owner */
-    public SignInHandler(Authenticator authenticator, Optional<Owner> open) {
+    /** Checks tokens with this authenticator. @param owner who everyone is while the lake is open */
+    public SignInHandler(Authenticator authenticator, OpenAccess access, Owner owner) {
         this.authenticator = authenticator;
-        this.anyone = open.map(owner -> new Caller(new Account(owner, "owner"), false, Optional.empty()));
+        this.access = access;
+        this.anyone = new Caller(new Account(owner, "owner"), false, Optional.empty());
     }
 
     @Override
@@ -114,8 +116,8 @@ public final class SignInHandler implements Handler<RoutingContext> {
     }
 
     private Future<Caller> orAnyone(Throwable error) {
-        return Authenticator.isUnknown(error) && anyone.isPresent()
-                ? Future.succeededFuture(anyone.get())
+        return Authenticator.isUnknown(error) && access.isOpen()
+                ? Future.succeededFuture(anyone)
                 : Future.failedFuture(error);
     }
 

@@ -35,7 +35,7 @@ public final class LiveRoute {
 
     private static final int MAX_VIEWERS = 200;
     private static final long PING_MILLIS = 25_000;
-    private static final long SIGNED_IN_MILLIS = 3_000;
+    private static final long SIGNED_IN_MILLIS = 1_000;
     private final Bus bus;
     private final InstantSource clock;
     private final Set<Viewer> viewers = new LinkedHashSet<>();
