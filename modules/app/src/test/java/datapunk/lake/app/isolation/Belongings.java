@@ -52,7 +52,7 @@ record Belongings(Account member, TestDatabase database) {
                 "POST /api/live/devices", "{'name':'" + name + "','app':'other','friends':true,'own':false}");
     }
 
-    /** Adds everything. @param place the ID of the lake's data folder */
+    /** Adds everything. The place is the ID of the lake's data folder. */
     void add(Path folder, String place) throws IOException {
         addCredentials(member);
         byte[] archive = Life.archive(member);
@@ -88,7 +88,7 @@ record Belongings(Account member, TestDatabase database) {
         return id;
     }
 
-    /** Imports a file and waits for the end. @return the ID of the import */
+    /** Imports a file, waits for the end, and returns the ID of the import. */
     static String load(Account account, String name, byte[] bytes) {
         String upload = upload(account, name, bytes.length, bytes);
         String id = account.own("POST /api/imports", "{'uploads':[{'id':'" + upload + "'}]}")

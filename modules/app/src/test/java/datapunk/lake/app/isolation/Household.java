@@ -10,6 +10,7 @@ import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.testkit.FreePorts;
 import datapunk.lake.testkit.TestServers;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
@@ -56,7 +57,7 @@ final class Household implements AutoCloseable {
         Files.write(
                 Files.createDirectories(data.resolve("sample")).resolve("eleven-years.zip"),
                 Life.zip(Map.of("History.json", Life.pageVisit("2019-03-09"))));
-        receiver = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", exchange -> {
+        receiver = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0, "/", exchange -> {
             try (exchange) {
                 posted.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
                 exchange.sendResponseHeaders(200, -1);

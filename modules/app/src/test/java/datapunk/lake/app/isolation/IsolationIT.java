@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import java.util.logging.StreamHandler;
@@ -139,6 +140,15 @@ class IsolationIT {
             assertEquals(
                     403, household.send(household.ben, request.about(holder)).status());
         }
+    }
+
+    /** Only the administrator may name a file by its hash. */
+    @Test
+    @Order(4)
+    void theHashOfAFileDoesNotTellWhetherAMemberHasIt() {
+        Request request = Request.of("HEAD /api/uploads/{archiveHash}").about(household.anna);
+        assertEquals(404, household.ben.send(request).status());
+        assertEquals(Optional.of("0"), household.administrator.send(request).header("Upload-Offset"));
     }
 
     @TestFactory

@@ -94,12 +94,9 @@ final class Life {
             </HealthData>
             """;
     private static final String VISIT = """
-            {'timelineObjects':[{'placeVisit':{'location':{'latitudeE7':%d,'longitudeE7':%d,'placeId':'p',
+            {'timelineObjects':[{'placeVisit':{'location':{'latitudeE7':{latE7},'longitudeE7':{lonE7},'placeId':'p',
              'name':'House of {word}'},
              'duration':{'startTimestamp':'2019-04-02T18:00:00Z','endTimestamp':'2019-04-02T23:00:00Z'}}}]}""";
-    private static final String SIDECAR = """
-            {'title':'%s','description':'A picture of {word}','photoTakenTime':{'timestamp':'%d'},
-             'geoData':{'latitude':{lat},'longitude':{lon}}}""";
 
     private final Account member;
     private final Map<String, byte[]> files = new TreeMap<>();
@@ -111,6 +108,8 @@ final class Life {
     /** An archive with data of every kind, and one record that is rejected. */
     static byte[] archive(Account member) throws IOException {
         var life = new Life(member);
+        member.put("latE7", Math.round(life.degrees("lat") * 1e7));
+        member.put("lonE7", Math.round(life.degrees("lon") * 1e7));
         life.add("Takeout/{word}.csv", life.points());
         life.add("Takeout/Mail/All mail.mbox", MAIL);
         life.add(
@@ -121,9 +120,7 @@ final class Life {
                                 .collect(Collectors.joining()));
         life.add("Takeout/Calendar/me.ics", CALENDAR);
         life.add("apple_health_export/export.xml", HEALTH);
-        life.add(
-                "Takeout/Location History/Semantic Location History/2019/2019_APRIL.json",
-                VISIT.formatted(Math.round(life.degrees("lat") * 1e7), Math.round(life.degrees("lon") * 1e7)));
+        life.add("Takeout/Location History/Semantic Location History/2019/2019_APRIL.json", VISIT);
         String taken = member.fill("{year}-05-05T12:00:00Z");
         life.addMedia("{word}.jpg", taken, TestPhoto.at(taken).bytes());
         try (InputStream clip = Life.class.getResourceAsStream("/photos/clip.mp4")) {
@@ -166,7 +163,9 @@ final class Life {
         bytes.writeBytes(new byte[] {0, 0, 0, (byte) (8 + word.length), 'f', 'r', 'e', 'e'});
         bytes.writeBytes(word);
         files.put(member.fill(path), bytes.toByteArray());
-        add(path + ".json", SIDECAR.formatted(name, Instant.parse(time).getEpochSecond()));
+        add(path + ".json", """
+                {'title':'%s','description':'A picture of {word}','photoTakenTime':{'timestamp':'%d'},
+                 'geoData':{'latitude':{lat},'longitude':{lon}}}""".formatted(name, Instant.parse(time).getEpochSecond()));
     }
 
     private double degrees(String name) {

@@ -15,8 +15,10 @@ import java.net.http.WebSocket;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.Scanner;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 /** What one member does reaches its own subscriptions, and neither those of others nor their webhooks. */
@@ -41,15 +43,19 @@ final class StreamCheck implements AutoCloseable {
     }
 
     /** All that a subscription has received. */
-    private record Inbox(Account reader, String line, StringBuffer text) implements WebSocket.Listener {
+    private record Inbox(Account reader, String line, Queue<String> parts) implements WebSocket.Listener {
         @Override
         public CompletionStage<?> onText(WebSocket socket, CharSequence data, boolean last) {
-            text.append(data);
+            parts.add(data.toString());
             return WebSocket.Listener.super.onText(socket, data, last);
         }
 
+        String text() {
+            return String.join("", parts);
+        }
+
         void await(String part) {
-            Await.until(line + " of " + reader + " has " + part, () -> text.indexOf(part) >= 0);
+            Await.until(line + " of " + reader + " has " + part, () -> text().contains(part));
         }
     }
 
@@ -57,7 +63,7 @@ final class StreamCheck implements AutoCloseable {
         Account anna = household.anna;
         Inbox log = open(anna, new Subscription(Request.of("GET /api/events?after=0&type=position"), false));
         log.await(anna.get("word"));
-        anna.put("event", log.text().toString().replaceFirst("(?s).*?\"position\",\"id\":(\\d+).*", "$1"));
+        anna.put("event", log.text().replaceFirst("(?s).*?\"position\",\"id\":(\\d+).*", "$1"));
         List<Inbox> own = openAll(anna);
         List<Inbox> others = household.othersThan(anna).stream()
                 .flatMap(other -> openAll(other).stream())
@@ -84,8 +90,7 @@ final class StreamCheck implements AutoCloseable {
                 "the administrator's webhook has its position",
                 () -> household.posted.toString().contains(household.administrator.get("town")));
         household.administrator.own("DELETE /api/webhooks/" + webhook);
-        others.forEach(inbox ->
-                assertNothingOfAnna(inbox.reader(), inbox.line(), inbox.text().toString(), imported));
+        others.forEach(inbox -> assertNothingOfAnna(inbox.reader(), inbox.line(), inbox.text(), imported));
         assertNothingOfAnna(household.administrator, "the webhook", household.posted.toString(), imported);
     }
 
@@ -97,7 +102,7 @@ final class StreamCheck implements AutoCloseable {
         }
     }
 
-    /** Sends a position. @return a text that only its event has */
+    /** Sends a position, and returns a text that only its event has. */
     private static String move(Account account, String key) {
         Request request = Request.of("POST /in", Belongings.LOCATION).using(key).about(account);
         account.send(request).succeeded();
@@ -111,7 +116,7 @@ final class StreamCheck implements AutoCloseable {
 
     private Inbox open(Account reader, Subscription subscription) {
         HttpRequest request = reader.build(subscription.request().about(household.anna), BodyPublishers.noBody());
-        var inbox = new Inbox(reader, subscription.request().line(), new StringBuffer());
+        var inbox = new Inbox(reader, subscription.request().line(), new ConcurrentLinkedQueue<>());
         if (subscription.socket()) {
             WebSocket socket = household
                     .http
@@ -128,7 +133,7 @@ final class StreamCheck implements AutoCloseable {
             assertEquals(200, response.statusCode(), inbox.line());
             Thread reading = Thread.startVirtualThread(() -> {
                 try (var lines = new Scanner(response.body(), UTF_8).useDelimiter("\n")) {
-                    lines.forEachRemaining(inbox.text()::append);
+                    lines.forEachRemaining(inbox.parts()::add);
                 }
             });
             closers.add(reading::interrupt);

@@ -21,7 +21,7 @@ final class WriteCheck {
         this.checksums = household.settle(witness);
     }
 
-    /** Sends a write. @param holder the member whose IDs it names */
+    /** Sends a write. Any ID in it is the holder's. */
     void send(Account sender, Write write, Account holder) {
         boolean isOwn = write.scope() == Scope.OWN || write.scope() == Scope.ADMINISTRATOR;
         Request request = write.request().about(isOwn ? sender : holder);
