@@ -41,6 +41,7 @@ final class StyleRules {
                     "a mistake in a reader is damage of one file; a failed run ends as failed, once"),
             Map.entry("media/MediaVerticle.java", "hands what a task throws to whoever waits for it"),
             Map.entry("media/source/FileCache.java", "deletes a half-written file, whatever has failed"),
+            Map.entry("media/work/AccountLanes.java", "an account that fails must not hinder the others"),
             Map.entry("media/work/ImportScan.java", "a file that breaks its reader must not hinder the others"),
             Map.entry("pg/job/Job.java", "a round that fails is reported and repeated"),
             Map.entry("search/JobQueue.java", "hands what a task throws to whoever waits for it"),
