@@ -48,7 +48,7 @@ final class AccountsBench extends ServerBench {
     @Spec
     private @Nullable CommandSpec spec;
 
-    /** One of the two lakes. @param suffix ends the names of its fields */
+    /** One of the two lakes, and the suffix of its fields. */
     private record Side(String suffix, FilledLake filled, PrivatePostgres postgres) {
         long pid() {
             return filled.lake().pid();

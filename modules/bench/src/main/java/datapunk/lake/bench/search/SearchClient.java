@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The search API of a lake, which is stopped on closing. @param token that of the account that searches */
+/** The search API of a lake for the account with this token. Closing stops the lake. */
 public record SearchClient(LakeProcess lake, String token) implements AutoCloseable {
     private static final int POLL_MILLIS = 1_000;
     private static final Duration STALLED_AFTER = Duration.ofMinutes(5);
