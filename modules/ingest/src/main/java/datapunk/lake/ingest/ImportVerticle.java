@@ -186,7 +186,7 @@ final class ImportVerticle extends VerticleBase {
     }
 
     private Future<ImportUndone> undo(UndoImport undo) {
-        if (jobs.isRunning(undo.id())) {
+        if (jobs.isRunning(undo.owner(), undo.id())) {
             return Future.failedFuture(Fault.user(
                             "import-running",
                             "This import is still running. Cancel it or wait for it to finish, then undo it.")

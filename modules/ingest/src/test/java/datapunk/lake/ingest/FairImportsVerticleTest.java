@@ -35,13 +35,46 @@ class FairImportsVerticleTest extends ImportTestCase {
         }
     };
 
+    private UUID startStalled(Owner owner) throws Exception {
+        var input = new IngestApi.InputPath(file, "takeout.zip", false);
+        return ask(IngestApi.START, new IngestApi.StartImport(owner, List.of(input), false, true))
+                .id();
+    }
+
+    @Test
+    void theAdministratorHasNoLimitAndOthersCannotTellWhichImportsRun() throws Exception {
+        IngestModule module = module(vertx, bus, SMALL, stalling);
+        module.start().await(RealLake.GUARD_SECONDS, TimeUnit.SECONDS);
+        try {
+            UUID id = startStalled(Owner.ADMINISTRATOR);
+            for (int i = 0; i < ImportJobs.MAX_PER_ACCOUNT; i++) {
+                startStalled(Owner.ADMINISTRATOR);
+            }
+            assertEquals("import-running", undo(Owner.ADMINISTRATOR, id));
+            assertEquals(undo(OTHER, UUID.randomUUID()), undo(OTHER, id));
+        } finally {
+            released.complete(true);
+            module.stop().await(RealLake.GUARD_SECONDS, TimeUnit.SECONDS);
+        }
+    }
+
+    /** The code of the refusal, or an empty string. */
+    private String undo(Owner owner, UUID id) throws Exception {
+        try {
+            ask(IngestApi.UNDO, new IngestApi.UndoImport(owner, id));
+            return "";
+        } catch (FaultException e) {
+            return e.fault().code();
+        }
+    }
+
     @Test
     void anImportFinishesWhileAnotherAccountRunsTwoAndHasAFullQueue() throws Exception {
         IngestModule module = module(vertx, bus, SMALL, stalling);
         module.start().await(RealLake.GUARD_SECONDS, TimeUnit.SECONDS);
         try {
             for (int i = 0; i < ImportJobs.MAX_PER_ACCOUNT; i++) {
-                importFile();
+                startStalled(OWNER);
             }
             assertTrue(stalled.tryAcquire(2, RealLake.GUARD_SECONDS, TimeUnit.SECONDS), "two imports run at once");
             assertEquals(

@@ -5,4 +5,7 @@ package datapunk.lake.model;
  *
  * @param shard the account's {@code shard_key}: first column of the key of every large table
  */
-public record Owner(int shard) {}
+public record Owner(int shard) {
+    /** The first account, which runs the lake. */
+    public static final Owner ADMINISTRATOR = new Owner(1);
+}

@@ -40,7 +40,7 @@ public record WebConfig(
         String version) {
 
     /** The account of everyone who shows the local key, and of everyone when the lake is open. */
-    public static final Owner OWNER = new Owner(1);
+    public static final Owner OWNER = Owner.ADMINISTRATOR;
 
     private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "::1", "[::1]");
 

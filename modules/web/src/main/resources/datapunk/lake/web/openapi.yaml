@@ -2136,7 +2136,8 @@ paths:
         `bytes` is set and fewer were received. `paths` requires the server's local key (`local-key-needed`, 403).
         A path can also be the `s3://` or `gs://` URL of an object or a prefix, which the server reads with its own
         credentials. With 202, uploaded files are durable in the store of originals. `storage-away` (503) means that
-        the store or bucket cannot be used; the uploads are kept, so repeat the request later.
+        the store or bucket cannot be used; the uploads are kept, so repeat the request later. A member with 500
+        unfinished imports gets `too-many-imports` (429).
       requestBody:
         required: true
         content:

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 /** The imports that are queued or running in this process. Thread-safe. */
 public final class ImportJobs {
     /**
-     * Most unfinished imports of one account. The claim on each takes an entry in PostgreSQL's table of locks, which has a
+     * Most unfinished imports of one member. The claim on each takes an entry in PostgreSQL's table of locks, which has a
      * few thousand for the whole server.
      */
     public static final int MAX_PER_ACCOUNT = 500;
@@ -88,9 +88,9 @@ public final class ImportJobs {
         return true;
     }
 
-    /** Whether an account has so many imports in this process that it may not start another. */
+    /** Whether a member has so many imports in this process that it may not start another. */
     public boolean isFull(Owner owner) {
-        return queue.size(owner) >= MAX_PER_ACCOUNT;
+        return !owner.equals(Owner.ADMINISTRATOR) && queue.size(owner) >= MAX_PER_ACCOUNT;
     }
 
     /** Whether an import is queued, running or just ending in this process. */
@@ -188,9 +188,11 @@ public final class ImportJobs {
     /**
      * Whether an import is queued or still has work to do. If it is just ending, the store knows whether it has ended.
      */
-    public boolean isRunning(UUID id) {
+    public boolean isRunning(Owner owner, UUID id) {
         RunningJob entry = running.get(id);
-        return entry != null && !entry.job().isClosing();
+        return entry != null
+                && entry.job().request().owner().equals(owner)
+                && !entry.job().isClosing();
     }
 
     /** Whether this import of the owner has no work left here, but has not ended. */

@@ -142,7 +142,7 @@ public final class AccountRoutes {
     private Owner member(RoutingContext ctx) {
         requireSignIn();
         String id = ctx.pathParam("id");
-        if (!id.matches("[1-9]\\d{0,8}")) {
+        if (id == null || !id.matches("[1-9]\\d{0,8}")) {
             throw Fault.missing("account-unknown", "Account not found. Use an ID from GET " + PATH + ".")
                     .exception();
         }

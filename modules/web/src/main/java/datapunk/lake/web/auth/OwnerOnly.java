@@ -17,9 +17,7 @@ public final class OwnerOnly implements Handler<RoutingContext> {
     @Override
     public void handle(RoutingContext ctx) {
         if (!Caller.of(ctx).owner().equals(owner)) {
-            throw Fault.user(
-                            "owner-needed",
-                            "Only the administrator of this lake can view or change this.")
+            throw Fault.user("owner-needed", "Only the administrator of this lake can view or change this.")
                     .exception();
         }
         ctx.next();

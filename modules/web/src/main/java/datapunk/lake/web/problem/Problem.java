@@ -69,6 +69,7 @@ public record Problem(int status, String code, String detail) {
             Map.entry("region-setting-wrong", 422),
             Map.entry("upgrade-needed", 426),
             Map.entry("rate-limited", 429),
+            Map.entry("too-many-imports", 429),
             Map.entry("immich-failed", 502),
             Map.entry("tile-server-failed", 502),
             Map.entry("disk-full", 507));
