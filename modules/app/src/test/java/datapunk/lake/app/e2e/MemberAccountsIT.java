@@ -243,8 +243,7 @@ class MemberAccountsIT {
         String imported =
                 json(202, members.send(token, "POST", "/api/imports", start)).getString("id");
         String detail = json(413, beginUpload(token, free + 1)).getString("detail");
-        assertTrue(
-                detail.contains("Kept files take " + records.length() + " bytes, and unfinished uploads 0."), detail);
+        assertTrue(detail.contains("of which " + records.length() + " are used"), detail);
         String rest = json(201, beginUpload(token, free)).getString("id");
         assertEquals("upload-quota", problem(413, beginUpload(token, 1)));
         json(201, beginUpload(members.join("Ivo").token(), 1024));

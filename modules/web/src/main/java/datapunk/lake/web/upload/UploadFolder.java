@@ -67,36 +67,9 @@ final class UploadFolder {
         return id;
     }
 
-    /**
-     * Begins an upload if it fits into a quota; fault {@code upload-quota}. It is announced before the others are
-     * counted, so two processes on one folder cannot both take the last free bytes.
-     */
-    synchronized String beginWithin(long quota, String name, long bytes) throws IOException {
-        if (bytes > quota) {
-            throw overQuota(quota, bytes, "");
-        }
-        String id = begin(name, bytes);
-        boolean fits = false;
-        try {
-            // Unfinished uploads are counted first, so that one that is completed meanwhile is not missed.
-            long unfinished = countUnfinishedBytes() - bytes;
-            long kept = originals.countBytes(owner);
-            fits = kept + unfinished + bytes <= quota;
-            if (!fits) {
-                throw overQuota(
-                        quota,
-                        bytes,
-                        " Kept files take " + kept + " bytes, and unfinished uploads " + unfinished + ".");
-            }
-            return id;
-        } finally {
-            if (!fits) {
-                delete(id);
-            }
-        }
-    }
-
-    private long countUnfinishedBytes() throws IOException {
+    /** The announced sizes of the unfinished uploads plus the sizes of the kept files. */
+    long countUsedBytes() throws IOException {
+        // Unfinished uploads come first, so that one that is completed meanwhile is not missed.
         long bytes = 0;
         for (String key : begun()) {
             try {
@@ -106,16 +79,7 @@ final class UploadFolder {
                 bytes += part(key).toFile().length();
             }
         }
-        return bytes;
-    }
-
-    private static RuntimeException overQuota(long quota, long bytes, String usage) {
-        return Fault.user(
-                        "upload-quota",
-                        "This file of " + bytes + " bytes does not fit in your upload quota of " + quota + " bytes."
-                                + usage + " Discard unfinished uploads, undo imports that you no longer need, or ask"
-                                + " the administrator to raise lake.upload.quota.")
-                .exception();
+        return bytes + originals.countBytes(owner);
     }
 
     private void announce(String id, Announcement announcement) throws IOException {

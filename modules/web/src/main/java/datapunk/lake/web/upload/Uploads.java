@@ -55,6 +55,7 @@ public final class Uploads {
     private final WorkerExecutor hashing;
     private final UploadCompletion completion;
     private final Map<Owner, UploadFolder> folders = new ConcurrentHashMap<>();
+    private final Map<Owner, UploadQuota> quotas = new ConcurrentHashMap<>();
     private final Map<Path, Work> busy = new ConcurrentHashMap<>();
 
     /**
@@ -86,6 +87,10 @@ public final class Uploads {
                         f -> Files.getFileStore(f).getUsableSpace(),
                         account,
                         originals));
+    }
+
+    private UploadQuota quotaOf(Owner account) {
+        return quotas.computeIfAbsent(account, _ -> new UploadQuota(quota, folder(account), System::nanoTime));
     }
 
     /** What is being done with an upload. @param sender the request that sends bytes, if it is that */
@@ -129,7 +134,7 @@ public final class Uploads {
                 ? Future.failedFuture(tooLarge())
                 : blocking(() -> quota == 0 || account.equals(owner)
                         ? folder(account).begin(name, bytes)
-                        : folder(account).beginWithin(quota, name, bytes));
+                        : quotaOf(account).begin(name, bytes));
     }
 
     /** Number of bytes of this upload that have arrived. */
@@ -145,6 +150,7 @@ public final class Uploads {
                         Optional.empty(),
                         () -> blocking(() -> {
                             folder.delete(id);
+                            quotaOf(account).discardCount();
                             return id;
                         }))
                 .mapEmpty();
@@ -268,6 +274,7 @@ public final class Uploads {
     public Future<Void> forgetDeleted(Owner account) {
         return blocking(() -> {
                     folder(account).forgetDeleted();
+                    quotaOf(account).discardCount();
                     return account;
                 })
                 .mapEmpty();
