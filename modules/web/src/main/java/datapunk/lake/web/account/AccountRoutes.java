@@ -7,6 +7,7 @@ import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.account.AccountApi.AccountStatus;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.program.CommandName;
+import datapunk.lake.web.api.LedgerJson;
 import datapunk.lake.web.auth.OwnerOnly;
 import datapunk.lake.web.auth.Token;
 import datapunk.lake.web.devices.PhoneAddress;
@@ -20,7 +21,6 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.logging.Logger;
@@ -29,7 +29,6 @@ import java.util.logging.Logger;
 public final class AccountRoutes {
     private static final Logger LOG = Logger.getLogger(AccountRoutes.class.getName());
     private static final String PATH = "/api/accounts";
-    private static final int CODE_BYTES = 16;
 
     private final Bus bus;
     private final Owner administrator;
@@ -89,7 +88,7 @@ public final class AccountRoutes {
     }
 
     private Future<JsonObject> invite(Owner member, Duration validity) {
-        String code = Token.random(CODE_BYTES);
+        String code = Token.randomCode();
         Instant expires = Instant.now().plus(validity);
         PhoneAddress lake = address.get();
         return bus.ask(
@@ -103,7 +102,7 @@ public final class AccountRoutes {
                         new JsonObject()
                                 .put("code", code)
                                 .put("url", lake.url() + "/#invitation=" + code)
-                                .put("reach", lowerCase(lake.reach()))
+                                .put("reach", LedgerJson.status(lake.reach()))
                                 .put(
                                         "expires",
                                         status.invitationExpires()
@@ -164,7 +163,7 @@ public final class AccountRoutes {
                 .put("id", owner.shard())
                 .put("name", status.account().name())
                 .put("role", isAdministrator ? "administrator" : "member")
-                .put("state", lowerCase(status.state()))
+                .put("state", LedgerJson.status(status.state()))
                 .put("created", status.created().toString())
                 .put("lastUsed", status.lastUsed().map(Instant::toString).orElse(null))
                 .put(
@@ -173,10 +172,6 @@ public final class AccountRoutes {
                                 .filter(_ -> !isAdministrator)
                                 .map(Instant::toString)
                                 .orElse(null));
-    }
-
-    private static String lowerCase(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT);
     }
 
     private static void log(String change, Owner member) {

@@ -27,9 +27,6 @@ import org.jspecify.annotations.Nullable;
 public final class SessionRoutes {
     private static final int BODY_LIMIT = 4096;
     private static final int SECRET_BYTES = 32;
-    /** Short enough for a QR code that fits into a terminal. */
-    private static final int CODE_BYTES = 16;
-
     private static final Duration CODE_VALIDITY = Duration.ofMinutes(15);
     private final Bus bus;
     private final OpenAccess access;
@@ -120,7 +117,7 @@ public final class SessionRoutes {
                                     + " link")
                     .exception();
         }
-        String code = Token.random(CODE_BYTES);
+        String code = Token.randomCode();
         var asked = new CreateCode(caller.owner(), Token.of(code).hex(), CODE_VALIDITY);
         send(
                 ctx,

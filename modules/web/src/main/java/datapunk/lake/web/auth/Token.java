@@ -8,6 +8,7 @@ import java.util.HexFormat;
 
 /** A secret that was sent with a request. Only its SHA-256 is passed on, and it is never printed. */
 public final class Token {
+    private static final int CODE_BYTES = 16;
     private static final SecureRandom RANDOM = new SecureRandom();
     private final byte[] hash;
 
@@ -21,10 +22,15 @@ public final class Token {
     }
 
     /** A new random secret of this many bytes, as text that needs no escaping in a URL or a header. */
-    public static String random(int bytes) {
+    static String random(int bytes) {
         byte[] secret = new byte[bytes];
         RANDOM.nextBytes(secret);
         return Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
+    }
+
+    /** A new one-time code, short enough for a QR code that fits into a terminal. */
+    public static String randomCode() {
+        return random(CODE_BYTES);
     }
 
     /** SHA-256 in hex, as the store keeps it. */
