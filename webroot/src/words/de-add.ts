@@ -10,7 +10,7 @@ const KINDS: Record<string, [one: string, many: string]> = {
 
 export const add: typeof import('./en-add').add = {
   title: 'Daten hinzufügen',
-  private: 'Alles bleibt auf deinem eigenen Server.',
+  private: 'Alles bleibt auf diesem Server.',
   drop: 'Dateien oder Ordner hierher ziehen',
   dropText: 'ZIP-Dateien musst du nicht entpacken. Duplikate werden übersprungen.',
   choose: 'Dateien auswählen',

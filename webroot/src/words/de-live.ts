@@ -34,7 +34,7 @@ export const live: typeof import('./en-live').live = {
   lookAt: (names) => `Prüfe ${names}.`,
 
   titles: { none: 'Standort mit *deinem Handy* aufzeichnen', telling: '*Dein Handy* sendet seinen Standort', silent: '*Dein Handy* sendet nicht mehr', unknown: '*Gerät nicht gefunden*' },
-  private: 'Die Standortdaten gehen direkt an deinen eigenen Server.',
+  private: 'Die Standortdaten gehen direkt an diesen Server.',
   none: 'Noch keine Geräte verbunden',
   noneText: 'Wähle eine App und scanne einen QR-Code, um deine Tage automatisch aufzuzeichnen.',
   lastMessage: (when, town) => `Letzte Nachricht ${when}${town && `, aus ${town}`}.`,

@@ -104,7 +104,7 @@ export const search: typeof en = {
     indexed: (n) => `${plural(n, 'Datensatz', 'Datensätze')}, aktuell`,
     indexing: (n, pending) => `${plural(n, 'Datensatz', 'Datensätze')}, noch etwa ${count(pending)} ausstehend`,
     meaning: 'Suche nach Bedeutung',
-    meaningText: 'Findet auch Texte, die dasselbe mit anderen Wörtern sagen. Läuft auf deinem eigenen Server.',
+    meaningText: 'Findet auch Texte, die dasselbe mit anderen Wörtern sagen. Läuft auf diesem Server.',
     embedded: (n) => `${plural(n, 'Datensatz', 'Datensätze')} verarbeitet.`,
     embedding: (n, total) => `${count(n)} von ${plural(total, 'Datensatz', 'Datensätzen')} verarbeitet.`,
     model: (name, languages) => `Modell: ${name} (${languages}).`,

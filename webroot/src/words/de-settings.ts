@@ -91,7 +91,7 @@ export const settings: typeof import('./en-settings').settings = {
   keptSample: 'Enthält Beispieldaten.',
   lastBackup: (when) => `Letzte Sicherung ${when}.`,
   when: (day, time) => `${day} um ${time}`,
-  keptNone: 'Alles, was du hinzufügst, bleibt auf deinem eigenen Server.',
+  keptNone: 'Alles, was du hinzufügst, bleibt auf diesem Server.',
   matters: {
     away: { title: '*Der Server ist nicht erreichbar*', text: 'Möglicherweise startet er gerade, oder sein Computer ist im Ruhezustand. Es gehen keine Daten verloren.', action: 'Erneut versuchen' },
     postgres: { title: '*Die Datenbank ist nicht erreichbar*', text: 'Es gehen keine Daten verloren. Diese Seite aktualisiert sich, sobald die Datenbank wieder erreichbar ist.', action: 'Details anzeigen' },
@@ -265,7 +265,7 @@ export const settings: typeof import('./en-settings').settings = {
   },
 
   aboutPage: {
-    text: 'Dein persönlicher Verlauf, selbst gehostet. Jeder Datensatz wird erfasst, jede Zahl lässt sich zu ihrer Quelle zurückverfolgen, und jeder Import lässt sich rückgängig machen. Diese Seite verbindet sich nur mit deinem eigenen Server, die Weltkarte ist integriert.',
+    text: 'Dein persönlicher Verlauf, selbst gehostet. Jeder Datensatz wird erfasst, jede Zahl lässt sich zu ihrer Quelle zurückverfolgen, und jeder Import lässt sich rückgängig machen. Diese Seite verbindet sich nur mit diesem Server, die Weltkarte ist integriert.',
     works: 'Quellen und Lizenzen',
     sources: {
       land: 'Land, Grenzen, Flüsse und Seen',

@@ -141,7 +141,7 @@ export const de: Words = {
     choose: 'Dateien auswählen',
     example: 'Beispieldaten ansehen',
     preparing: 'Beispieldaten werden erstellt …',
-    private: 'Google Takeout, Fotos, GPS-Tracks, Gesundheitsdaten und E-Mails. Alles bleibt auf deinem eigenen Server.',
+    private: 'Google Takeout, Fotos, GPS-Tracks, Gesundheitsdaten und E-Mails. Alles bleibt auf diesem Server.',
     where: 'Wo finde ich meine Daten?',
     ribbon: 'Vorschau mit Beispieldaten: eine Zeile pro Jahr, ein Strich pro Nacht.',
   },

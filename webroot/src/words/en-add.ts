@@ -5,7 +5,7 @@ const is = (n: number): string => (n === 1 ? 'is' : 'are')
 /** Texts of the page Add data, of the first start, and of everything about files that are handed in. */
 export const add = {
   title: 'Add data',
-  private: 'Everything stays on your own server.',
+  private: 'Everything stays on this server.',
   drop: 'Drop files or folders here',
   dropText: 'No need to extract ZIP files. Duplicates are skipped.',
   choose: 'Choose files',

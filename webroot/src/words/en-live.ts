@@ -35,7 +35,7 @@ export const live = {
   lookAt: (names: string) => `Check ${names}.`,
 
   titles: { none: 'Track your location with *your phone*', telling: '*Your phone* is sending its location', silent: '*Your phone* has stopped sending', unknown: '*Device not found*' },
-  private: 'Location data goes directly to your own server.',
+  private: 'Location data goes directly to this server.',
   none: 'No devices connected yet',
   noneText: 'Choose an app and scan a QR code to record your days automatically.',
   lastMessage: (when: string, town: string) => `Last message ${when}${town && `, from ${town}`}.`,

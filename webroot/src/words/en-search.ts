@@ -106,7 +106,7 @@ export const search = {
     indexed: (n: number) => `${plural(n, 'record')}, up to date`,
     indexing: (n: number, pending: number) => `${plural(n, 'record')}, about ${count(pending)} remaining`,
     meaning: 'Search by meaning',
-    meaningText: 'Finds “hotel booking” when you type “place to sleep”. Runs on your own server.',
+    meaningText: 'Finds “hotel booking” when you type “place to sleep”. Runs on this server.',
     embedded: (n: number) => `${plural(n, 'record')} processed.`,
     embedding: (n: number, total: number) => `${count(n)} of ${plural(total, 'record')} processed.`,
     model: (name: string, languages: string) => `Model: ${name} (${languages}).`,

@@ -92,7 +92,7 @@ export const settings = {
   keptSample: 'Includes sample data.',
   lastBackup: (when: string) => `Last backup ${when}.`,
   when: (day: string, time: string) => `${day} at ${time}`,
-  keptNone: 'Everything you add stays on your own server.',
+  keptNone: 'Everything you add stays on this server.',
   /** The one thing to do, when something is amiss. */
   matters: {
     away: { title: '*The server is unavailable*', text: 'It may be starting up, or its computer may be asleep. No data is lost.', action: 'Try again' },
@@ -267,7 +267,7 @@ export const settings = {
   },
 
   aboutPage: {
-    text: 'A self-hosted home for your personal history. Every record is accounted for, every number can be traced to its source, and every import can be undone. This page connects only to your own server, and the world map is built in.',
+    text: 'A self-hosted home for your personal history. Every record is accounted for, every number can be traced to its source, and every import can be undone. This page connects only to this server, and the world map is built in.',
     works: 'Credits',
     sources: {
       land: 'Land, borders, rivers and lakes',

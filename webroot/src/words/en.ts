@@ -134,7 +134,7 @@ export const en = {
     choose: 'Choose files',
     example: 'Try sample data',
     preparing: 'Preparing sample data…',
-    private: 'Google Takeout, photos, GPS tracks, health data and emails. Everything stays on your own server.',
+    private: 'Google Takeout, photos, GPS tracks, health data and emails. Everything stays on this server.',
     where: 'Where do I find my data?',
     ribbon: 'Preview with sample data: one row per year, one mark per night.',
   },
