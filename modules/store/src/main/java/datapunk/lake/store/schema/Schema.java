@@ -52,7 +52,8 @@ public final class Schema {
             "V037_mail_people",
             "V038_photo_groups",
             "V039_immich_sync",
-            "V040_member_accounts");
+            "V040_member_accounts",
+            "V041_deleted_accounts");
 
     private Schema() {}
 
