@@ -30,11 +30,16 @@ public final class AccountTables {
     public static long deleteRows(Connection connection, Owner owner) throws SQLException {
         long deleted = 0;
         for (String table : list(connection)) {
-            try (var statement = connection.prepareStatement("delete from " + table + " where shard_key = ?")) {
-                statement.setInt(1, owner.shard());
-                deleted += statement.executeLargeUpdate();
-            }
+            deleted += deleteRows(connection, owner, table);
         }
         return deleted;
+    }
+
+    /** Deletes an account's rows from one table, and returns their number. */
+    static long deleteRows(Connection connection, Owner owner, String table) throws SQLException {
+        try (var statement = connection.prepareStatement("delete from " + table + " where shard_key = ?")) {
+            statement.setInt(1, owner.shard());
+            return statement.executeLargeUpdate();
+        }
     }
 }

@@ -1,0 +1,1 @@
+create temp table copied_locality (like locality) on commit drop

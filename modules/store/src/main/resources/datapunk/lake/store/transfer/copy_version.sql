@@ -1,0 +1,1 @@
+select max(name) from migration
