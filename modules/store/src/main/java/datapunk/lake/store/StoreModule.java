@@ -11,6 +11,7 @@ import datapunk.lake.store.change.ChangeLogVerticle;
 import datapunk.lake.store.change.PgHintSubscriber;
 import datapunk.lake.store.consumer.IndexVerticle;
 import datapunk.lake.store.event.EventVerticle;
+import datapunk.lake.store.export.ExportVerticle;
 import datapunk.lake.store.feed.FeedVerticle;
 import datapunk.lake.store.indexes.StoreIndexesVerticle;
 import datapunk.lake.store.live.DeviceRows;
@@ -27,6 +28,7 @@ import datapunk.lake.store.throttle.SqlThreads;
 import datapunk.lake.store.write.StoreWriteVerticle;
 import datapunk.lake.store.write.StoreWriter;
 import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.sqlclient.Pool;
 import java.util.ArrayList;
@@ -116,8 +118,8 @@ public final class StoreModule implements LakeModule {
                 .compose(id -> vertx.deployVerticle(
                         new FeedVerticle(bus, database.pool(vertx, Purpose.SEARCH, FEED_CONNECTIONS), throttle)))
                 .onSuccess(deployments::add)
-                .compose(id -> vertx.deployVerticle(new PhotoFilesVerticle(bus, queryPool)))
-                .onSuccess(deployments::add)
+                .compose(id -> deploy(new PhotoFilesVerticle(bus, queryPool)))
+                .compose(id -> deploy(new ExportVerticle(bus, queryPool)))
                 .compose(id -> vertx.deployVerticle(new EventVerticle(bus, eventPool, writes)))
                 .onSuccess(deployments::add)
                 .compose(id ->
@@ -139,6 +141,10 @@ public final class StoreModule implements LakeModule {
                 .compose(id -> vertx.deployVerticle(new DeviceVerticle(
                         bus, new DeviceRows(pool, tailPool, writes), new JournalRows(pool), journals)))
                 .onSuccess(deployments::add);
+    }
+
+    private Future<String> deploy(VerticleBase verticle) {
+        return vertx.deployVerticle(verticle).onSuccess(deployments::add);
     }
 
     @Override

@@ -25,6 +25,8 @@ import datapunk.lake.web.devices.DeviceRoutes;
 import datapunk.lake.web.devices.PhoneAddress;
 import datapunk.lake.web.diagnostics.DiagnosticsRoutes;
 import datapunk.lake.web.diagnostics.RequestTracing;
+import datapunk.lake.web.download.ExportRoutes;
+import datapunk.lake.web.download.RecentExports;
 import datapunk.lake.web.events.EventRoute;
 import datapunk.lake.web.events.WebhookClient;
 import datapunk.lake.web.events.WebhookRoutes;
@@ -79,6 +81,7 @@ final class WebRoutes {
     private final TileServerRoutes tileServer;
     private final McpEndpoint mcp;
     private final BodyMemory bodies = new BodyMemory();
+    private final RecentExports recentExports = new RecentExports();
     /** New at every start. */
     private final String startId;
 
@@ -129,6 +132,7 @@ final class WebRoutes {
         guard(router, signInHandler);
         router.route("/api/*").handler(new FormatCheck());
         media.add(router);
+        new ExportRoutes(bus, authenticator, recentExports).add(router);
         session.add(router);
         health.add(router);
         devices.add(router);

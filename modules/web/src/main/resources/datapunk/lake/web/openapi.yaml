@@ -892,6 +892,69 @@ paths:
             application/json:
               schema: {type: object}
         default: {$ref: '#/components/responses/Problem'}
+  /api/export:
+    get:
+      tags: [lake]
+      operationId: export
+      x-access: member
+      summary: Export the whole account as a ZIP file, or one kind of data.
+      description: |
+        The response is streamed. If the export fails partway, the connection is reset. An account can run two exports
+        at a time, and a process three (`exports-busy`). Unknown parameters are refused. `docs/export.md` describes the
+        files.
+      parameters:
+        - name: kind
+          in: query
+          description: |
+            `points`, `measurements` or `items`; a timeline list such as `stays`; a group such as `mail`; or a kind
+            such as `heart_rate`. Omit it for the whole account.
+          schema: {type: string}
+        - {$ref: '#/components/parameters/From'}
+        - {$ref: '#/components/parameters/To'}
+        - name: format
+          in: query
+          description: The default is `ndjson` with a kind, and `zip` without. A format that does not fit the kind is refused.
+          schema: {type: string, enum: [zip, ndjson, csv, geojson, gpx, kml]}
+        - {name: originals, in: query, description: 'Add uploaded files, photos, videos and emails to the ZIP file.', schema: {type: boolean, default: false}}
+      responses:
+        '200':
+          description: The file.
+          headers:
+            Lake-Export: {description: 'The ID in `/api/export/progress`. Timeline lists have none.', schema: {type: string}}
+          content:
+            '*/*': {}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/export/progress:
+    get:
+      tags: [lake]
+      operationId: exportProgress
+      x-access: member
+      summary: List the account's running and recent exports in this process, the latest first.
+      responses:
+        '200':
+          description: The exports.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [exports]
+                properties:
+                  exports:
+                    type: array
+                    items:
+                      type: object
+                      required: [id, status, records, totalRecords, files, totalFiles, omittedFiles, bytes, problem]
+                      properties:
+                        id: {type: string}
+                        status: {type: string, enum: [running, done, cancelled, failed]}
+                        records: {type: integer}
+                        totalRecords: {type: integer, description: An upper estimate while the export runs.}
+                        files: {type: integer, description: 'Originals so far, including omitted ones.'}
+                        totalFiles: {type: integer}
+                        omittedFiles: {type: integer}
+                        bytes: {type: integer}
+                        problem: {type: [string, 'null']}
+        default: {$ref: '#/components/responses/Problem'}
   /api/stays:
     get:
       tags: [life]
@@ -3657,7 +3720,7 @@ components:
       description: |
         The response format. Formats other than JSON return the whole list. If `limit` is set, they return one page,
         with a `Link` header (`rel="next"`) if there are more.
-      schema: {type: string, enum: [json, csv, geojson, gpx, kml], default: json}
+      schema: {type: string, enum: [json, csv, geojson, gpx, kml, ndjson], default: json}
     Limit:
       name: limit
       in: query

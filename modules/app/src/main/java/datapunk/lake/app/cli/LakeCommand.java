@@ -6,6 +6,7 @@ import datapunk.lake.app.cli.cluster.ClusterCommand;
 import datapunk.lake.app.cli.diagnostics.LogsCommand;
 import datapunk.lake.app.cli.diagnostics.ProfileCommand;
 import datapunk.lake.app.cli.edit.EditCommand;
+import datapunk.lake.app.cli.export.ExportCommand;
 import datapunk.lake.app.cli.imports.ImportCommand;
 import datapunk.lake.app.cli.imports.ImportsCommand;
 import datapunk.lake.app.cli.imports.PauseCommands;
@@ -57,6 +58,7 @@ import picocli.CommandLine.ScopeType;
             ItemsCommand.class,
             KeysCommand.class,
             AccountsCommand.class,
+            ExportCommand.class,
             BackupCommand.class,
             RestoreCommand.class,
             ClusterCommand.class,

@@ -5,6 +5,7 @@ import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -285,6 +286,25 @@ public final class LakeClient implements AutoCloseable {
     }
 
     byte[] download(String method, String path, @Nullable JsonObject body) {
+        return exchange(method, path, body, BodyHandlers.ofByteArray(), bytes -> bytes)
+                .body();
+    }
+
+    /** Starts a download of any size. The caller closes the body. */
+    HttpResponse<InputStream> open(String path) {
+        return exchange("GET", path, null, BodyHandlers.ofInputStream(), InputStream::readAllBytes);
+    }
+
+    private interface ProblemReader<T> {
+        byte[] read(T body) throws IOException;
+    }
+
+    private <T> HttpResponse<T> exchange(
+            String method,
+            String path,
+            @Nullable JsonObject body,
+            HttpResponse.BodyHandler<T> handler,
+            ProblemReader<T> problem) {
         HttpRequest.Builder request = HttpRequest.newBuilder(base.resolve(path))
                 .timeout(Duration.ofMinutes(15))
                 .header("Accept", "application/json")
@@ -294,14 +314,14 @@ public final class LakeClient implements AutoCloseable {
             request.header("Content-Type", "application/json");
         }
         try {
-            HttpResponse<byte[]> response = http.send(request.build(), BodyHandlers.ofByteArray());
+            HttpResponse<T> response = http.send(request.build(), handler);
             if (response.statusCode() >= 400) {
                 throw new LakeClientException(
-                        json(response.body())
+                        json(problem.read(response.body()))
                                 .getString("detail", "The server responded with status " + response.statusCode()),
                         response.headers().firstValue("Retry-After").isPresent());
             }
-            return response.body();
+            return response;
         } catch (IOException e) {
             throw new LakeClientException("No response on port " + base.getPort() + ". Is the lake running?", false);
         } catch (InterruptedException e) {

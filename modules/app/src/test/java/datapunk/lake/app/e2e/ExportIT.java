@@ -1,35 +1,59 @@
 package datapunk.lake.app.e2e;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import datapunk.lake.app.e2e.LakeHttp.Upload;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Exports are complete, and the lake recognises its own. */
+/** One kind of data leaves the lake by API and command line. */
 class ExportIT {
-    private static LakeUnderTest lake;
+    private static final int POINTS = 45_000;
+    private static final int DENSE = 21_000;
+    private static final int MAILS = 2_100;
 
     @TempDir
-    Path folder;
+    static Path folder;
+
+    private static LakeUnderTest lake;
+    private static LakeHttp http;
+    private static MemberLake members;
 
     @BeforeAll
-    static void start(@TempDir Path data) {
-        lake = LakeUnderTest.fresh(data);
+    static void start() {
+        lake = LakeUnderTest.fresh(folder.resolve("data"));
+        http = new LakeHttp(lake);
+        members = new MemberLake(lake);
+        String sameInstant = IntStream.range(0, DENSE)
+                .mapToObj(i -> "2001-01-01T00:00:00Z,50." + (1_000_000 + i) + "01,-8.5\n")
+                .collect(Collectors.joining("", "time,latitude,longitude\n", ""));
+        lake.load(
+                Takeout.file(folder.resolve("Records.json"), Takeout.records(0, POINTS)),
+                Takeout.file(folder.resolve("dense.csv"), sameInstant),
+                Takeout.file(
+                        folder.resolve("all.mbox"),
+                        IntStream.range(0, MAILS).mapToObj(ExportIT::mail).collect(Collectors.joining())),
+                Takeout.file(folder.resolve("a.vcf"), card("+49 30 1", "2020")),
+                Takeout.file(folder.resolve("b.vcf"), card("+49 30 2", "2021")));
     }
 
     @AfterAll
@@ -37,99 +61,148 @@ class ExportIT {
         lake.close();
     }
 
-    @BeforeEach
-    void createAccount() {
-        lake.switchToNewAccount();
+    private static String mail(int number) {
+        return """
+                From a@example.org Mon Apr 22 03:00:00 2019
+                From: a@example.org
+                Message-ID: <%d@example.org>
+                Date: 22 Apr 2019 03:00:00 +0000
+                Subject: =SUM(%1$d), "quoted"
+
+                Two
+                lines
+
+                """.formatted(number);
     }
 
-    private static JsonObject upload(Path file) throws IOException {
-        return new LakeHttp(lake).upload(new Upload(file));
+    private static String card(String phone, String year) {
+        return "BEGIN:VCARD\nVERSION:3.0\nUID:1\nFN:Maren\nTEL:" + phone + "\nREV:" + year
+                + "0101T000000Z\nEND:VCARD\n";
     }
 
-    @Test
-    void theModeDetailIsExportedAfterTheReleasedColumns() throws Exception {
-        Path ride = Files.writeString(folder.resolve("ride.gpx"), """
-                <gpx version="1.1" xmlns="http://www.topografix.com/GPX/1/1"><trk><type>subway</type><trkseg>
-                <trkpt lat="52.480" lon="13.43"><time>2025-12-05T08:00:00Z</time></trkpt>
-                <trkpt lat="52.490" lon="13.42"><time>2025-12-05T08:02:00Z</time></trkpt>
-                <trkpt lat="52.499" lon="13.41"><time>2025-12-05T08:04:00Z</time></trkpt>
-                </trkseg></trk></gpx>""");
-        var http = new LakeHttp(lake);
-        upload(ride);
-        List<String> csv = http.text("/api/moves?format=csv").lines().toList();
-        assertEquals(
-                "duration_s,from.name,from.lon,from.lat,to.name,to.lon,to.lat,from.town,to.town,start_zone,mode_detail",
-                csv.getFirst().substring(csv.getFirst().indexOf("duration_s")));
-        assertEquals(
-                "240,Neukölln,13.43,52.48,Kreuzberg,13.41,52.499,Berlin,Berlin,Europe/Berlin,subway",
-                csv.getLast().substring(csv.getLast().indexOf("240,Neu")));
-        JsonObject properties = new JsonObject(http.text("/api/moves?format=geojson"))
-                .getJsonArray("features")
-                .getJsonObject(0)
-                .getJsonObject("properties");
-        assertEquals("train subway", properties.getString("mode") + " " + properties.getString("mode_detail"));
+    private static List<JsonObject> lines(String query) {
+        return http.text("/api/export?" + query).lines().map(JsonObject::new).toList();
+    }
+
+    private static LakeProgram.CommandResult export(String... words) {
+        return EmbeddedCommand.run(
+                Map.of("LAKE_DATA", folder.resolve("data").toString()),
+                Stream.concat(Stream.of("export"), Stream.of(words)).toArray(String[]::new));
     }
 
     @Test
-    void aListIsExportedWholeOrWithALinkToItsNextPage() throws IOException {
-        var http = new LakeHttp(lake);
-        upload(Takeout.file(folder.resolve("semantic.json"), Takeout.semantic(0, 1300)));
-        int stays = http.json("/api/stays?limit=10000").getJsonArray("stays").size();
-        assertTrue(stays > 1000, () -> stays + " stays");
+    void everyPointAppearsOnceEvenIfAPageEndsWithinAMillisecond() {
+        List<String> lines = http.text("/api/export?kind=points").lines().toList();
+        assertEquals(POINTS + DENSE, lines.size());
+        assertEquals(POINTS + DENSE, Set.copyOf(lines).size());
+        assertTrue(
+                lines.getFirst().contains("\"time\":\"2001-01-01T00:00:00.000Z\",\"lon\":-8.5,\"lat\":50.100000001"),
+                lines.getFirst());
+    }
 
-        List<String> whole = http.text("/api/stays?format=csv").lines().toList();
-        assertEquals(stays + 1, whole.size());
+    @Test
+    void aPeriodHasThePointsThatTheApiLists() {
+        List<JsonObject> all = lines("kind=points&from=2002-01-01");
+        String period = "from=" + all.get(100).getString("time") + "&to="
+                + all.get(30_000).getString("time");
+        List<Long> listed = http.json("/api/points?limit=50000&" + period).getJsonArray("rows").stream()
+                .map(row -> ((JsonArray) row).getLong(0))
+                .toList();
+        assertEquals(29_900, listed.size());
         assertEquals(
-                "start,end,lon,lat,place.id,place.name,town,country,country_code,hue,zone,points,why,sources",
-                whole.getFirst());
+                listed,
+                lines("kind=points&" + period).stream()
+                        .map(point -> point.getInstant("time").toEpochMilli())
+                        .toList());
+    }
+
+    @Test
+    void everyItemAppearsOnceInTheVersionThatIsShown() {
         assertEquals(
-                stays,
-                http.json("/api/stays?format=geojson").getJsonArray("features").size());
-        assertEquals(
-                stays,
-                http.text("/api/stays?format=gpx")
-                        .lines()
-                        .filter(line -> line.startsWith("<wpt"))
+                MAILS,
+                lines("kind=mail").stream()
+                        .map(mail -> mail.getString("id"))
+                        .distinct()
                         .count());
-
-        List<String> paged = new ArrayList<>(List.of(whole.getFirst()));
-        for (Optional<String> next = Optional.of("/api/stays?format=csv&limit=600"); next.isPresent(); ) {
-            var page = http.send(lake.request(next.get()));
-            paged.addAll(page.body().lines().skip(1).toList());
-            next = page.headers().firstValue("Link").map(link -> link.replaceAll("<(.*)>; rel=\"next\"", "$1"));
-        }
-        assertEquals(whole, paged);
-
-        assertTrue(http.send(lake.request("/api/years?format=gpx")).body().contains("no-positions"));
-        assertEquals(400, http.send(lake.request("/api/stays?format=pdf")).statusCode());
+        assertEquals(MAILS + 1, lines("kind=items").size());
+        assertEquals(MAILS, lines("kind=items&from=2019-04-22&to=2019-04-23").size());
+        assertEquals(List.of(), lines("kind=mail&from=2019-04-22T03:00:00.001Z"));
+        assertTrue(lines("kind=contact").getFirst().encode().contains("+49 30 2"));
     }
 
     @Test
-    void theExportOfAllPointsAddsNothingToItsLakeAndGivesAnotherTheSamePointsAndDevices() throws IOException {
-        upload(Takeout.file(folder.resolve("Records.json"), Takeout.records(0, 50)));
-        JsonArray rows = points();
-        var csv = new StringBuilder("time,lon,lat,accuracy,altitude,speed,course,method,device,source,device_name\r\n");
-        for (int i = 0; i < rows.size(); i++) {
-            JsonArray row = rows.getJsonArray(i);
-            String time = Instant.ofEpochMilli(row.getLong(0)).toString().replaceAll(":(\\d\\d)Z", ":$1.000Z");
-            csv.append(row.stream()
-                    .skip(1)
-                    .map(value -> value == null ? "" : value.toString())
-                    .collect(Collectors.joining(",", time + ",", ",My phone\r\n")));
-        }
-        Path export = Takeout.file(folder.resolve("Every point.csv"), csv.toString());
-
-        assertEquals(50, upload(export).getLong("duplicate"));
-        assertEquals(rows, points());
-        lake.switchToNewAccount();
-        upload(export);
-        assertEquals(rows, points());
-        JsonObject device =
-                new LakeHttp(lake).json("/api/devices").getJsonArray("devices").getJsonObject(0);
-        assertEquals("My phone", device.getString("label"));
+    void csvKeepsTextFromBeingEvaluated() {
+        String csv = http.text("/api/export?kind=mail&format=csv");
+        assertTrue(csv.startsWith("kind,source,time,end,id,version,parent,title,body,people,links,media,geometry,"));
+        assertTrue(csv.contains(",\"'=SUM(7), \"\"quoted\"\"\",\"Two\nlines\","), csv.substring(0, 600));
     }
 
-    private static JsonArray points() {
-        return new LakeHttp(lake).json("/api/points").getJsonArray("rows");
+    @Test
+    void mapFormatsHaveEveryPoint() throws Exception {
+        String dense = "/api/export?kind=points&to=2002-01-01&format=";
+        assertEquals(
+                DENSE, http.json(dense + "geojson").getJsonArray("features").size());
+        var gpx = DocumentBuilderFactory.newInstance()
+                .newDocumentBuilder()
+                .parse(new ByteArrayInputStream(http.text(dense + "gpx").getBytes(UTF_8)));
+        assertEquals(DENSE, gpx.getElementsByTagName("trkpt").getLength());
+        assertEquals(1, gpx.getElementsByTagName("trk").getLength());
+        assertEquals(
+                JsonArray.of(),
+                http.json("/api/export?kind=workout&format=geojson").getJsonArray("features"));
+    }
+
+    @Test
+    void refusesWhatItCannotDo() {
+        Map.of(
+                        "kind=pionts", "The kinds are points, measurements",
+                        "kind=", "The kinds are",
+                        "kind=steps&format=gpx", "Use ndjson, csv",
+                        "kind=health&format=csv", "Use ndjson.",
+                        "kind=points&form=2020-01-01", "form is unknown",
+                        "from=2020-01-01", "kind is needed",
+                        "kind=points&originals=true", "only to the whole account",
+                        "kind=points&from=2020-01-02&to=2020-01-01", "later than from")
+                .forEach((query, hint) -> {
+                    HttpResponse<String> response = http.send(lake.request("/api/export?" + query));
+                    assertEquals(400, response.statusCode(), query);
+                    assertTrue(response.body().contains(hint), response.body());
+                    assertEquals(Optional.empty(), response.headers().firstValue("Content-Disposition"));
+                });
+    }
+
+    @Test
+    void progressBelongsToItsAccount() {
+        String id = http.send(lake.request("/api/export?kind=contact"))
+                .headers()
+                .firstValue("Lake-Export")
+                .orElseThrow();
+        assertTrue(http.text("/api/export/progress").contains(id));
+        String token = members.join("Anna").token();
+        assertEquals(
+                "{\"exports\":[]}",
+                members.send(token, "GET", "/api/export/progress", "").body());
+        assertEquals(
+                "", members.send(token, "GET", "/api/export?kind=points", "").body());
+    }
+
+    @Test
+    void theCommandTakesTheFormatFromTheFileAndReplacesNothing(@TempDir Path target) throws IOException {
+        Path file = target.resolve("people.csv");
+        var saved = export("--kind", "contacts", "--json", file.toString());
+        assertEquals(0, saved.code(), saved.err());
+        assertEquals(1, new JsonObject(saved.out()).getLong("records"));
+        assertEquals(http.text("/api/export?kind=contacts&format=csv"), Files.readString(file));
+
+        var again = export("--kind", "mail", file.toString());
+        assertTrue(again.err().contains("--force"), again.err());
+        assertFalse(Files.readString(file).contains("SUM"));
+        assertEquals(0, export("--kind", "mail", "--force", file.toString()).code());
+        assertTrue(export("--kind", "mail", target.resolve("no/a.csv").toString())
+                .err()
+                .contains("does not exist"));
+        try (var files = Files.list(target)) {
+            assertEquals(List.of(file), files.toList());
+        }
     }
 }

@@ -40,6 +40,10 @@ final class ReadCases {
             GET /api/mail/messages/{mail}/parts/{part=1} | The recipe of {word}
             GET /api/people | {word}
             GET /api/people/{person} | Dinner with {word}
+            GET /api/export?kind=points | {lat}
+            GET /api/export?kind=items&format=csv | The soup of {word}
+            GET /api/export?kind=steps | 'value':{steps}.0,
+            GET /api/export?kind=stays | {word}
             GET /api/stays | {word}
             GET /api/stays?format=csv | {word}
             GET /api/stays?format=geojson | {word}
@@ -130,6 +134,7 @@ final class ReadCases {
                 impersonal("GET /api/rules", 200, "The rules are part of the program."),
                 impersonal("GET /api/kinds", 200, "The kinds are part of the program."),
                 impersonal("GET /api/media/status", 200, "It counts only unfinished work, and none is left."),
+                impersonal("GET /api/export/progress", 200, "It changes with each export; see ExportIT."),
                 impersonal("GET /api/maps", 200, maps),
                 impersonal("GET /api/maps/{name=town.pmtiles}", 404, maps),
                 impersonal("GET /api/tile-server/{z=0}/{x=0}/{y=0}", 404, maps),

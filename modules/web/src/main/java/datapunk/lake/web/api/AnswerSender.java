@@ -69,7 +69,7 @@ public final class AnswerSender {
                         new Question.Life(list.owner(), list.part(), list.period(), list.limit(), Optional.of(cursor)))
                 .map(ServedAnswer::answer);
         Export export = Export.of(vertx, format, list.part().code(), pageAfter)
-                .orElseThrow(() -> Params.malformed("format", "must be json, csv, geojson, gpx or kml."));
+                .orElseThrow(() -> Params.malformed("format", "must be json, ndjson, csv, geojson, gpx or kml."));
         ask(ctx, list)
                 .compose(served -> send(
                         ctx,

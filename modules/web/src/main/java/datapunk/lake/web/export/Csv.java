@@ -89,7 +89,7 @@ final class Csv implements ExportFormat {
         return flat;
     }
 
-    private static String cell(@Nullable Object value) {
+    static String cell(@Nullable Object value) {
         if (value == null || value instanceof Number) {
             return value == null ? "" : value.toString();
         }

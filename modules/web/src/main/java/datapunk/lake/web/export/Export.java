@@ -45,6 +45,7 @@ public final class Export {
     public static Optional<Export> of(
             Vertx vertx, String format, String name, Function<String, Future<Answer>> pageAfter) {
         Optional<ExportFormat> known = switch (format.toLowerCase(Locale.ROOT)) {
+            case "ndjson" -> Optional.of(new Ndjson());
             case "csv" -> Optional.of(new Csv());
             case "geojson" -> Optional.of(new GeoJson());
             case "gpx" -> Optional.of(new Gpx());

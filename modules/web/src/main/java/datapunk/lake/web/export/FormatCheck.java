@@ -29,13 +29,15 @@ public final class FormatCheck implements Handler<RoutingContext> {
         }
         if (!formats.isEmpty() && !formats.getFirst().matches("(json)?") && !isExported(ctx.normalizedPath())) {
             throw malformed("is not supported on this route. Omit it, and send \"next\" as after if the response has"
-                    + " more pages. These lists can be exported: " + String.join(", ", EXPORTED) + ".");
+                    + " more pages. /api/export exports any kind of data, and these lists can be exported too: "
+                    + String.join(", ", EXPORTED) + ".");
         }
         ctx.next();
     }
 
     private static boolean isExported(String path) {
-        return EXPORTED.contains(path.endsWith("/") ? path.substring(0, path.length() - 1) : path);
+        String route = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
+        return route.equals("/api/export") || EXPORTED.contains(route);
     }
 
     private static RuntimeException malformed(String sentence) {

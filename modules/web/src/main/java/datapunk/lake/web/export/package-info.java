@@ -1,4 +1,4 @@
-/** Lists of stays, moves and places as files for other programs. */
+/** Records and timeline lists as files for other programs. */
 @NullMarked
 package datapunk.lake.web.export;
 

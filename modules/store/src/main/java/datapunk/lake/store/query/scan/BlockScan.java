@@ -124,6 +124,23 @@ public final class BlockScan {
         return shown;
     }
 
+    /** The fixes of each of these blocks with all their columns: every version, or only those that are shown. */
+    public static List<DayFixes> whole(LakeSnapshot snapshot, List<StoredPart> parts, boolean allVersions) {
+        List<DayFixes> whole = read(snapshot, "block_all", parts);
+        if (!allVersions) {
+            var preferences = new Preferences(snapshot);
+            for (int i = 0; i < parts.size(); i++) {
+                StoredPart part = parts.get(i);
+                whole.set(
+                        i,
+                        preferences.select(
+                                whole.get(i),
+                                () -> new Exports(snapshot, List.of(part.key()), Long.MAX_VALUE).newest(part)));
+            }
+        }
+        return whole;
+    }
+
     private static List<DayFixes> shownAsOf(LakeSnapshot snapshot, List<StoredPart> parts, long moment) {
         var exports = new Exports(
                 snapshot, parts.stream().map(StoredPart::key).distinct().toList(), moment);

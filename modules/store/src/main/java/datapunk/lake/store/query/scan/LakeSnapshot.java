@@ -112,6 +112,11 @@ public final class LakeSnapshot {
         return begin(name, more).get();
     }
 
+    /** Runs a statement in the package of another class, whose first parameter is the shard. */
+    public RowSet<Row> rows(Class<?> beside, String name, @Nullable Object... more) {
+        return beginText(Sql.of(beside, name), more).get();
+    }
+
     /** Starts the statement of this name; {@code get} waits for its rows. */
     public Supplier<RowSet<Row>> begin(String name, @Nullable Object... more) {
         return beginText(Sql.of(LakeSnapshot.class, name), more);
@@ -126,7 +131,7 @@ public final class LakeSnapshot {
     }
 
     /** Starts this statement, whose first parameter is the shard; {@code get} waits for its rows. */
-    Supplier<RowSet<Row>> beginText(String sql, @Nullable Object... more) {
+    public Supplier<RowSet<Row>> beginText(String sql, @Nullable Object... more) {
         return start(PLAN_EACH_TIME, sql, more);
     }
 

@@ -1,0 +1,55 @@
+package datapunk.lake.bus.store.export;
+
+import datapunk.lake.bus.BusMessage;
+import datapunk.lake.bus.Call;
+import datapunk.lake.bus.store.Period;
+import datapunk.lake.model.Observation;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.Owner;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Calls of {@code store} that read an account for an export. Each page has a snapshot of its own, so a slow download
+ * holds no connection. A record that exists during the whole export is on exactly one page.
+ */
+public final class ExportApi {
+    private static final Duration DEADLINE = Duration.ofMinutes(2);
+
+    /** Lists the streams that have records in the days of a period, after adding what devices have just sent. */
+    public static final Call<Describe, Contents> DESCRIBE = new Call<>("store.export.describe", DEADLINE);
+
+    /** Returns a few megabytes of one stream, in the order of its keys. The page after the last is empty. */
+    public static final Call<ReadRecords, Records> READ_RECORDS = new Call<>("store.export.read", DEADLINE);
+
+    private ExportApi() {}
+
+    /** Which records of a stream are wanted. */
+    public enum Versions {
+        /** One for each key, as the lake shows it. */
+        SHOWN,
+        /** Every version that is not hidden. */
+        ALL,
+        /** Every version of the hidden items. */
+        HIDDEN
+    }
+
+    /** Requests the contents of an account. */
+    public record Describe(Owner owner, Period period) implements BusMessage {}
+
+    /** The streams by kind and feed, and the names of the devices by ID. */
+    public record Contents(List<StreamSize> streams, Map<Long, String> devices) implements BusMessage {}
+
+    /** A stream, with the number of its stored versions. */
+    public record StreamSize(long id, ObservationKind kind, String feed, long records) {}
+
+    /** Requests the records that start in a period and follow the last one of the previous page. */
+    public record ReadRecords(
+            Owner owner, StreamSize stream, Period period, Versions versions, Optional<Observation> after)
+            implements BusMessage {}
+
+    /** A page. It never ends between two versions of a record. */
+    public record Records(List<Observation> records) implements BusMessage {}
+}

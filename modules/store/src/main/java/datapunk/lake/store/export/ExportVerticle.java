@@ -1,0 +1,56 @@
+package datapunk.lake.store.export;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.store.Period;
+import datapunk.lake.bus.store.export.ExportApi;
+import datapunk.lake.bus.store.live.TailApi;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.store.query.QuestionHandler;
+import datapunk.lake.store.query.scan.LakeSnapshot;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.sqlclient.Pool;
+import java.util.stream.Collectors;
+
+/** Answers the calls of {@link ExportApi}. */
+public final class ExportVerticle extends VerticleBase {
+    private final Bus bus;
+    private final QuestionHandler snapshots;
+
+    /** Reads from this pool. */
+    public ExportVerticle(Bus bus, Pool pool) {
+        this.bus = bus;
+        this.snapshots = new QuestionHandler(pool);
+    }
+
+    @Override
+    public Future<?> start() {
+        bus.answer(
+                ExportApi.DESCRIBE,
+                asked -> bus.ask(TailApi.FOLD, new TailApi.FoldTail(asked.owner()))
+                        .compose(_ -> snapshots.read(asked.owner(), snapshot -> describe(snapshot, asked.period()))));
+        bus.answer(ExportApi.READ_RECORDS, asked -> snapshots.read(asked.owner(), snapshot -> read(snapshot, asked)));
+        return Future.succeededFuture();
+    }
+
+    private static ExportApi.Contents describe(LakeSnapshot snapshot, Period period) {
+        var streams = snapshot.rows(ExportVerticle.class, "streams", period.firstDay(), period.endDay()).stream()
+                .map(row -> new ExportApi.StreamSize(
+                        row.getLong(0),
+                        ObservationKind.of(row.getString(1)).orElseThrow(),
+                        row.getString(2),
+                        row.getLong(3)))
+                .toList();
+        var devices = snapshot.rows(ExportVerticle.class, "devices").stream()
+                .collect(Collectors.toUnmodifiableMap(row -> row.getLong(0), row -> row.getString(1)));
+        return new ExportApi.Contents(streams, devices);
+    }
+
+    private static ExportApi.Records read(LakeSnapshot snapshot, ExportApi.ReadRecords asked) {
+        ObservationKind kind = asked.stream().kind();
+        return new ExportApi.Records(
+                kind == ObservationKind.FIX || kind.isMeasured()
+                        ? new BlockPage(snapshot, asked).read()
+                        : ItemPage.read(snapshot, asked));
+    }
+}

@@ -1,0 +1,1 @@
+select id, label from device where shard_key = $1

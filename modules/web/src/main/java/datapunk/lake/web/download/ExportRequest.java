@@ -1,0 +1,127 @@
+package datapunk.lake.web.download;
+
+import datapunk.lake.bus.store.LifePart;
+import datapunk.lake.bus.store.Period;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.kind.KindGroup;
+import datapunk.lake.web.api.Params;
+import datapunk.lake.web.api.PeriodParser;
+import datapunk.lake.web.export.RecordFormat;
+import datapunk.lake.web.export.RecordShape;
+import io.vertx.core.MultiMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What a request to {@code /api/export} asks for. */
+sealed interface ExportRequest {
+    /** The name of the file, without its date and extension. */
+    String name();
+
+    /** The file extension. */
+    String extension();
+
+    /** Stored records of some kinds. */
+    record Records(String name, Set<ObservationKind> kinds, Period period, RecordFormat format)
+            implements ExportRequest {
+        @Override
+        public String extension() {
+            return format.code();
+        }
+    }
+
+    /** A list of the timeline. */
+    record TimelineList(LifePart part, Period period, String extension) implements ExportRequest {
+        @Override
+        public String name() {
+            return part.code();
+        }
+    }
+
+    /** The whole account. */
+    record Archive(boolean originals) implements ExportRequest {
+        @Override
+        public String name() {
+            return "export";
+        }
+
+        @Override
+        public String extension() {
+            return "zip";
+        }
+    }
+
+    /** Reads a query. An unknown parameter is refused, because a mistyped filter would export more than intended. */
+    static ExportRequest parse(MultiMap query) {
+        for (String name : query.names()) {
+            if (!List.of("kind", "from", "to", "format", "originals", "link").contains(name)) {
+                throw Params.malformed(Params.brief(name), "is unknown. Use kind, from, to, format or originals.");
+            }
+        }
+        var params = new Params(query);
+        Optional<String> format = params.text("format").map(text -> text.toLowerCase(Locale.ROOT));
+        String originals = params.text("originals").orElse("false");
+        if (!originals.matches("true|false")) {
+            throw Params.malformed("originals", "must be true or false.");
+        }
+        Period period = PeriodParser.of(params);
+        if (!query.contains("kind")) {
+            if (!period.always() || !format.orElse("zip").equals("zip")) {
+                throw Params.malformed("kind", "is needed for a period or a format other than zip. " + kindNames());
+            }
+            return new Archive(originals.equals("true"));
+        }
+        if (originals.equals("true")) {
+            throw Params.malformed("originals", "applies only to the whole account. Omit kind.");
+        }
+        return parse(params.text("kind").orElse("").toLowerCase(Locale.ROOT), period, format.orElse("ndjson"));
+    }
+
+    private static ExportRequest parse(String kind, Period period, String format) {
+        for (LifePart part : LifePart.values()) {
+            if (part.code().equals(kind)) {
+                requireFormat(kind, format, List.of("ndjson", "csv", "geojson", "gpx", "kml"));
+                return new TimelineList(part, period, format);
+            }
+        }
+        Set<ObservationKind> kinds = Stream.of(RecordShape.values())
+                .filter(shape -> shape.code().equals(kind))
+                .findAny()
+                .map(RecordShape::kinds)
+                .or(() -> ObservationKind.of(kind).map(Set::of))
+                .or(() -> KindGroup.of(kind).map(group -> KindGroup.kinds(List.of(group))))
+                .orElseThrow(
+                        () -> Params.malformed("kind", "\"" + Params.brief(kind) + "\" is unknown. " + kindNames()));
+        requireFormat(
+                kind,
+                format,
+                Stream.of(RecordFormat.values())
+                        .filter(known -> known.fits(RecordShape.of(kinds)))
+                        .map(RecordFormat::code)
+                        .toList());
+        return new Records(kind, kinds, period, RecordFormat.valueOf(format.toUpperCase(Locale.ROOT)));
+    }
+
+    private static void requireFormat(String kind, String format, List<String> fitting) {
+        if (!fitting.contains(format)) {
+            throw Params.malformed(
+                    "format",
+                    "\"" + Params.brief(format) + "\" is not available for " + kind + ". Use "
+                            + String.join(", ", fitting) + ".");
+        }
+    }
+
+    private static String kindNames() {
+        return Stream.of(
+                        Stream.of(RecordShape.values()).map(RecordShape::code),
+                        Stream.of(LifePart.values()).map(LifePart::code),
+                        Stream.of(KindGroup.values()).map(KindGroup::code),
+                        Stream.of(ObservationKind.values()).map(ObservationKind::code))
+                .flatMap(names -> names)
+                .distinct()
+                .collect(Collectors.joining(", ", "The kinds are ", "."));
+    }
+}

@@ -1,0 +1,144 @@
+package datapunk.lake.web.download;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.store.Answer;
+import datapunk.lake.bus.store.Question;
+import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.export.ExportApi;
+import datapunk.lake.model.Owner;
+import datapunk.lake.web.api.Params;
+import datapunk.lake.web.auth.Authenticator;
+import datapunk.lake.web.auth.Caller;
+import datapunk.lake.web.export.Export;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.channels.ClosedChannelException;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/** The routes under {@code /api/export}. If an export fails partway, its connection is reset. */
+public final class ExportRoutes {
+    private static final Logger LOG = Logger.getLogger(ExportRoutes.class.getName());
+    private static final int LIST_PAGE = 2_000;
+    private static final Fault SIGNED_OUT = Fault.user("token-unknown", "You were signed out during the export.");
+    private static final Fault FAILED =
+            new Fault(Fault.Category.LAKE, "internal", "The export failed. See the server log for details.");
+
+    private interface Content {
+        void write(ExportProgress progress, OutputStream out) throws IOException;
+    }
+
+    private final Bus bus;
+    private final Authenticator authenticator;
+    private final RecentExports recent;
+
+    /** Routes that end an export when the authenticator no longer accepts its caller. */
+    public ExportRoutes(Bus bus, Authenticator authenticator, RecentExports recent) {
+        this.bus = bus;
+        this.authenticator = authenticator;
+        this.recent = recent;
+    }
+
+    /** Adds the routes that need sign-in. */
+    public void add(Router router) {
+        router.get("/api/export").handler(ctx -> {
+            Caller caller = Caller.of(ctx);
+            export(ctx, caller.owner(), caller.secretHash(), UUID.randomUUID());
+        });
+        router.get("/api/export/progress").handler(ctx -> {
+            var exports = recent.list(Caller.of(ctx).owner()).stream()
+                    .map(ExportProgress::json)
+                    .toList();
+            ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+            ctx.json(JsonObject.of("exports", exports));
+        });
+    }
+
+    private void export(RoutingContext ctx, Owner owner, Optional<String> secretHash, UUID id) {
+        ExportRequest request = ExportRequest.parse(ctx.queryParams());
+        String file = "lake-" + request.name() + "-" + LocalDate.now(ZoneOffset.UTC) + "." + request.extension();
+        HttpServerResponse response = ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+        ctx.addHeadersEndHandler(_ -> {
+            if (response.getStatusCode() == 200) {
+                response.putHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"" + file + "\"");
+            }
+        });
+        switch (request) {
+            case ExportRequest.TimelineList list -> sendList(ctx, owner, list);
+            case ExportRequest.Records records -> {
+                response.putHeader(HttpHeaders.CONTENT_TYPE, records.format().mediaType());
+                stream(ctx, recent.start(owner, id), secretHash, (progress, out) -> {
+                    var source = new RecordSource(bus, progress, records.period());
+                    progress.expect(source.count(records.kinds()), 0);
+                    source.write(records.kinds(), ExportApi.Versions.SHOWN, records.format(), out);
+                });
+            }
+            case ExportRequest.Archive _ -> throw Params.malformed("kind", "is required.");
+        }
+    }
+
+    private void sendList(RoutingContext ctx, Owner owner, ExportRequest.TimelineList list) {
+        Function<Optional<String>, Future<Answer>> page = after ->
+                bus.ask(StoreApi.ANSWER, new Question.Life(owner, list.part(), list.period(), LIST_PAGE, after));
+        Export export = Export.of(ctx.vertx(), list.extension(), list.name(), after -> page.apply(Optional.of(after)))
+                .orElseThrow();
+        page.apply(Optional.empty())
+                .compose(first -> export.sendAll(ctx.response(), first))
+                .onFailure(ctx::fail);
+    }
+
+    private void stream(RoutingContext ctx, ExportProgress progress, Optional<String> secretHash, Content content) {
+        Context context = ctx.vertx().getOrCreateContext();
+        HttpServerResponse response =
+                ctx.response().putHeader("Lake-Export", progress.id().toString());
+        var out = new ResponseStream(
+                context,
+                response,
+                progress,
+                () -> authenticator
+                        .isSignedIn(secretHash)
+                        .compose(valid ->
+                                valid ? Future.succeededFuture() : Future.failedFuture(SIGNED_OUT.exception())));
+        Thread.ofVirtual()
+                .name("export")
+                .uncaughtExceptionHandler((_, error) -> {
+                    progress.end("failed", explain(error));
+                    context.runOnContext(_ -> ctx.fail(error instanceof FaultException ? error : FAILED.exception()));
+                })
+                .start(() -> {
+                    try {
+                        content.write(progress, out);
+                        out.end();
+                        progress.end("done", null);
+                    } catch (ClosedChannelException _) {
+                        progress.end("cancelled", null);
+                        context.runOnContext(_ -> response.reset());
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                });
+    }
+
+    private static String explain(Throwable error) {
+        if (error instanceof FaultException known) {
+            return known.fault().detail();
+        }
+        LOG.log(Level.SEVERE, "event=export-failed", error);
+        return FAILED.detail();
+    }
+}

@@ -1,0 +1,71 @@
+package datapunk.lake.web.download;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.store.Period;
+import datapunk.lake.bus.store.export.ExportApi;
+import datapunk.lake.model.Observation;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.web.export.RecordColumns;
+import datapunk.lake.web.export.RecordFormat;
+import datapunk.lake.web.export.RecordShape;
+import datapunk.lake.web.export.RecordWriter;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The records of an account in a period. Blocks; for one virtual thread. */
+final class RecordSource {
+    private final Bus bus;
+    private final ExportProgress progress;
+    private final Period period;
+    private final ExportApi.Contents contents;
+
+    RecordSource(Bus bus, ExportProgress progress, Period period) {
+        this.bus = bus;
+        this.progress = progress;
+        this.period = period;
+        this.contents = bus.ask(ExportApi.DESCRIBE, new ExportApi.Describe(progress.owner(), period))
+                .await();
+    }
+
+    /** The number of stored versions on the days of the period, which is at least what an export has. */
+    long count(Set<ObservationKind> kinds) {
+        return streams(kinds).stream().mapToLong(ExportApi.StreamSize::records).sum();
+    }
+
+    private List<ExportApi.StreamSize> streams(Set<ObservationKind> kinds) {
+        return contents.streams().stream()
+                .filter(stream -> kinds.contains(stream.kind()))
+                .toList();
+    }
+
+    /** Writes a whole file, and returns the number of its records. */
+    long write(Set<ObservationKind> kinds, ExportApi.Versions versions, RecordFormat format, OutputStream out)
+            throws IOException {
+        RecordWriter writer = format.open(out, RecordShape.of(kinds), new RecordColumns(contents.devices()));
+        long written = 0;
+        for (ExportApi.StreamSize stream : streams(kinds)) {
+            List<Observation> page = read(stream, versions, Optional.empty()).await();
+            while (!page.isEmpty()) {
+                Future<List<Observation>> next = read(stream, versions, Optional.of(page.getLast()));
+                writer.write(page);
+                written += page.size();
+                progress.addRecords(page.size());
+                page = next.await();
+            }
+        }
+        writer.finish();
+        return written;
+    }
+
+    private Future<List<Observation>> read(
+            ExportApi.StreamSize stream, ExportApi.Versions versions, Optional<Observation> after) {
+        return bus.ask(
+                        ExportApi.READ_RECORDS,
+                        new ExportApi.ReadRecords(progress.owner(), stream, period, versions, after))
+                .map(ExportApi.Records::records);
+    }
+}

@@ -1,0 +1,54 @@
+package datapunk.lake.web.export;
+
+import datapunk.lake.model.Observation;
+import io.vertx.core.json.JsonArray;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Writes one row for each record (RFC 4180). A geometry is well-known text. */
+final class CsvRecordWriter implements RecordWriter {
+    private final Writer out;
+    private final List<RecordColumns.Column> columns;
+
+    CsvRecordWriter(OutputStream target, List<RecordColumns.Column> columns) throws IOException {
+        this.out = new BufferedWriter(new OutputStreamWriter(target, StandardCharsets.UTF_8));
+        this.columns = columns;
+        writeRow(RecordColumns.Column::name);
+    }
+
+    @Override
+    public void write(List<Observation> page) throws IOException {
+        for (Observation record : page) {
+            writeRow(column -> cell(column.type(), column.value().apply(record)));
+        }
+    }
+
+    private void writeRow(Function<RecordColumns.Column, String> cell) throws IOException {
+        out.write(columns.stream().map(cell).collect(Collectors.joining(",", "", "\r\n")));
+    }
+
+    private static String cell(RecordColumns.Type type, @Nullable Object value) {
+        if (value == null) {
+            return "";
+        }
+        return switch (type) {
+            case TIME -> RecordColumns.time((Long) value);
+            case NUMBER, INTEGER -> RecordColumns.number(value);
+            case TEXTS -> Csv.cell(new JsonArray((List<?>) value));
+            case TEXT, JSON, GEOMETRY -> Csv.cell(value);
+        };
+    }
+
+    @Override
+    public void finish() throws IOException {
+        out.flush();
+    }
+}

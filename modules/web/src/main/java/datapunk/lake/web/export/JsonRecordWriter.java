@@ -1,0 +1,151 @@
+package datapunk.lake.web.export;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.StreamWriteFeature;
+import datapunk.lake.model.Fix;
+import datapunk.lake.model.Item;
+import datapunk.lake.model.Observation;
+import datapunk.lake.model.Shape;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Set;
+import org.locationtech.jts.geom.Coordinate;
+import org.locationtech.jts.geom.Geometry;
+import org.locationtech.jts.geom.GeometryCollection;
+import org.locationtech.jts.geom.Point;
+import org.locationtech.jts.geom.Polygon;
+
+/** Writes one line of JSON for each record: its fields, or a feature (RFC 7946) in a collection. */
+final class JsonRecordWriter implements RecordWriter {
+    private static final JsonFactory JSON = new JsonFactoryBuilder()
+            .rootValueSeparator((String) null)
+            .disable(StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
+            .build();
+    private static final Set<String> POSITION = Set.of("lon", "lat", "geometry");
+
+    private final JsonGenerator out;
+    private final RecordColumns columns;
+    private final boolean features;
+
+    JsonRecordWriter(OutputStream target, RecordColumns columns, boolean features) throws IOException {
+        this.out = JSON.createGenerator(target);
+        this.columns = columns;
+        this.features = features;
+        if (features) {
+            out.writeStartObject();
+            out.writeStringField("type", "FeatureCollection");
+            out.writeArrayFieldStart("features");
+        }
+    }
+
+    @Override
+    public void write(List<Observation> page) throws IOException {
+        for (Observation record : page) {
+            if (features) {
+                writeFeature(record);
+            } else {
+                writeFields(record);
+            }
+            out.writeRaw('\n');
+        }
+    }
+
+    private void writeFeature(Observation record) throws IOException {
+        out.writeStartObject();
+        out.writeStringField("type", "Feature");
+        out.writeFieldName("geometry");
+        if (record instanceof Fix fix) {
+            out.writeRawValue("{\"type\":\"Point\",\"coordinates\":["
+                    + RecordColumns.lon(fix).toPlainString() + ","
+                    + RecordColumns.lat(fix).toPlainString() + "]}");
+        } else if (record instanceof Item item && item.shape().isPresent()) {
+            writeGeometry(item.shape().get().geometry());
+        } else {
+            out.writeNull();
+        }
+        out.writeFieldName("properties");
+        writeFields(record);
+        out.writeEndObject();
+    }
+
+    private void writeFields(Observation record) throws IOException {
+        out.writeStartObject();
+        for (RecordColumns.Column column : columns.of(RecordShape.of(record.kind()))) {
+            Object value = features && POSITION.contains(column.name())
+                    ? null
+                    : column.value().apply(record);
+            if (value != null) {
+                out.writeFieldName(column.name());
+                writeValue(column.type(), value);
+            }
+        }
+        out.writeEndObject();
+    }
+
+    private void writeValue(RecordColumns.Type type, Object value) throws IOException {
+        switch (type) {
+            case TEXT -> out.writeString((String) value);
+            case TIME -> out.writeString(RecordColumns.time((Long) value));
+            case NUMBER, INTEGER -> out.writeNumber(RecordColumns.number(value));
+            case JSON -> out.writeRawValue((String) value);
+            case GEOMETRY -> writeGeometry(((Shape) value).geometry());
+            case TEXTS -> {
+                out.writeStartArray();
+                for (Object text : (List<?>) value) {
+                    out.writeString(String.valueOf(text));
+                }
+                out.writeEndArray();
+            }
+        }
+    }
+
+    private void writeGeometry(Geometry geometry) throws IOException {
+        out.writeStartObject();
+        out.writeStringField("type", geometry.getGeometryType());
+        if (geometry.getGeometryType().equals(Geometry.TYPENAME_GEOMETRYCOLLECTION)) {
+            out.writeArrayFieldStart("geometries");
+            for (int i = 0; i < geometry.getNumGeometries(); i++) {
+                writeGeometry(geometry.getGeometryN(i));
+            }
+            out.writeEndArray();
+        } else {
+            out.writeFieldName("coordinates");
+            writeCoordinates(geometry);
+        }
+        out.writeEndObject();
+    }
+
+    private void writeCoordinates(Geometry geometry) throws IOException {
+        out.writeStartArray();
+        if (geometry instanceof GeometryCollection) {
+            for (int i = 0; i < geometry.getNumGeometries(); i++) {
+                writeCoordinates(geometry.getGeometryN(i));
+            }
+        } else if (geometry instanceof Polygon polygon && !polygon.isEmpty()) {
+            writeCoordinates(polygon.getExteriorRing());
+            for (int i = 0; i < polygon.getNumInteriorRing(); i++) {
+                writeCoordinates(polygon.getInteriorRingN(i));
+            }
+        } else if (geometry instanceof Point point && !point.isEmpty()) {
+            out.writeNumber(point.getX());
+            out.writeNumber(point.getY());
+        } else {
+            for (Coordinate position : geometry.getCoordinates()) {
+                out.writeArray(new double[] {position.x, position.y}, 0, 2);
+            }
+        }
+        out.writeEndArray();
+    }
+
+    @Override
+    public void finish() throws IOException {
+        if (features) {
+            out.writeEndArray();
+            out.writeEndObject();
+        }
+        out.flush();
+    }
+}

@@ -1,0 +1,50 @@
+package datapunk.lake.web.export;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Locale;
+import java.util.Set;
+
+/** The file formats for points, measurements and items. */
+public enum RecordFormat {
+    NDJSON("application/x-ndjson"),
+    CSV("text/csv; charset=utf-8"),
+    GEOJSON("application/geo+json"),
+    GPX("application/gpx+xml");
+
+    private final String mediaType;
+
+    RecordFormat(String mediaType) {
+        this.mediaType = mediaType;
+    }
+
+    /** The value of {@code Content-Type}. */
+    public String mediaType() {
+        return mediaType;
+    }
+
+    /** The name used in the API, which is also the file extension. */
+    public String code() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Whether one file can hold records of these shapes. */
+    public boolean fits(Set<RecordShape> shapes) {
+        return switch (this) {
+            case NDJSON -> true;
+            case CSV -> shapes.size() == 1;
+            case GEOJSON -> !shapes.contains(RecordShape.MEASUREMENTS);
+            case GPX -> shapes.equals(Set.of(RecordShape.POINTS));
+        };
+    }
+
+    /** Starts a file for records of shapes that it {@link #fits}. */
+    public RecordWriter open(OutputStream out, Set<RecordShape> shapes, RecordColumns columns) throws IOException {
+        return switch (this) {
+            case NDJSON -> new JsonRecordWriter(out, columns, false);
+            case GEOJSON -> new JsonRecordWriter(out, columns, true);
+            case CSV -> new CsvRecordWriter(out, columns.of(shapes.iterator().next()));
+            case GPX -> new GpxRecordWriter(out, columns);
+        };
+    }
+}
