@@ -2,7 +2,9 @@ package datapunk.lake.backup;
 
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.objects.ObjectStore;
+import datapunk.lake.objects.originals.OriginalStore;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -34,6 +36,12 @@ public record Backup(Path folder, Manifest manifest, Optional<ObjectStore> remot
     /** The originals, which it shares with the other backups in the same folder. */
     Originals originals() {
         return new Originals(BackupFolder.originals(DurableFiles.folder(folder)).folder(), remoteOriginals);
+    }
+
+    /** Opens one of its originals, unless that is missing. */
+    public Optional<InputStream> openOriginal(String key) throws IOException {
+        var store = new OriginalStore(originals().folder(), remoteOriginals);
+        return store.size(key).isPresent() ? Optional.of(store.open(key)) : Optional.empty();
     }
 
     /** The first file that is not as the manifest says. */

@@ -143,6 +143,33 @@ public final class LakeRestore {
         }
     }
 
+    /** Work on the temporary database of {@link #withTemporaryDatabase}. */
+    @FunctionalInterface
+    public interface DatabaseWork<T> {
+        /** Does the work and returns its result. */
+        T run(Database database) throws IOException;
+    }
+
+    /**
+     * Restores and migrates a backup on a temporary PostgreSQL, which is deleted afterwards, or by {@link #settle} after
+     * a kill. Meanwhile, no lake can start on the data folder.
+     */
+    public <T> T withTemporaryDatabase(Backup backup, DatabaseWork<T> work) {
+        try (var swap = DatabaseSwap.begin(data)) {
+            check(backup);
+            Path fresh = Files.createDirectories(DatabaseSwap.fresh(data));
+            requireSpace(fresh, backup.manifest().databaseBytes());
+            progress.at("starting a database", 0);
+            try (var server = PrivatePostgres.startIn(fresh, ServerSettings.forScratch())) {
+                var address = DatabaseAddress.parse(server.url());
+                fill(backup, address, JOBS);
+                return work.run(new Database(address));
+            }
+        } catch (IOException e) {
+            throw failed(data, e);
+        }
+    }
+
     /** Fails unless a restored database of this size fits into an existing folder. */
     public void requireSpace(Path folder, long bytes) throws IOException {
         FreeSpace.of(folder, data).require(bytes, "the restored lake");

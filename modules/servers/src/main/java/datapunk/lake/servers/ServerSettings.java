@@ -5,7 +5,7 @@ import java.lang.management.ManagementFactory;
 /**
  * Limits of the private servers.
  *
- * @param durable true for every lake; false only for temporary test servers (no fsync, Redis without a password)
+ * @param durable true for every lake; false only for temporary servers (no fsync, Redis without a password)
  * @param memoryBytes memory of the machine or container, of which PostgreSQL gets a share
  * @param maxConnections connections PostgreSQL accepts
  * @param redisMegabytes memory above which Redis evicts the least recently used keys
@@ -29,6 +29,11 @@ public record ServerSettings(boolean durable, long memoryBytes, int maxConnectio
     /** Settings for a lake on this machine, of up to about ten processes. */
     public static ServerSettings forLake() {
         return new ServerSettings(true, machineMemory(), 200, 256);
+    }
+
+    /** Settings for a PostgreSQL that is deleted after one use, and therefore needs no fsync. */
+    public static ServerSettings forScratch() {
+        return new ServerSettings(false, machineMemory(), 20, 64);
     }
 
     /** Settings for temporary test servers: small and without fsync. */

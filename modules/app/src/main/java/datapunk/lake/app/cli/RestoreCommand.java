@@ -3,6 +3,7 @@ package datapunk.lake.app.cli;
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.UsageException;
+import datapunk.lake.app.cli.recovery.MemberRestore;
 import datapunk.lake.app.cli.recovery.PointInTime;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.output.Terminal;
@@ -33,7 +34,8 @@ import picocli.CommandLine.Parameters;
             "The backup is restored next to the current data and verified before it replaces it. An"
                     + " interrupted restore leaves the lake unchanged.",
             "Recovery to a point in time needs an archive: set lake.recovery.archive, or archive in the cluster file.",
-            "Afterwards, every browser must sign in again with a link from: ${sys:lake.command:-./lake}" + " link"
+            "Afterwards, every browser must sign in again with a link from: ${sys:lake.command:-./lake}" + " link",
+            "With --account, only that member's data is replaced, after a new backup, and nobody is signed out."
         })
 final class RestoreCommand implements Callable<Integer> {
     @Mixin
@@ -45,6 +47,18 @@ final class RestoreCommand implements Callable<Integer> {
             description = "A backup's folder or its s3:// or gs:// URL, a name shown by backup --list, or what an"
                     + " earlier restore set aside.")
     private @Nullable String from;
+
+    @Option(
+            names = "--account",
+            paramLabel = "NAME",
+            description = "Restore only the member with this name or ID in the backup, even if deleted since.")
+    private @Nullable String account;
+
+    @Option(
+            names = "--as",
+            paramLabel = "NAME",
+            description = "With --account: a new name for a deleted member whose name is now taken.")
+    private @Nullable String newName;
 
     @Option(
             names = "--to",
@@ -68,6 +82,8 @@ final class RestoreCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         checkArguments();
         Optional<RecoveryTarget> target = Optional.ofNullable(to).map(PointInTime::target);
+        Optional<MemberRestore> member =
+                Optional.ofNullable(account).map(name -> new MemberRestore(name, Optional.ofNullable(newName)));
         LakeConfig config = options.config();
         boolean replaces = from != null || (to != null && !dryRun);
         if (replaces && options.process().isPresent()) {
@@ -87,6 +103,8 @@ final class RestoreCommand implements Callable<Integer> {
             archive.drop(drop);
         } else if (from == null) {
             archive.list();
+        } else if (member.isPresent()) {
+            restoreMember(member.get(), from, backups, out, archive);
         } else if (PointInTime.isClusterAside(config, from)) {
             archive.switchBack(from);
         } else {
@@ -100,6 +118,12 @@ final class RestoreCommand implements Callable<Integer> {
             throw new UsageException("Unexpected argument \"" + from
                     + "\". Give either a backup or --to, and put a time with spaces in quotes.");
         }
+        if (account != null && from == null) {
+            throw new UsageException("--account needs a backup, and does not work with --to, --list or --drop.");
+        }
+        if (newName != null && account == null) {
+            throw new UsageException("--as needs --account NAME.");
+        }
         if (dryRun && to == null) {
             throw new UsageException("--dry-run needs --to TIME.");
         }
@@ -109,6 +133,20 @@ final class RestoreCommand implements Callable<Integer> {
                 != 1) {
             throw new UsageException("Give exactly one of FROM, --to, --list and --drop.\nFor usage, run: "
                     + CommandName.with("restore --help"));
+        }
+    }
+
+    private void restoreMember(
+            MemberRestore member, String from, LakeBackups backups, Terminal out, PointInTime archive)
+            throws IOException {
+        Path folder = Path.of(from).toAbsolutePath().normalize();
+        if (backups.restore().isAside(folder) || PointInTime.isClusterAside(options.config(), from)) {
+            throw new CommandException("--account needs a backup, not a database that a restore has set aside.");
+        }
+        JsonObject result = member.run(from, backups, out);
+        archive.sayStart();
+        if (options.json) {
+            System.out.println(result.encode());
         }
     }
 
@@ -125,11 +163,7 @@ final class RestoreCommand implements Callable<Integer> {
             aside = restored.aside();
             out.say("Restored " + TextFormat.number(backup.manifest().contents().fixes()) + " points in "
                     + TextFormat.seconds((System.nanoTime() - begun) / 1e9) + ".");
-            if (!restored.missing().isEmpty()) {
-                out.say(TextFormat.number(restored.missing().size(), "uploaded file")
-                        + " could not be restored (missing or damaged in the backup). The imported records are intact,"
-                        + " but cannot be re-read.");
-            }
+            MemberRestore.sayMissing(restored.missing().size(), out);
         }
         aside.ifPresent(path -> out.say(PointInTime.asideFolder(path.toString())));
         out.say("Device keys were restored too. If you revoked a key after this backup, revoke it again.");

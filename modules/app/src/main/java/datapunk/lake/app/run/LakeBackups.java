@@ -11,6 +11,8 @@ import datapunk.lake.backup.BackupTarget;
 import datapunk.lake.backup.LakeRestore;
 import datapunk.lake.backup.Manifest;
 import datapunk.lake.backup.Progress;
+import datapunk.lake.backup.account.AccountChoice;
+import datapunk.lake.backup.account.AccountRestore;
 import datapunk.lake.objects.StoreException;
 import datapunk.lake.objects.bucket.BucketUrl;
 import datapunk.lake.pg.DatabaseAddress;
@@ -22,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Backups and restorations that a person asks for. */
@@ -38,6 +41,21 @@ public final class LakeBackups {
 
     /** Writes a backup, whether the lake is running or not. */
     public BackupTarget.Entry write(BackupTarget to) {
+        return withDatabase(lake -> to.write(lake, Manifest.Reason.REQUEST, progress));
+    }
+
+    /** Restores one member while no lake is running. */
+    public AccountRestore.Result restoreAccount(String from, AccountChoice choice) throws IOException {
+        Backup backup = find(from);
+        try (var copy = download.orElse(null)) {
+            return withDatabase(lake -> new AccountRestore(
+                            new LakeRestore(config.data(), lake.folderId(), progress), lake, config.backupTarget())
+                    .restore(backup, choice));
+        }
+    }
+
+    /** Works on the lake's database, which is started for that time if it is managed and not running. */
+    private <T> T withDatabase(Function<BackedUpLake, T> work) {
         Path home = config.data().resolve("postgres");
         if (!Files.exists(config.data())
                 || config.databaseUrl().isEmpty() && !Files.exists(PrivatePostgres.folderOf(home))) {
@@ -47,12 +65,12 @@ public final class LakeBackups {
         openLog();
         LakeRestore.settle(config.data());
         if (config.databaseUrl().isPresent()) {
-            return orderly(() -> write(to, config.databaseUrl().get()));
+            return orderly(() -> work.apply(lake(config, config.databaseUrl().get(), Version.text())));
         }
         return orderly(() -> {
             var server = PrivatePostgres.share(home, ServerSettings.forLake());
             try {
-                return write(to, server.url());
+                return work.apply(lake(config, server.url(), Version.text()));
             } finally {
                 Thread.interrupted(); // a server that is stopped in a hurry has to recover at its next start
                 server.close();
@@ -76,10 +94,6 @@ public final class LakeBackups {
         } finally {
             ended.countDown();
         }
-    }
-
-    private BackupTarget.Entry write(BackupTarget to, String databaseUrl) {
-        return to.write(lake(config, databaseUrl, Version.text()), Manifest.Reason.REQUEST, progress);
     }
 
     /** What is backed up of the lake with this configuration. */

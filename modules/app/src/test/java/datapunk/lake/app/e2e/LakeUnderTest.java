@@ -115,7 +115,12 @@ public final class LakeUnderTest implements AutoCloseable {
 
     /** Acts as a new, empty account from now on, so that tests can share the lake. Such an account must upload its files. */
     void switchToNewAccount() {
-        key = createAccount();
+        switchTo(createAccount());
+    }
+
+    /** Acts as the account with this token until the next start. */
+    void switchTo(String secret) {
+        key = secret;
         client.close();
         client = newClient();
     }

@@ -86,6 +86,20 @@ public final class Schema {
         return database.admitting(Sql.of(Schema.class, "admit"));
     }
 
+    /** Whether a database has exactly the migrations of this version. */
+    public static boolean isCurrent(Connection connection) throws SQLException {
+        try (var statement = connection.createStatement()) {
+            try (var rows = statement.executeQuery("select where to_regclass('migration') is not null")) {
+                if (!rows.next()) {
+                    return false;
+                }
+            }
+            try (var rows = statement.executeQuery("select max(name) from migration")) {
+                return rows.next() && MIGRATIONS.getLast().equals(rows.getString(1));
+            }
+        }
+    }
+
     /** Enables PostGIS unless it is enabled. The connection must have autocommit on. */
     public static void requirePostgis(Connection connection) throws SQLException {
         try (var s = connection.createStatement()) {

@@ -1,0 +1,164 @@
+package datapunk.lake.backup.account;
+
+import datapunk.lake.backup.BackedUpLake;
+import datapunk.lake.backup.Backup;
+import datapunk.lake.backup.BackupException;
+import datapunk.lake.backup.BackupTarget;
+import datapunk.lake.backup.LakeRestore;
+import datapunk.lake.backup.Manifest;
+import datapunk.lake.model.Owner;
+import datapunk.lake.model.program.CommandName;
+import datapunk.lake.objects.Scratch;
+import datapunk.lake.objects.StoreException;
+import datapunk.lake.objects.originals.OriginalKey;
+import datapunk.lake.objects.originals.OriginalStore;
+import datapunk.lake.pg.Database;
+import datapunk.lake.store.originals.Places;
+import datapunk.lake.store.schema.Schema;
+import datapunk.lake.store.transfer.AccountEntry;
+import datapunk.lake.store.transfer.AccountReader;
+import datapunk.lake.store.transfer.AccountWriter;
+import datapunk.lake.store.transfer.RestoredAccount;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.logging.Logger;
+
+/**
+ * Restores one member into a lake that is not running. The backup is loaded into a temporary database, from which the
+ * member is copied in one transaction.
+ */
+public final class AccountRestore {
+    private static final Logger LOG = Logger.getLogger(AccountRestore.class.getName());
+
+    /** Before this migration, all accounts shared their originals. */
+    private static final String ORIGINALS_BY_ACCOUNT = "V028_originals";
+
+    /**
+     * What was restored.
+     *
+     * @param previous the location of a backup with the data that was replaced; empty if the lake lacked the member
+     * @param missing the keys of originals that are missing or damaged in the backup
+     */
+    public record Result(AccountEntry account, long points, Optional<String> previous, List<String> missing) {
+        public Result {
+            missing = List.copyOf(missing);
+        }
+    }
+
+    private final LakeRestore restore;
+    private final BackedUpLake lake;
+    private final BackupTarget backups;
+    private final OriginalStore store;
+
+    /** Restores into this lake, after backing it up to {@code backups} if it still has the member. */
+    public AccountRestore(LakeRestore restore, BackedUpLake lake, BackupTarget backups) {
+        this.restore = restore;
+        this.lake = lake;
+        this.backups = backups;
+        this.store = new OriginalStore(lake.data().resolve("uploads"), lake.sharedOriginals());
+    }
+
+    /** Restores a member. A failure or a kill leaves the member as before. */
+    public Result restore(Backup backup, AccountChoice choice) {
+        if (!backup.manifest().contents().migrations().contains(ORIGINALS_BY_ACCOUNT)) {
+            throw new BackupException("This backup is from a version that had no members. Leave out --account to"
+                    + " restore the whole lake.");
+        }
+        var database = new Database(lake.database());
+        try (Connection connection = database.openChecked()) {
+            requireReady(connection);
+        } catch (SQLException e) {
+            throw database.explain(e);
+        }
+        return restore.withTemporaryDatabase(backup, temporary -> {
+            try (Connection source = temporary.open();
+                    Connection target = database.openChecked()) {
+                return replace(backup, choice, source, target);
+            } catch (SQLException e) {
+                throw database.explain(e);
+            } catch (StoreException e) {
+                throw new BackupException(e.getMessage(), e);
+            }
+        });
+    }
+
+    private static void requireReady(Connection target) throws SQLException {
+        if (!Schema.isCurrent(target) || AccountEntry.list(target).isEmpty()) {
+            throw new BackupException("A member can only be restored into a lake that last ran with this version. Start"
+                    + " the lake once (" + CommandName.with("up") + "), stop it, and try again.");
+        }
+        if (RestoredAccount.countLakeConnections(target) > 0) {
+            throw new BackupException(
+                    "A lake is running on this database. Stop it on every host before restoring a member.");
+        }
+        target.rollback();
+    }
+
+    private Result replace(Backup backup, AccountChoice choice, Connection source, Connection target)
+            throws IOException, SQLException {
+        AccountEntry member = choice.findInBackup(AccountEntry.list(source));
+        List<AccountEntry> accounts = AccountEntry.list(target);
+        target.rollback();
+        AccountEntry account = choice.placeInLake(member, accounts);
+        boolean exists = member.findIn(accounts).isPresent();
+        Optional<String> previous = exists ? Optional.of(backUp()) : Optional.empty();
+        requireReady(target); // again, because another host may have started meanwhile
+
+        var rows = new RestoredAccount(source, target, account.owner(), exists);
+        rows.prepareBackup(account.name());
+        long points = rows.countPoints();
+        source.commit();
+
+        Map<String, Long> present = filter(store.list(), account.owner());
+        Map<String, Long> wanted = filter(backup.manifest().originals(), account.owner());
+        wanted.entrySet().removeAll(present.entrySet());
+        requireSpace(wanted);
+        String place = new Places(lake.folderId(), lake.sharedOriginals().isPresent()).store();
+        rows.releaseOriginals(place, wanted.keySet()); // so that a kill leaves none of them for long
+        target.commit();
+
+        try (Scratch scratch = Scratch.create(lake.data().resolve("tmp"), 0, "uploaded files")) {
+            restore.progress().at("copying the account", 0);
+            var originals = new StoreTarget(store, scratch.path().resolve("original"));
+            AccountReader.Loaded loaded = CopyPipe.copy(
+                    out -> new AccountWriter(source, account.owner()).write(wanted.keySet(), backup::openOriginal, out),
+                    new AccountReader(target, originals, rows.keptTables()),
+                    restore.progress());
+            rows.releaseOriginals(place, present.keySet());
+            target.commit();
+            LOG.info(() -> "event=account-restored account=" + account.owner().shard() + " rows=" + loaded.rows());
+            return new Result(account, points, previous, loaded.missing());
+        }
+    }
+
+    private String backUp() {
+        try {
+            return backups.write(lake, Manifest.Reason.REQUEST, restore.progress())
+                    .location();
+        } catch (BackupException e) {
+            throw new BackupException(
+                    "Nothing was changed, because the member's present data could not be backed up. " + e.getMessage(),
+                    e);
+        }
+    }
+
+    /** With a shared store, the originals only pass through the data folder, one at a time. */
+    private void requireSpace(Map<String, Long> originals) throws IOException {
+        var sizes = originals.values().stream().mapToLong(Long::longValue);
+        restore.requireSpace(
+                lake.data(), store.shared().isPresent() ? sizes.max().orElse(0) : sizes.sum());
+    }
+
+    private static Map<String, Long> filter(Map<String, Long> originals, Owner owner) {
+        Map<String, Long> own = new TreeMap<>(originals);
+        own.keySet()
+                .removeIf(key ->
+                        !OriginalKey.isKey(key) || !OriginalKey.owner(key).equals(owner));
+        return own;
+    }
+}

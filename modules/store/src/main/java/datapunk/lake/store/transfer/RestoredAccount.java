@@ -1,0 +1,72 @@
+package datapunk.lake.store.transfer;
+
+import datapunk.lake.model.Owner;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.Set;
+
+/**
+ * What differs from an exact copy when an account comes from a backup: its data returns, but no access that may have
+ * been revoked since. The caller owns the transactions.
+ */
+public final class RestoredAccount {
+    private static final String LOCKS = "original_lock";
+    private static final Set<String> ACCESS =
+            Set.of(CopyLayout.ACCOUNT, "api_key", "event", "event_log", "session", "sign_in_code", "webhook", LOCKS);
+
+    private final Statements backup;
+    private final Statements lake;
+    private final Owner owner;
+    private final boolean exists;
+
+    /**
+     * Works on one account in two databases.
+     *
+     * @param backup a temporary one, which {@code RestoredSchema.adopt} has prepared
+     * @param exists whether the lake has the account, and has not begun to delete it
+     */
+    public RestoredAccount(Connection backup, Connection lake, Owner owner, boolean exists) {
+        this.backup = new Statements(backup);
+        this.lake = new Statements(lake);
+        this.owner = owner;
+        this.exists = exists;
+    }
+
+    /** Counts the other connections of running lake processes to a database, after waiting for any that are closing. */
+    public static int countLakeConnections(Connection connection) throws SQLException {
+        var statements = new Statements(connection);
+        statements.execute("restore_await_stop");
+        return Integer.parseInt(statements.queryRow("restore_connections").getFirst());
+    }
+
+    /** The tables in which the lake keeps its own rows. */
+    public Set<String> keptTables() {
+        return exists ? ACCESS : Set.of(LOCKS);
+    }
+
+    /** Revokes the credentials in the backup, and gives the account there this name and the lake's present devices. */
+    public void prepareBackup(String name) throws SQLException {
+        backup.execute("restore_others", owner.shard()); // one of them may have had the name
+        backup.execute("restore_revoke", owner.shard(), name);
+        if (exists) {
+            backup.execute(
+                    "restore_devices_add",
+                    lake.queryRow("restore_devices", owner.shard()).getFirst());
+        }
+    }
+
+    /** Counts the account's points in the backup. */
+    public long countPoints() throws SQLException {
+        return Long.parseLong(backup.queryRow("restore_points", owner.shard()).getFirst());
+    }
+
+    /**
+     * Makes the lake check these originals at its next start, and delete those that no import or photo needs.
+     *
+     * @param place as in {@code import.place}
+     */
+    public void releaseOriginals(String place, Collection<String> keys) throws SQLException {
+        lake.execute("restore_release", owner.shard(), place, keys.toArray(String[]::new));
+    }
+}

@@ -1,0 +1,1 @@
+select coalesce(jsonb_agg(d), '[]') from live_device d where shard_key = ?

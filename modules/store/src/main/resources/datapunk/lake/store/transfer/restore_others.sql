@@ -1,0 +1,1 @@
+delete from account where shard_key <> ?

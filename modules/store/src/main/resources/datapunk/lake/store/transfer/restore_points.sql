@@ -1,0 +1,1 @@
+select coalesce(sum(n), 0) from block where shard_key = ?
