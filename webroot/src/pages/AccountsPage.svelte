@@ -1,21 +1,24 @@
 <script lang="ts">
-  import { type Account, addMember, type InvitedAccount, inviteMember, listAccounts, resetMember, setDisabled } from '../api/accounts'
+  import { type Account, addMember, deleteMember, type InvitedAccount, inviteMember, listAccounts, resetMember, setDisabled } from '../api/accounts'
   import { ApiError, errorText } from '../api/http'
   import { clock, recentDay } from '../logic/format'
   import { invitationLink } from '../logic/invitation-link'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
   import CopyValue from '../parts/CopyValue.svelte'
+  import DeleteAccountDialog from '../parts/DeleteAccountDialog.svelte'
   import { lake } from '../state/lake.svelte'
   import { Polled } from '../state/polled.svelte'
   import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'
 
-  /** The administrator adds, invites, disables and resets members. */
+  /** The administrator adds, invites, disables, resets and deletes members. */
   const s = w.accounts
   const accounts = new Polled(listAccounts, 5000)
   let invited = $state.raw<InvitedAccount | undefined>()
   let resetting = $state.raw<Account | undefined>()
   let confirming = $state(false)
+  let confirmingDeletion = $state(false)
+  let deleting = $state.raw<Account | undefined>()
   let name = $state('')
   let problem = $state('')
   let busy = $state(false)
@@ -51,6 +54,12 @@
   const toggle = (account: Account, disabled: boolean): Promise<void> => change(async () => {
     await setDisabled(account.id, disabled)
     toasts.info(disabled ? s.disabled(account.name) : s.enabled(account.name), { label: w.undo, run: () => void toggle(account, !disabled) })
+  })
+
+  const remove = (account: Account) => change(async () => {
+    await deleteMember(account)
+    if (invited?.account.id === account.id) invited = undefined
+    toasts.info(s.deletion.begun(account.name))
   })
 
   function dismiss() {
@@ -99,11 +108,14 @@
           {@const isDisabled = account.state === 'disabled'}
           <li data-testid="account">
             <p><b><bdi>{account.name}</bdi></b><br /><span class="dim">{describe(account)}</span></p>
-            {#if account.role === 'member'}
+            {#if account.state === 'deleting'}
+              {#if account.problem}<p class="wrong" role="status">{s.deletion.stuck(account.problem)}</p>{/if}
+            {:else if account.role === 'member'}
               <p class="member-actions">
                 {#if !isDisabled}{@render action(account, s.invite, () => invite(account, inviteMember))}{/if}
                 {@render action(account, s.reset, () => ([resetting, confirming] = [account, true]))}
                 {@render action(account, isDisabled ? s.enable : s.disable, () => toggle(account, !isDisabled))}
+                {@render action(account, s.delete, () => ([deleting, confirmingDeletion] = [{ ...account }, true]))}
               </p>
             {/if}
           </li>
@@ -122,6 +134,9 @@
   </div>
 </div>
 {#if resetting}<ConfirmDialog bind:open={confirming} title={s.resetTitle} confirm={s.reset} onconfirm={() => resetting && invite(resetting, resetMember)}>{s.resetText(resetting.name)}</ConfirmDialog>{/if}
+{#key deleting}
+  {#if deleting}<DeleteAccountDialog bind:open={confirmingDeletion} account={deleting} onconfirm={() => deleting && remove(deleting)} />{/if}
+{/key}
 
 <style>
   form {

@@ -7,10 +7,12 @@
     title: string
     confirm: string
     onconfirm: () => void
+    /** Keeps the confirming button disabled. */
+    disabled?: boolean
     children: Snippet
   }
   /** Asks before something that cannot be taken back. */
-  let { open = $bindable(), title, confirm, onconfirm, children }: Props = $props()
+  let { open = $bindable(), title, confirm, onconfirm, disabled = false, children }: Props = $props()
   const id = $props.id()
   let dialog: HTMLDialogElement
 
@@ -30,7 +32,7 @@
   <div class="body">{@render children()}</div>
   <div class="actions">
     <button class="button" onclick={() => (open = false)}>{w.settings.keep}</button>
-    <button class="button danger" onclick={confirmed} data-testid="confirm">{confirm}</button>
+    <button class="button danger" onclick={confirmed} {disabled} data-testid="confirm">{confirm}</button>
   </div>
 </dialog>
 

@@ -1,3 +1,4 @@
+import { bytes, plural } from '../logic/format'
 import type { accounts as en } from './en-accounts'
 
 export const accounts: typeof en = {
@@ -7,7 +8,7 @@ export const accounts: typeof en = {
   add: 'Mitglied hinzufügen',
   none: 'Noch keine Mitglieder. Füge eines hinzu, um einen Einladungslink zu erhalten.',
   you: 'Administrator (du)',
-  states: { invited: 'Eingeladen', active: 'Aktiv', disabled: 'Deaktiviert' },
+  states: { invited: 'Eingeladen', active: 'Aktiv', disabled: 'Deaktiviert', deleting: 'Wird gelöscht …' },
   used: (day) => `Zuletzt verwendet: ${day}`,
   validUntil: (day, time) => `Link gültig bis ${day}, ${time}`,
   expired: 'Link abgelaufen',
@@ -15,6 +16,7 @@ export const accounts: typeof en = {
   disable: 'Deaktivieren',
   enable: 'Aktivieren',
   reset: 'Zugang zurücksetzen',
+  delete: 'Löschen',
   disabled: (name) => `${name} wurde deaktiviert. Es wurden keine Daten gelöscht.`,
   enabled: (name) => `${name} wurde aktiviert`,
   resetTitle: 'Zugang dieses Mitglieds zurücksetzen?',
@@ -25,12 +27,31 @@ export const accounts: typeof en = {
   onlyHere: 'Dieser Link funktioniert nur auf dem Server selbst. Setze lake.host oder lake.url, um den Lake von anderen Geräten zu erreichen.',
   done: 'Fertig',
   seesTitle: 'Was du sehen kannst',
-  sees: 'Diese Seiten zeigen dir Name, Status und letzte Nutzung der Mitglieder, aber nicht ihre Daten. Über einen neuen Link, den Server oder ein Backup könntest du trotzdem darauf zugreifen. Die Mitglieder werden darauf hingewiesen.',
+  sees: 'Diese Seiten zeigen dir Name, Status und letzte Nutzung der Mitglieder und vor dem Löschen die Anzahl ihrer Datensätze, aber nicht ihre Daten. Über einen neuen Link, den Server oder ein Backup könntest du trotzdem darauf zugreifen. Die Mitglieder werden darauf hingewiesen.',
   actionsTitle: 'Deaktivieren und Zurücksetzen',
   actions: 'Das Deaktivieren sperrt Browser, Zugangstoken, API-Schlüssel, Geräte, überwachte Ordner und Webhooks eines Mitglieds, bis du das Konto wieder aktivierst. Setze den Zugang zurück, wenn ein Token verloren ging oder gestohlen wurde.',
   errors: {
     'name-taken': 'Ein Konto mit diesem Namen gibt es bereits.',
     'account-name-invalid': 'Ein Name beginnt mit einem Buchstaben und hat höchstens 64 Zeichen, ohne unsichtbare Zeichen oder doppelte Leerzeichen.',
+  },
+
+  deletion: {
+    title: 'Dieses Konto löschen?',
+    removes: (name) => `${name} wird mit allen Inhalten des Kontos endgültig gelöscht:`,
+    contents: (c) => [
+      `${plural(c.points, 'Punkt', 'Punkte')} und ${plural(c.measurements, 'Messwert', 'Messwerte')}`,
+      `${plural(c.items, 'Eintrag', 'Einträge')}, etwa Fotos, E-Mails und Termine`,
+      `${plural(c.edits, 'Änderung', 'Änderungen')}, ${plural(c.imports, 'Import', 'Importe')} und ${plural(c.devices, 'Gerät', 'Geräte')}`,
+      `${bytes(c.uploadedBytes)} hochgeladene Dateien`,
+      'Die Zeitleiste, der Suchindex, alle Anmeldungen, API-Schlüssel und Webhooks',
+    ],
+    stays: 'In vorhandenen Backups bleibt das Konto erhalten. Dateien, die über einen Pfad oder aus einem überwachten Ordner importiert wurden, bleiben, wo sie sind.',
+    export: 'Um eine Kopie zu behalten, führe vorher auf dem Server aus:',
+    exportDisabled: 'Um eine Kopie zu behalten, aktiviere vorher das Konto und führe auf dem Server aus:',
+    typeName: 'Gib zur Bestätigung den Namen des Mitglieds ein',
+    confirm: 'Konto löschen',
+    begun: (name) => `${name} wird gelöscht. Du kannst diese Seite verlassen.`,
+    stuck: (problem) => `Das Löschen kann noch nicht abgeschlossen werden und wird erneut versucht. ${problem}`,
   },
 
   invitation: {

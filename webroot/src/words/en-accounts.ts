@@ -1,3 +1,6 @@
+import type { AccountContents } from '../api/accounts'
+import { bytes, plural } from '../logic/format'
+
 /** Member accounts: the administrator's page, invitations, and what members are told. */
 export const accounts = {
   lead: 'Each member has a separate timeline, map, photos and search. Members cannot see each other’s data or yours.',
@@ -6,7 +9,7 @@ export const accounts = {
   add: 'Add member',
   none: 'No members yet. Add one to get an invitation link.',
   you: 'Administrator (you)',
-  states: { invited: 'Invited', active: 'Active', disabled: 'Disabled' },
+  states: { invited: 'Invited', active: 'Active', disabled: 'Disabled', deleting: 'Being deleted…' },
   used: (day: string) => `Last used ${day}`,
   validUntil: (day: string, time: string) => `Link valid until ${day}, ${time}`,
   expired: 'Link expired',
@@ -14,6 +17,7 @@ export const accounts = {
   disable: 'Disable',
   enable: 'Enable',
   reset: 'Reset access',
+  delete: 'Delete',
   disabled: (name: string) => `Disabled ${name}. No data was deleted.`,
   enabled: (name: string) => `Enabled ${name}`,
   resetTitle: 'Reset this member’s access?',
@@ -24,13 +28,32 @@ export const accounts = {
   onlyHere: 'This link works only on the server’s own computer. Set lake.host or lake.url to reach the lake from other devices.',
   done: 'Done',
   seesTitle: 'What you can see',
-  sees: 'These pages show you each member’s name, state and last use, but none of their data. You could still reach it with a new link, on the server or in a backup, and members are told so.',
+  sees: 'These pages show you each member’s name, state and last use, and record counts before a deletion, but none of their data. You could still reach it with a new link, on the server or in a backup, and members are told so.',
   actionsTitle: 'Disabling and resetting',
   actions: 'Disabling stops a member’s browsers, access token, API keys, devices, watched folders and webhooks until you enable the account again. Reset access if a member’s token was lost or stolen.',
   errors: {
     'name-taken': 'An account with that name already exists.',
     'account-name-invalid': 'A name starts with a letter and has at most 64 characters, with no invisible characters or double spaces.',
   } as Record<string, string>,
+
+  deletion: {
+    title: 'Delete this account?',
+    removes: (name: string) => `This permanently removes ${name} and everything in the account:`,
+    contents: (c: AccountContents) => [
+      `${plural(c.points, 'point')} and ${plural(c.measurements, 'measurement')}`,
+      `${plural(c.items, 'item')}, such as photos, emails and appointments`,
+      `${plural(c.edits, 'edit')}, ${plural(c.imports, 'import')} and ${plural(c.devices, 'device')}`,
+      `${bytes(c.uploadedBytes)} of uploaded files`,
+      'The timeline, the search index, all sign-ins, API keys and webhooks',
+    ],
+    stays: 'Existing backups keep the account. Files imported by path or from a watched folder stay where they are.',
+    export: 'To keep a copy, first run on the server:',
+    exportDisabled: 'To keep a copy, first enable the account and run on the server:',
+    typeName: 'Type the member’s name to confirm',
+    confirm: 'Delete account',
+    begun: (name: string) => `${name} is being deleted. You can leave this page.`,
+    stuck: (problem: string) => `The deletion cannot finish yet and will be retried. ${problem}`,
+  },
 
   invitation: {
     title: 'You are invited to *Datapunk Lake*',

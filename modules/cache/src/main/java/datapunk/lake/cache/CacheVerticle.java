@@ -1,6 +1,7 @@
 package datapunk.lake.cache;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Done;
 import datapunk.lake.bus.cache.CacheApi;
 import datapunk.lake.bus.cache.CacheStatus;
 import datapunk.lake.bus.cache.NodeStatus;
@@ -108,6 +109,7 @@ final class CacheVerticle extends VerticleBase {
         bus.answer(
                 CacheApi.ANSWER,
                 asked -> tail.answer(asked, memory.config(asked.question()).level()));
+        bus.answer(CacheApi.PURGE, account -> purge(all, memory, account.owner()));
         admin.serveOn(bus);
         BooleanSupplier isBusy = () -> !all.coherence().isQuiet();
         new AdaptiveTimer(vertx, TICK_MILLIS, QUIET_TICK_MILLIS, isBusy).start(all.coherence()::tick);
@@ -115,6 +117,12 @@ final class CacheVerticle extends VerticleBase {
         vertx.setPeriodic(SNAPSHOT_MILLIS, timer -> saveSnapshot());
         all.recorder().ifPresent(r -> vertx.setPeriodic(FLUSH_MILLIS, timer -> r.flush()));
         new AdaptiveTimer(vertx, REPORT_MILLIS, QUIET_REPORT_MILLIS, isBusy).start(() -> report(node.status(), admin));
+    }
+
+    private Future<Done> purge(Parts all, MemoryTier memory, Owner owner) {
+        memory.invalidate(question -> question.owner().equals(owner), 0);
+        all.warmerAdapter().purge(owner);
+        return Future.join(all.coherence().purge(owner), saveSnapshot()).map(Done.DONE);
     }
 
     /** Restores what the warmer had learned. @return sentences about settings and files that were ignored */

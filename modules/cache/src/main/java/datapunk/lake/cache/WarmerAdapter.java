@@ -52,6 +52,15 @@ final class WarmerAdapter implements ReadListener, Warmer.Cache {
         warmer.restore(blank);
     }
 
+    /** Forgets a deleted account. The models cannot forget one account's keys, so they start again if it has any. */
+    void purge(Owner owner) {
+        pendingChanges.remove(owner);
+        warmer.forgetActivity(owner.shard());
+        if (!warmer.knownKeys(owner.shard()).isEmpty()) {
+            forget();
+        }
+    }
+
     /** Milliseconds since the epoch that never go back. */
     private long now() {
         lastTime = Math.max(lastTime, System.currentTimeMillis());

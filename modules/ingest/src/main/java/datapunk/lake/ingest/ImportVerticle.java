@@ -20,6 +20,7 @@ import datapunk.lake.bus.store.RereadApi.Reread;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.StoreWriteApi.OpenImport;
+import datapunk.lake.bus.store.account.PurgeApi;
 import datapunk.lake.bus.store.idle.AdaptiveTimer;
 import datapunk.lake.bus.store.idle.IdleBackoff;
 import datapunk.lake.formats.ReadOptions;
@@ -73,6 +74,9 @@ final class ImportVerticle extends VerticleBase {
                         StoreWriteApi.PAUSE_IMPORT,
                         new StoreWriteApi.RequestPause(resume.owner(), resume.id(), false)));
         bus.answer(IngestApi.UNDO, this::undo);
+        bus.answer(
+                IngestApi.PURGE,
+                account -> Future.succeededFuture(new PurgeApi.Remains(jobs.dropAll(account.owner()))));
         bus.answer(IngestApi.REMOVE_KINDS, this::removeKinds);
         bus.answer(IngestApi.REREAD, this::reread);
         bus.answer(IngestApi.LIST_REREADABLE, question -> rereadable.find(question.owner()));

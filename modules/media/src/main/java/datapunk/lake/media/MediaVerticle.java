@@ -12,6 +12,7 @@ import datapunk.lake.bus.monitor.HealthReporter;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.account.PurgeApi;
 import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.media.catalogue.Catalogue;
 import datapunk.lake.media.catalogue.MediaFaults;
@@ -163,6 +164,7 @@ final class MediaVerticle extends VerticleBase {
                     workspace.catalogue().write("retry", account.owner().shard(), true);
                     return wake(account.owner());
                 }));
+        bus.answer(MediaApi.PURGE, account -> purge(account.owner()));
         bus.subscribe(IngestApi.FINISHED, finished -> wake(finished.owner()));
         bus.subscribe(StoreApi.CHANGED, this::changed);
         vertx.setPeriodic(EVICT_MILLIS, _ -> evict());
@@ -293,6 +295,10 @@ final class MediaVerticle extends VerticleBase {
 
     private Optional<String> problem() {
         return maintenance.problem().or(rendering::problem);
+    }
+
+    private Future<PurgeApi.Remains> purge(Owner owner) {
+        return run(readers, () -> new PurgeApi.Remains(workspace.cache().removeAll(owner)));
     }
 
     private void evict() {

@@ -92,6 +92,19 @@ final class Accounts {
         return owners;
     }
 
+    /** Closes the index of an account and deletes its files, and returns whether it had any. For the indexing thread. */
+    boolean delete(Owner owner) throws IOException {
+        Account account = accounts.remove(owner);
+        if (account != null) {
+            IOUtils.close(account.vectors()::close, account.index().words());
+        }
+        Path[] present = Stream.of(folder(owner), folder.resolve(owner.shard() + ".new"))
+                .filter(Files::exists)
+                .toArray(Path[]::new);
+        IOUtils.rm(present);
+        return present.length > 0;
+    }
+
     /** Closes everything, and returns the number of accounts. */
     int close() throws IOException {
         embedder.close();

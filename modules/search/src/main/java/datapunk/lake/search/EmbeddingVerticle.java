@@ -47,6 +47,11 @@ final class EmbeddingVerticle extends VerticleBase {
         queue.schedule(owner, Duration.ZERO);
     }
 
+    /** Stops working for an account until the next request. */
+    Future<?> cancel(Owner owner) {
+        return queue.cancel(owner, () -> pausedUntil.remove(owner) != null);
+    }
+
     private Duration run(Owner owner) throws IOException {
         long start = System.nanoTime();
         if (start - pausedUntil.getOrDefault(owner, start) < 0

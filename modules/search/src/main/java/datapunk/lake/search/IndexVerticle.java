@@ -69,6 +69,16 @@ final class IndexVerticle extends VerticleBase {
         queue.schedule(owner, Duration.ZERO);
     }
 
+    /** Stops updating the index of an account and deletes it. Returns whether it had files. */
+    Future<Boolean> delete(Owner owner) {
+        return queue.cancel(owner, () -> {
+            requested.remove(owner);
+            deferredSince.remove(owner);
+            lastSeen.remove(owner);
+            return accounts.delete(owner);
+        });
+    }
+
     /** Runs a task between two updates, on their thread. */
     <T> Future<T> betweenUpdates(Callable<T> task) {
         return queue.call(task);

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledFuture;
@@ -67,6 +68,16 @@ final class JobQueue {
             next.cancel(false);
         }
         scheduled.put(owner, executor.schedule(() -> run(owner), delay.toNanos(), TimeUnit.NANOSECONDS));
+    }
+
+    /** Cancels the job of an account once its current run has ended, and then runs a task on the queue's thread. */
+    <T> Future<T> cancel(Owner owner, Callable<T> then) {
+        return call(() -> {
+            synchronized (this) {
+                Optional.ofNullable(scheduled.remove(owner)).ifPresent(next -> next.cancel(false));
+            }
+            return then.call();
+        });
     }
 
     /** Runs a task once, on the queue's thread. */

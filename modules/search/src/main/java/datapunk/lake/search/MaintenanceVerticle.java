@@ -5,6 +5,7 @@ import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.search.SearchIndexesApi;
 import datapunk.lake.bus.search.SearchIndexesApi.Description;
+import datapunk.lake.bus.store.account.PurgeApi;
 import datapunk.lake.bus.store.indexes.StoreIndexesApi.ForAccount;
 import datapunk.lake.bus.store.indexes.StoreIndexesApi.Verdict;
 import datapunk.lake.model.Owner;
@@ -16,7 +17,6 @@ import java.util.Locale;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -28,7 +28,7 @@ final class MaintenanceVerticle extends VerticleBase {
     private final Bus bus;
     private final Accounts accounts;
     private final IndexVerticle updates;
-    private final Consumer<Owner> updateEmbeddings;
+    private final EmbeddingVerticle embeddings;
     private final ExecutorService executor = Executors.newCachedThreadPool(
             Thread.ofPlatform().name("search-maintenance").daemon().factory());
 
@@ -36,11 +36,11 @@ final class MaintenanceVerticle extends VerticleBase {
         T run(Owner owner) throws IOException;
     }
 
-    MaintenanceVerticle(Bus bus, Accounts accounts, IndexVerticle updates, Consumer<Owner> updateEmbeddings) {
+    MaintenanceVerticle(Bus bus, Accounts accounts, IndexVerticle updates, EmbeddingVerticle embeddings) {
         this.bus = bus;
         this.accounts = accounts;
         this.updates = updates;
-        this.updateEmbeddings = updateEmbeddings;
+        this.embeddings = embeddings;
     }
 
     @Override
@@ -52,6 +52,12 @@ final class MaintenanceVerticle extends VerticleBase {
         bus.answer(SearchIndexesApi.REBUILD_TEXT, account -> submit(account, this::rebuildText));
         bus.answer(SearchIndexesApi.CHECK_VECTORS, account -> submit(account, this::checkVectors));
         bus.answer(SearchIndexesApi.REBUILD_VECTORS, account -> submit(account, this::rebuildVectors));
+        bus.answer(
+                SearchIndexesApi.PURGE,
+                account -> embeddings
+                        .cancel(account.owner())
+                        .compose(_ -> updates.delete(account.owner()))
+                        .map(PurgeApi.Remains::new));
         return Future.succeededFuture();
     }
 
@@ -100,7 +106,7 @@ final class MaintenanceVerticle extends VerticleBase {
 
     private Done rebuildVectors(Owner owner) {
         accounts.of(owner).vectors().rows().repair(accounts.embedder().dimensions());
-        updateEmbeddings.accept(owner);
+        embeddings.request(owner);
         return Done.DONE;
     }
 

@@ -58,7 +58,7 @@ public final class SearchModule implements LakeModule {
         embeddings = new EmbeddingVerticle(bus, accounts, new DiskReserve(config.data()));
         index = new IndexVerticle(bus, accounts, embeddings::request);
         search = new SearchVerticle(bus, accounts, index::request, embeddings::request);
-        maintenance = new MaintenanceVerticle(bus, accounts, index, embeddings::request);
+        maintenance = new MaintenanceVerticle(bus, accounts, index, embeddings);
     }
 
     @Override

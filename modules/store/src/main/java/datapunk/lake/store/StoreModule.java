@@ -21,6 +21,7 @@ import datapunk.lake.store.live.JournalWriter;
 import datapunk.lake.store.live.Tail;
 import datapunk.lake.store.live.TailVerticle;
 import datapunk.lake.store.originals.Places;
+import datapunk.lake.store.purge.PurgeVerticle;
 import datapunk.lake.store.removal.RemovalVerticle;
 import datapunk.lake.store.schema.Schema;
 import datapunk.lake.store.throttle.BackgroundThrottle;
@@ -136,6 +137,7 @@ public final class StoreModule implements LakeModule {
                 .compose(id -> vertx.deployVerticle(
                         new StoreIndexesVerticle(bus, database, config.hints(), throttle, changes::publish)))
                 .onSuccess(deployments::add)
+                .compose(id -> deploy(new PurgeVerticle(bus, pool, connections, threads, writer::releaseImports)))
                 .compose(id -> vertx.deployVerticle(new TailVerticle(bus, tail, journals)))
                 .onSuccess(deployments::add)
                 .compose(id -> vertx.deployVerticle(new DeviceVerticle(

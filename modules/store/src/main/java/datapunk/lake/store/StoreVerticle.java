@@ -116,6 +116,7 @@ final class StoreVerticle extends VerticleBase {
         bus.answer(AccountApi.LIST, _ -> accounts.listStatuses());
         bus.answer(AccountApi.ADD, accounts::addMember);
         bus.answer(AccountApi.INVITE, accounts::invite);
+        bus.answer(AccountApi.DELETE, request -> accounts.delete(request).andThen(this::announce));
         bus.answer(AccountApi.RESET, request -> accounts.reset(request).andThen(this::announce));
         bus.answer(
                 AccountApi.SET_DISABLED,

@@ -35,6 +35,10 @@ final class UserActivities {
         return byUser.get(user);
     }
 
+    void remove(int user) {
+        byUser.remove(user);
+    }
+
     /** Records a request. @return the move it completes, if any */
     Optional<Move> onRequest(UserActivity activity, QuestionKey key, long now) {
         Move before = activity.previousMove();

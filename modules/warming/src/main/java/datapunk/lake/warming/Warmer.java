@@ -195,6 +195,11 @@ public final class Warmer {
         return known;
     }
 
+    /** Forgets when a user was active and how the user moves. The statistics of the user's keys stay. */
+    public void forgetActivity(int user) {
+        activities.remove(user);
+    }
+
     /** New data of the user arrived. */
     public void onIngest(int user) {
         activities.findOrCreate(user, now()).lastIngest(millis.getAsLong());

@@ -33,6 +33,7 @@ public final class WebModule implements LakeModule {
     private long cleaning = -1;
     private Runnable unsubscribe = () -> {};
     private volatile Optional<String> webhooks = Optional.empty();
+    private volatile Optional<String> deletions = Optional.empty();
     private volatile WebVerticle.Ports ports = new WebVerticle.Ports(0, 0);
     private volatile Optional<String> deployment = Optional.empty();
 
@@ -72,6 +73,9 @@ public final class WebModule implements LakeModule {
                         () -> new WebVerticle(bus, config, webRoutes, guard, bound -> ports = bound),
                         new DeploymentOptions().setInstances(loops()))
                 .compose(id -> deliverWebhooks().map(id))
+                .compose(id -> vertx.deployVerticle(webRoutes.deletions())
+                        .onSuccess(started -> deletions = Optional.of(started))
+                        .map(id))
                 .onSuccess(id -> {
                     deployment = Optional.of(id);
                     unsubscribe = bus.subscribe(
@@ -111,7 +115,8 @@ public final class WebModule implements LakeModule {
     public Future<?> stop() {
         vertx.cancelTimer(cleaning);
         unsubscribe.run();
-        return Future.join(Stream.concat(deployment.stream(), webhooks.stream())
+        return Future.join(Stream.of(deployment, webhooks, deletions)
+                .flatMap(Optional::stream)
                 .map(vertx::undeploy)
                 .toList());
     }

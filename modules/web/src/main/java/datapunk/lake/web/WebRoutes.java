@@ -3,6 +3,7 @@ package datapunk.lake.web;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.mcp.McpEndpoint;
 import datapunk.lake.web.account.AccountRoutes;
+import datapunk.lake.web.account.DeletionVerticle;
 import datapunk.lake.web.alerts.AlertRoutes;
 import datapunk.lake.web.api.AnswerSender;
 import datapunk.lake.web.api.CorrectionRoutes;
@@ -80,6 +81,7 @@ final class WebRoutes {
     private final ConnectionGuard connections;
     private final TileServerRoutes tileServer;
     private final McpEndpoint mcp;
+    private final DeletionVerticle deletions;
     private final BodyMemory bodies = new BodyMemory();
     private final RecentExports recentExports = new RecentExports();
     /** New at every start. */
@@ -94,9 +96,15 @@ final class WebRoutes {
         this.uploads = uploads;
         this.connections = connections;
         this.tileServer = new TileServerRoutes(vertx, config.maps(), WebConfig.OWNER, TILE_PATIENCE);
+        this.deletions = new DeletionVerticle(bus, uploads::filesOf);
         this.mcp = new McpEndpoint(bus, config.version());
         this.phoneAddress = () -> PhoneAddress.onlyHere(config.port());
         this.startId = UUID.randomUUID().toString().substring(0, 8);
+    }
+
+    /** The verticle that completes the deletions which the routes begin. */
+    DeletionVerticle deletions() {
+        return deletions;
     }
 
     Router router(LiveRoute live) {
@@ -163,7 +171,7 @@ final class WebRoutes {
         MailRoutes.add(router, bus);
         new ImmichRoutes(bus, WebConfig.OWNER).add(router);
         new KeyRoutes(bus).add(router);
-        new AccountRoutes(bus, WebConfig.OWNER, config.open(), () -> phoneAddress.get()).add(router);
+        new AccountRoutes(bus, WebConfig.OWNER, config.open(), () -> phoneAddress.get(), deletions).add(router);
         new SearchRoutes(bus).add(router);
         new McpRoute(mcp).add(router);
         new CorrectionRoutes(bus).add(router);

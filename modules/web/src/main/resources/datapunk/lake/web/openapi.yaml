@@ -307,6 +307,45 @@ paths:
       responses:
         '200': {$ref: '#/components/responses/AccountChanged'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/accounts/{id}/contents:
+    get:
+      tags: [accounts]
+      operationId: countAccountContents
+      x-access: owner
+      summary: Count what deleting a member would remove.
+      parameters:
+        - $ref: '#/components/parameters/AccountId'
+      responses:
+        '200':
+          description: The account and its counts.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AccountContents'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/accounts/{id}/delete:
+    post:
+      tags: [accounts]
+      operationId: deleteAccount
+      x-access: owner
+      summary: Permanently delete a member with all data. Backups are not changed.
+      description: |
+        Access is revoked before the response. The account is then listed as `deleting` until its data is removed, which
+        takes at least 10 seconds and resumes after a restart. Repeating the request meanwhile has no effect.
+      parameters:
+        - $ref: '#/components/parameters/AccountId'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [name]
+              additionalProperties: false
+              properties:
+                name: {type: string, description: "The account's name, as confirmation."}
+      responses:
+        '202': {$ref: '#/components/responses/AccountChanged'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/keys:
     get:
       tags: [session]
@@ -4196,10 +4235,27 @@ components:
         state:
           description: An account is `invited` until the first sign-in after it was added or reset.
           type: string
-          enum: [invited, active, disabled]
+          enum: [invited, active, disabled, deleting]
         created: {type: string, format: date-time}
         lastUsed: {type: [string, 'null'], format: date-time, description: 'The last use of a signed-in browser, exact to the hour.'}
         invitationExpires: {type: [string, 'null'], format: date-time, description: Null if no invitation is valid.}
+        problem: {type: [string, 'null'], description: Why the deletion of the account cannot finish. It is retried.}
+    AccountContents:
+      type: object
+      required: [account, contents]
+      properties:
+        account: {$ref: '#/components/schemas/Account'}
+        contents:
+          type: object
+          required: [points, measurements, items, edits, imports, devices, uploadedBytes]
+          properties:
+            points: {type: integer}
+            measurements: {type: integer}
+            items: {type: integer, description: 'Photos, emails, appointments and other items, including hidden ones.'}
+            edits: {type: integer}
+            imports: {type: integer}
+            devices: {type: integer, description: Live devices.}
+            uploadedBytes: {type: integer, description: 'Kept uploads, copies of photos and emails, and unfinished uploads.'}
     Accounts:
       type: object
       required: [accounts]

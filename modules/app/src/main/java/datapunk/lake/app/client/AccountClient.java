@@ -5,6 +5,7 @@ import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Requests about the accounts of a lake. Members are given by name or ID. */
 public final class AccountClient {
@@ -40,6 +41,23 @@ public final class AccountClient {
     /** Disables or enables a member, and returns the account. */
     public JsonObject setDisabled(String member, boolean disabled) {
         return lake.send("POST", path(member) + (disabled ? "/disable" : "/enable"), null);
+    }
+
+    /** Returns the account and the numbers of things that it has stored. */
+    public JsonObject countContents(String member) {
+        return lake.send("GET", path(member) + "/contents", null);
+    }
+
+    /** Begins to delete a member, and returns the account. The name must be that of the account with this ID. */
+    public JsonObject delete(int id, String name) {
+        return lake.send("POST", PATH + "/" + id + "/delete", JsonObject.of("name", name));
+    }
+
+    /** The account with this ID, unless there is none any more. */
+    public Optional<JsonObject> find(int id) {
+        return EditClient.objects(list().getJsonArray("accounts"))
+                .filter(account -> account.getInteger("id") == id)
+                .findFirst();
     }
 
     private String path(String member) {

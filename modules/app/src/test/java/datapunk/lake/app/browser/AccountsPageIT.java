@@ -2,13 +2,16 @@ package datapunk.lake.app.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.options.WaitForSelectorState;
 import datapunk.lake.app.client.AccountClient;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The administrator invites, disables and resets a member, who uses the lake on a phone. */
+/** The administrator invites, disables, resets and deletes a member, who uses the lake on a phone. */
 class AccountsPageIT extends BrowserTestCase {
     private static final String REFUSED = "status of 401";
     private static final String SOCKET_REFUSED = "HTTP Authentication failed";
@@ -79,6 +82,27 @@ class AccountsPageIT extends BrowserTestCase {
             phone.page.navigate(link);
             phone.button("Accept invitation").click();
             phone.awaitText("This invitation has already been used or has expired.");
+        }
+    }
+
+    @Test
+    void aMemberIsDeletedOnceTheNameIsTyped() {
+        try (var client = lake.newClient();
+                BrowserSession session = openAsAdministrator(Screen.PHONE)) {
+            new AccountClient(client).add("Cleo", Duration.ofHours(1));
+            session.go("#/accounts").button("Delete: Cleo").click();
+            session.awaitText("0 points and 0 measurements");
+            session.page.getByLabel("Type the member’s name").fill("Cle");
+            session.page.keyboard().press("Enter");
+            assertTrue(session.byTestId("confirm").isDisabled());
+            check(session, "accounts-delete-phone");
+            session.page.keyboard().type("o");
+            session.page.keyboard().press("Enter");
+
+            Locator row = session.byTestId("account").filter(new Locator.FilterOptions().setHasText("Cleo"));
+            session.awaitText("Cleo is being deleted.");
+            lake.database().execute("update account set deleted = deleted - interval '10 seconds'");
+            row.waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
         }
     }
 

@@ -2,7 +2,9 @@ package datapunk.lake.app.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.app.client.AccountClient;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.config.LakeConfig;
 import datapunk.lake.app.e2e.LakeHttp.Upload;
@@ -26,6 +28,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.BeforeEach;
@@ -207,6 +210,40 @@ class SharedOriginalsIT {
                 var client = new LakeClient(back.request("/").build().uri(), OTHER)) {
             client.undo(others);
             assertEquals(List.of(), local("old"), "a file that was copied back belongs to the data folder again");
+        }
+    }
+
+    @Test
+    void aDeletedAccountLeavesTheStoreAfterAnOutageAndAHostThatWasDown() throws Exception {
+        Path down = folder.resolve("down");
+        List<Path> leftovers = List.of(down.resolve("uploads/account-2"), down.resolve("search/2"));
+        try (var lake = host("down")) {
+            new LakeHttp(lake).upload(new Upload(records));
+            uploadAsOther(lake);
+        }
+        Files.createDirectories(leftovers.getLast());
+        assertTrue(leftovers.stream().allMatch(Files::exists));
+        var interrupted = host("up");
+        try (var _ = outage();
+                interrupted) {
+            var accounts = new AccountClient(interrupted.client);
+            accounts.delete(2, "other");
+            sql("update account set deleted = deleted - interval '1 minute'");
+            String problem = Await.value(
+                    "the outage is reported",
+                    () -> Optional.ofNullable(accounts.find(2).orElseThrow().getString("problem")));
+            assertTrue(problem.contains("uploaded files cannot be accessed"), problem);
+        }
+        assertEquals("0", database.queryText("select count(*) from block where shard_key = 2"));
+        assertEquals(List.of("1/" + hash, "2/" + hash), stored());
+        try (var lake = host("up")) {
+            Await.until(
+                    "the next start finishes the deletion",
+                    () -> new AccountClient(lake.client).find(2).isEmpty());
+            assertEquals(List.of("1/" + hash), stored());
+        }
+        try (var _ = host("down")) {
+            Await.until("its data folder is purged", () -> leftovers.stream().noneMatch(Files::exists));
         }
     }
 

@@ -8,6 +8,7 @@ import datapunk.lake.app.e2e.Await;
 import datapunk.lake.app.e2e.LakeUnderTest;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.testkit.FreePorts;
+import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -48,11 +49,13 @@ final class Household implements AutoCloseable {
     final Account anna;
     final Account ben;
     final Storage storage;
+    final Path data;
+    final Optional<String> redisUrl = findRedis();
     private final HttpServer receiver;
     private final LakeUnderTest lake;
 
     Household(Path folder) throws IOException, SQLException {
-        Path data = folder.resolve("data");
+        data = folder.resolve("data");
         // The lake generates its sample archive only if there is none, and that would take seconds.
         Files.write(
                 Files.createDirectories(data.resolve("sample")).resolve("eleven-years.zip"),
@@ -86,13 +89,24 @@ final class Household implements AutoCloseable {
         var settings = new HashMap<String, String>();
         settings.put("LAKE_MQTT_PORT", Integer.toString(mqttPort));
         settings.put("LAKE_MQTT_OUT", "lake");
+        // Slow to refill, so that its keys stay in Redis.
+        settings.put("LAKE_LIMIT_KEY", "1000/24h");
         settings.put("LAKE_TRACES_SLOW_MILLIS", "1");
-        try {
-            settings.put("LAKE_REDIS_URL", TestServers.redisUrl());
-        } catch (TestAbortedException e) {
-            // Without Redis, the cache in memory is still tested.
-        }
+        redisUrl.ifPresent(url -> settings.put("LAKE_REDIS_URL", url));
         return settings;
+    }
+
+    /** Without Redis, the cache in memory is still tested. */
+    private static Optional<String> findRedis() {
+        try {
+            return Optional.of(TestServers.redisUrl());
+        } catch (TestAbortedException e) {
+            return Optional.empty();
+        }
+    }
+
+    TestDatabase database() {
+        return lake.database();
     }
 
     private Account account(int number, String token, String values) {

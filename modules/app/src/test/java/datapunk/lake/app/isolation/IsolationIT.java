@@ -239,4 +239,10 @@ class IsolationIT {
         assertTrue(log.contains(household.anna.get("import")), "The log is not copied.");
         household.assertNoSecrets(administrator, log, log);
     }
+
+    @Test
+    @Order(20)
+    void deletingAMemberLeavesNothingOfItAndChangesNothingOfTheOther() {
+        new DeletionCheck(household, household.anna).run();
+    }
 }

@@ -2,7 +2,9 @@ package datapunk.lake.bus.cache;
 
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
+import datapunk.lake.bus.Done;
 import datapunk.lake.bus.store.Question;
+import datapunk.lake.bus.store.account.PurgeApi;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -33,6 +35,10 @@ public final class CacheApi {
 
     /** Says why the answer to a question is cached or not. */
     public static final Call<ExplainAnswer, Explanation> EXPLAIN = new Call<>("cache.question.explain", SHORT);
+
+    /** Removes a deleted account from memory, the warming snapshot and Redis. If Redis is away, that follows later. */
+    public static final Call<PurgeApi.ForAccount, Done> PURGE =
+            new Call<>("cache.account.purge", Duration.ofMinutes(10));
 
     private CacheApi() {}
 

@@ -6,6 +6,7 @@ import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Topic;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.RereadApi.FileOptions;
+import datapunk.lake.bus.store.account.PurgeApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import java.nio.file.Path;
@@ -72,6 +73,10 @@ public final class IngestApi {
 
     /** Uploaded originals of an account have been deleted. */
     public static final Topic<OriginalsDeleted> ORIGINALS_DELETED = new Topic<>("ingest.originals.deleted");
+
+    /** Tells this process's imports of a deleted account to stop, without waiting for them. */
+    public static final Call<PurgeApi.ForAccount, PurgeApi.Remains> PURGE =
+            new Call<>("ingest.account.purge", Duration.ofSeconds(10));
 
     private IngestApi() {}
 

@@ -7,6 +7,7 @@ import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.immich.ImmichApi;
 import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.bus.store.account.PurgeApi;
 import datapunk.lake.model.Owner;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,6 +49,10 @@ public final class MediaApi {
 
     /** The thumbnail sizes. The first is made in advance and stored. */
     public static final List<Integer> SIZES = List.of(256, 1024, 2048);
+
+    /** Removes this process's temporary files of a deleted account. */
+    public static final Call<PurgeApi.ForAccount, PurgeApi.Remains> PURGE =
+            new Call<>("media.account.purge", Duration.ofMinutes(10));
 
     private MediaApi() {}
 

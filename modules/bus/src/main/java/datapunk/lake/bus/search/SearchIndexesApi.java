@@ -5,6 +5,7 @@ import static datapunk.lake.bus.store.indexes.StoreIndexesApi.UNHURRIED;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.store.account.PurgeApi;
 import datapunk.lake.bus.store.indexes.StoreIndexesApi.ForAccount;
 import datapunk.lake.bus.store.indexes.StoreIndexesApi.Verdict;
 import java.time.Duration;
@@ -26,6 +27,10 @@ public final class SearchIndexesApi {
 
     /** Deletes unusable embeddings, which are then computed again, and makes all processes reload the others. */
     public static final Call<ForAccount, Done> REBUILD_VECTORS = new Call<>("search.vectors.rebuild", UNHURRIED);
+
+    /** Closes the index of a deleted account, and removes it from this process's data folder. */
+    public static final Call<PurgeApi.ForAccount, PurgeApi.Remains> PURGE =
+            new Call<>("search.account.purge", UNHURRIED);
 
     private SearchIndexesApi() {}
 

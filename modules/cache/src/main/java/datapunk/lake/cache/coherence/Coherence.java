@@ -105,6 +105,12 @@ public final class Coherence implements RedisHintSubscriber.Listener {
         return subscriber.isPresent() && subscriber.get().isAlive();
     }
 
+    /** Stops polling a deleted account, and deletes its keys in Redis. Never fails. */
+    public Future<?> purge(Owner owner) {
+        lastAsked.remove(owner);
+        return redis.isPresent() ? redis.get().purge(owner.shard()) : Future.succeededFuture();
+    }
+
     /** To be called for each question: its owner is polled from now on. */
     public void asked(Owner owner) {
         lastQuestion = millis.getAsLong();

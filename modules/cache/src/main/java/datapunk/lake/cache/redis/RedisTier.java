@@ -37,13 +37,23 @@ public final class RedisTier {
     private final long timeoutMillis;
     private final CircuitBreaker breaker;
 
-    /** The owners whose answers still have to be deleted. */
-    private final Set<Integer> unforgotten = new HashSet<>();
+    private final Set<Deletion> pendingDeletions = new HashSet<>();
 
     private Redis redis;
     private String lakeId = "";
     private String lastError = "";
     private boolean closed;
+
+    /** Which keys of an account to delete. */
+    private enum Keys {
+        ANSWERS,
+        /** The answers, the leases and the generation. */
+        CACHE,
+        /** Those that {@code edge} writes, which contain the IDs of the account's devices. */
+        RATE_LIMITS
+    }
+
+    private record Deletion(int shard, Keys keys) {}
 
     /**
      * The Redis behind this connection string.
@@ -204,35 +214,46 @@ public final class RedisTier {
 
     /** Deletes all answers of an owner, now or as soon as Redis is back. Never fails. */
     public void forget(int shard) {
-        unforgotten.add(shard);
-        if (usable()) {
-            forget(shard, "0");
+        delete(new Deletion(shard, Keys.ANSWERS));
+    }
+
+    /** Deletes every key of a deleted account, now or as soon as Redis is back. Never fails. */
+    public Future<?> purge(int shard) {
+        return Future.join(delete(new Deletion(shard, Keys.CACHE)), delete(new Deletion(shard, Keys.RATE_LIMITS)));
+    }
+
+    private Future<?> delete(Deletion deletion) {
+        pendingDeletions.add(deletion);
+        if (!usable()) {
+            return Future.succeededFuture();
         }
+        String pattern = switch (deletion.keys()) {
+            case ANSWERS -> keyPrefix(deletion.shard()) + "v:*";
+            case CACHE -> keyPrefix(deletion.shard()) + "*";
+            case RATE_LIMITS -> "lake:" + lakeId + ":limit:key:*:" + deletion.shard() + "/*";
+        };
+        return delete(pattern, "0")
+                .onSuccess(_ -> pendingDeletions.remove(deletion))
+                .otherwiseEmpty();
     }
 
     /** Deletes one portion of the keys that match, then the others. @param cursor where the last portion ended */
-    private void forget(int shard, String cursor) {
+    private Future<Void> delete(String pattern, String cursor) {
         Request scan = Request.cmd(Command.SCAN)
                 .arg(cursor)
                 .arg("MATCH")
-                .arg(keyPrefix(shard) + "v:*")
+                .arg(pattern)
                 .arg("COUNT")
                 .arg(1_000);
-        guarded(redis.send(scan)).onSuccess(found -> {
+        return guarded(redis.send(scan)).compose(found -> {
             if (found == null || found.size() != 2) {
-                return;
+                return Future.failedFuture("unexpected response format");
             }
             Request unlink = Request.cmd(Command.UNLINK);
             found.get(1).forEach(key -> unlink.arg(key.toBuffer()));
             Future<?> unlinked = found.get(1).size() > 0 ? guarded(redis.send(unlink)) : Future.succeededFuture();
             String next = found.get(0).toString();
-            unlinked.onSuccess(_ -> {
-                if (next.equals("0")) {
-                    unforgotten.remove(shard);
-                } else {
-                    forget(shard, next);
-                }
-            });
+            return unlinked.compose(_ -> next.equals("0") ? Future.succeededFuture() : delete(pattern, next));
         });
     }
 
@@ -300,7 +321,7 @@ public final class RedisTier {
                 .map(done -> {
                     breaker.recordSuccess();
                     LOG.info("event=redis-up");
-                    List.copyOf(unforgotten).forEach(this::forget);
+                    List.copyOf(pendingDeletions).forEach(this::delete);
                     return true;
                 })
                 .otherwise(false);

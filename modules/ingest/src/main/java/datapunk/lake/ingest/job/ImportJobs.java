@@ -177,6 +177,17 @@ public final class ImportJobs {
         return true;
     }
 
+    /** Stops all imports of an account without committing more, and returns whether there were any. */
+    public boolean dropAll(Owner owner) {
+        List<UUID> ids = running.values().stream()
+                .map(entry -> entry.job().request())
+                .filter(request -> request.owner().equals(owner))
+                .map(OpenImport::id)
+                .toList();
+        ids.forEach(this::pause);
+        return !ids.isEmpty();
+    }
+
     /** Lets an import rest that a person has paused. Does nothing if it does not run here. */
     public void pause(UUID id) {
         RunningJob entry = running.get(id);

@@ -19,6 +19,7 @@ import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future.State;
 import java.util.concurrent.FutureTask;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Temporary files that several requests need, such as an unpacked video while it is played. Thread-safe. */
@@ -125,9 +126,20 @@ public final class FileCache implements Closeable {
     }
 
     /** Deletes the files of items that are gone. */
-    public synchronized void remove(Set<UUID> items) throws IOException {
+    public void remove(Set<UUID> items) throws IOException {
+        removeIf(key -> items.contains(key.item()));
+    }
+
+    /** Deletes the files of an account, and returns whether some remain because they are still being made. */
+    public synchronized boolean removeAll(Owner owner) throws IOException {
+        Predicate<Key> isOwn = key -> key.owner().equals(owner);
+        removeIf(isOwn);
+        return entries.keySet().stream().anyMatch(isOwn);
+    }
+
+    private synchronized void removeIf(Predicate<Key> isGone) throws IOException {
         for (Key key : List.copyOf(entries.keySet())) {
-            Entry entry = items.contains(key.item()) ? entries.get(key) : null;
+            Entry entry = isGone.test(key) ? entries.get(key) : null;
             if (entry != null && entry.file.state() == State.SUCCESS) {
                 Files.deleteIfExists(entry.file.resultNow());
                 entries.remove(key);

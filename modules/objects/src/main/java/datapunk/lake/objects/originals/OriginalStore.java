@@ -13,6 +13,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,10 +97,15 @@ public record OriginalStore(Path folder, Optional<ObjectStore> shared) {
 
     /** The total size of one account's originals. */
     public long countBytes(Owner owner) throws IOException {
+        return listOf(owner).values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** The size of each of one account's originals, by key. */
+    public Map<String, Long> listOf(Owner owner) throws IOException {
         String prefix = OriginalKey.of(owner, "");
         Map<String, Long> all = sizes(Files.isDirectory(folder) ? new FolderStore(folder).list(prefix) : List.of());
         all.putAll(sizes(shared.isEmpty() ? List.of() : shared.get().list(prefix)));
-        return all.values().stream().mapToLong(Long::longValue).sum();
+        return all;
     }
 
     private static Map<String, Long> sizes(List<StoredObject> objects) {
@@ -136,6 +142,19 @@ public record OriginalStore(Path folder, Optional<ObjectStore> shared) {
             }
         }
         return Files.exists(local) ? LocalCopy.inPlace(local) : LocalCopy.of(shared.get(), key, temporary, copied);
+    }
+
+    /** Deletes the folders of an account's originals, if they are empty. */
+    public void deleteEmptyFolders(Owner owner) throws IOException {
+        String name = Integer.toString(owner.shard());
+        var folders = new ArrayList<>(List.of(folder.resolve(name)));
+        shared.flatMap(store -> store.path(name)).ifPresent(folders::add);
+        for (Path one : folders) {
+            String[] names = one.toFile().list();
+            if (names != null && names.length == 0) {
+                Files.deleteIfExists(one);
+            }
+        }
     }
 
     /** Deletes an original wherever it is. */

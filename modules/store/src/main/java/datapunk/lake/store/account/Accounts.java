@@ -126,8 +126,23 @@ public final class Accounts {
         return change("member_disable", Tuple.of(request.owner().shard(), request.disabled()));
     }
 
-    /** Runs a statement whose first value is the account, and returns the account's new status. */
+    /** See {@link AccountApi#DELETE}. */
+    public Future<AccountStatus> delete(AccountApi.DeleteMember request) {
+        return statusAfter("member_delete", Tuple.of(request.owner().shard()));
+    }
+
+    /** Like {@link #statusAfter}, for a statement that leaves deleted accounts alone; fault {@code account-deleting}. */
     private Future<AccountStatus> change(String name, Tuple values) {
+        return statusAfter(name, values).map(status -> {
+            if (status.state() == AccountApi.State.DELETING) {
+                throw AccountApi.DELETING.exception();
+            }
+            return status;
+        });
+    }
+
+    /** Runs a statement whose first value is the account, and returns the account's new status. */
+    private Future<AccountStatus> statusAfter(String name, Tuple values) {
         return write(name, values)
                 .recover(error -> Future.failedFuture(SqlFaults.of(error)))
                 .compose(_ -> statuses(values.getInteger(0)))
@@ -154,7 +169,7 @@ public final class Accounts {
                 Optional.ofNullable(row.getOffsetDateTime("invitation_expires")).map(OffsetDateTime::toInstant));
     }
 
-    /** All accounts, oldest first. */
+    /** All accounts that are not deleted, oldest first. */
     public Future<StoreApi.Accounts> list() {
         return run("accounts", Tuple.tuple())
                 .map(rows -> {

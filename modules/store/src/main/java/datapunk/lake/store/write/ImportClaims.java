@@ -34,6 +34,7 @@ final class ImportClaims implements AutoCloseable {
     private final WriteConnections writeConnections;
     private final ReentrantLock mutex = new ReentrantLock();
     private final Map<UUID, Long> terms = new ConcurrentHashMap<>();
+    private final Map<UUID, Integer> shards = new ConcurrentHashMap<>();
     private @Nullable Connection session;
     private boolean closed;
 
@@ -51,10 +52,11 @@ final class ImportClaims implements AutoCloseable {
     }
 
     /** Claims an import that is new in the database. */
-    void claimNew(UUID id) throws SQLException {
+    void claimNew(int shard, UUID id) throws SQLException {
         inSession(c -> {
             if (lock(c, id)) {
                 terms.put(id, FIRST_TERM);
+                shards.put(id, shard);
             }
             return true;
         });
@@ -77,6 +79,7 @@ final class ImportClaims implements AutoCloseable {
                     var found = s.executeQuery()) {
                 if (found.next()) {
                     terms.put(id, found.getLong(1));
+                    shards.put(id, shard);
                     return new ImportClaim(found.getLong(1), found.getInt(2));
                 }
             }
@@ -95,6 +98,7 @@ final class ImportClaims implements AutoCloseable {
         mutex.lock();
         try {
             Connection current = session;
+            shards.remove(id);
             if (terms.remove(id) != null && current != null) {
                 unlock(current, id);
             }
@@ -103,6 +107,15 @@ final class ImportClaims implements AutoCloseable {
         } finally {
             mutex.unlock();
         }
+    }
+
+    /** Releases the claims on all imports of an account. */
+    void releaseAll(int shard) {
+        shards.forEach((id, owner) -> {
+            if (owner == shard) {
+                release(id);
+            }
+        });
     }
 
     /** Releases all claims; nothing can be claimed afterwards. */
@@ -168,6 +181,7 @@ final class ImportClaims implements AutoCloseable {
         for (var claim : terms.entrySet()) {
             if (!relock(fresh, claim.getKey(), claim.getValue())) {
                 terms.remove(claim.getKey());
+                shards.remove(claim.getKey());
                 letGo(fresh, Set.of(claim.getKey()));
                 LOG.warning(() -> "event=import-let-go import=" + claim.getKey());
             }

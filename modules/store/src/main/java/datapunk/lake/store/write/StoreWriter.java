@@ -96,7 +96,7 @@ public final class StoreWriter implements AutoCloseable {
 
     /** Creates an import, claimed by this process. @return the import with its files */
     public OpenImport open(OpenImport open) throws SQLException {
-        claims.claimNew(open.id());
+        claims.claimNew(open.owner().shard(), open.id());
         boolean written = false;
         try {
             OpenImport opened = writeConnections.transaction(c -> {
@@ -341,6 +341,11 @@ public final class StoreWriter implements AutoCloseable {
                     "reading_confirm", unread.all(), unread.owner().shard(), statements.uuids(unread.readings()));
             return Done.DONE;
         });
+    }
+
+    /** Releases the claims of this process on the imports of a deleted account. */
+    public void releaseImports(Owner owner) {
+        claims.releaseAll(owner.shard());
     }
 
     /** Releases the claims of this process. */

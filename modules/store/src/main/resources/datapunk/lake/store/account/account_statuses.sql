@@ -1,10 +1,11 @@
 select shard_key, name,
-       case when disabled then 'DISABLED' when token_hash is null then 'INVITED' else 'ACTIVE' end as state,
+       case when deleted is not null then 'DELETING' when disabled then 'DISABLED'
+            when token_hash is null then 'INVITED' else 'ACTIVE' end as state,
        created, s.last_used, c.invitation_expires
 from account
 left join (select shard_key, max(used) as last_used from session group by shard_key) s using (shard_key)
 left join (
     select shard_key, max(expires) as invitation_expires from sign_in_code where expires > now() group by shard_key
 ) c using (shard_key)
-where $1::int is null or shard_key = $1
+where name is not null and ($1::int is null or shard_key = $1)
 order by shard_key

@@ -1,1 +1,1 @@
-select shard_key, name from account order by shard_key
+select shard_key, name from account where deleted is null order by shard_key

@@ -36,6 +36,17 @@ final class AccountRequest {
                         .exception());
     }
 
+    /** Fails with {@code account-name-mismatch} unless the body has this name, in any case. */
+    void requireName(String expected) {
+        String given = body.getValue(NAME) instanceof String text ? text : "";
+        if (!AccountName.parse(given).orElse(given).equalsIgnoreCase(expected)) {
+            throw Fault.user(
+                            "account-name-mismatch",
+                            "Nothing was deleted. To confirm, give the account's name in \"name\".")
+                    .exception();
+        }
+    }
+
     /** How long the invitation is valid. */
     Duration validity() {
         if (!body.containsKey(SECONDS)) {

@@ -5,6 +5,7 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.account.AccountApi.AccountStatus;
+import datapunk.lake.bus.store.account.PurgeApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.web.api.LedgerJson;
@@ -25,15 +26,18 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.logging.Logger;
 
-/** Lets the administrator list, add, invite, disable, enable and reset members. */
+/** Lets the administrator list, add, invite, disable, enable, reset and delete members. */
 public final class AccountRoutes {
     private static final Logger LOG = Logger.getLogger(AccountRoutes.class.getName());
     private static final String PATH = "/api/accounts";
+    private static final Fault UNKNOWN =
+            Fault.missing("account-unknown", "Account not found. Use an ID from GET " + PATH + ".");
 
     private final Bus bus;
     private final Owner administrator;
     private final boolean open;
     private final Supplier<PhoneAddress> address;
+    private final DeletionVerticle deletions;
 
     /**
      * Routes that ask the store over this bus.
@@ -41,11 +45,13 @@ public final class AccountRoutes {
      * @param open whether the lake needs no token, and so cannot have members
      * @param address where other people find the lake
      */
-    public AccountRoutes(Bus bus, Owner administrator, boolean open, Supplier<PhoneAddress> address) {
+    public AccountRoutes(
+            Bus bus, Owner administrator, boolean open, Supplier<PhoneAddress> address, DeletionVerticle deletions) {
         this.bus = bus;
         this.administrator = administrator;
         this.open = open;
         this.address = address;
+        this.deletions = deletions;
     }
 
     /** Adds the routes. */
@@ -58,6 +64,8 @@ public final class AccountRoutes {
         serve(router.post(PATH + "/:id/reset").handler(JsonBody.receiver()), ctx -> reset(member(ctx), validity(ctx)));
         serve(router.post(PATH + "/:id/disable"), ctx -> setDisabled(member(ctx), true));
         serve(router.post(PATH + "/:id/enable"), ctx -> setDisabled(member(ctx), false));
+        serve(router.get(PATH + "/:id/contents"), ctx -> count(member(ctx)));
+        serve(router.post(PATH + "/:id/delete").handler(JsonBody.receiver()), this::delete);
     }
 
     private void serve(Route route, Function<RoutingContext, Future<JsonObject>> action) {
@@ -122,6 +130,37 @@ public final class AccountRoutes {
                 .map(status -> JsonObject.of("account", json(status)));
     }
 
+    private Future<JsonObject> count(Owner member) {
+        return find(member)
+                .compose(status -> bus.ask(PurgeApi.COUNT, new PurgeApi.ForAccount(member))
+                        .compose(rows -> deletions.filesOf(member).countBytes().map(bytes -> json(rows, bytes)))
+                        .map(contents -> JsonObject.of("account", json(status), "contents", contents)));
+    }
+
+    /** The name guards against a wrong ID. Names never change, so it can be checked beforehand. */
+    private Future<JsonObject> delete(RoutingContext ctx) {
+        Owner member = member(ctx);
+        var request = new AccountRequest(JsonBody.of(ctx), AccountRequest.NAME);
+        return find(member)
+                .compose(status -> {
+                    request.requireName(status.account().name());
+                    return bus.ask(AccountApi.DELETE, new AccountApi.DeleteMember(member));
+                })
+                .map(status -> {
+                    log("deleting", member);
+                    ctx.response().setStatusCode(202);
+                    return JsonObject.of("account", json(status));
+                });
+    }
+
+    private Future<AccountStatus> find(Owner member) {
+        return bus.ask(AccountApi.LIST, new StoreApi.ListAccounts())
+                .map(all -> all.accounts().stream()
+                        .filter(status -> status.account().owner().equals(member))
+                        .findFirst()
+                        .orElseThrow(UNKNOWN::exception));
+    }
+
     private void requireSignIn() {
         if (open) {
             throw Fault.user(
@@ -142,14 +181,13 @@ public final class AccountRoutes {
         requireSignIn();
         String id = ctx.pathParam("id");
         if (id == null || !id.matches("[1-9]\\d{0,8}")) {
-            throw Fault.missing("account-unknown", "Account not found. Use an ID from GET " + PATH + ".")
-                    .exception();
+            throw UNKNOWN.exception();
         }
         var member = new Owner(Integer.parseInt(id));
         if (member.equals(administrator)) {
             throw Fault.user(
                             "account-is-administrator",
-                            "The administrator cannot be invited, disabled or reset. For a sign-in link, run on the server: "
+                            "The administrator cannot be invited, disabled, reset or deleted. For a sign-in link, run on the server: "
                                     + CommandName.withoutDirectories() + " link")
                     .exception();
         }
@@ -171,7 +209,19 @@ public final class AccountRoutes {
                         status.invitationExpires()
                                 .filter(_ -> !isAdministrator)
                                 .map(Instant::toString)
-                                .orElse(null));
+                                .orElse(null))
+                .put("problem", deletions.problem(owner).orElse(null));
+    }
+
+    private static JsonObject json(PurgeApi.Contents rows, long uploadedBytes) {
+        return new JsonObject()
+                .put("points", rows.points())
+                .put("measurements", rows.measurements())
+                .put("items", rows.items())
+                .put("edits", rows.edits())
+                .put("imports", rows.imports())
+                .put("devices", rows.devices())
+                .put("uploadedBytes", uploadedBytes);
     }
 
     private static void log(String change, Owner member) {

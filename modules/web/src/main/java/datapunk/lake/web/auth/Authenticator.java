@@ -82,6 +82,9 @@ public final class Authenticator {
                                     "No account has the name or ID \"" + wanted + "\". List accounts with: "
                                             + CommandName.with("accounts"))
                             .exception());
+            if (found.state() == AccountApi.State.DELETING) {
+                throw AccountApi.DELETING.exception();
+            }
             if (found.state() == AccountApi.State.DISABLED) {
                 throw AccountApi.DISABLED.exception();
             }

@@ -34,6 +34,7 @@ public record Problem(int status, String code, String detail) {
             Map.entry("media-link-invalid", 403),
             Map.entry("method-unknown", 405),
             Map.entry("name-taken", 409),
+            Map.entry("account-deleting", 409),
             Map.entry("key-taken", 409),
             Map.entry("account-is-administrator", 409),
             Map.entry("lake-open", 409),

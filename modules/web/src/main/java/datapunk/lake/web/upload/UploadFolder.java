@@ -35,7 +35,7 @@ final class UploadFolder {
     /** Bytes that must stay free on the disk after an upload. */
     private static final long MIN_FREE_BYTES = 64L * 1024 * 1024;
 
-    private static final String PART = ".part";
+    static final String PART = ".part";
     private static final String ANNOUNCEMENT = ".json";
 
     private final Path folder;

@@ -89,6 +89,11 @@ public final class Uploads {
                         originals));
     }
 
+    /** The files of a member, who is not the owner of the lake. */
+    public AccountFiles filesOf(Owner member) {
+        return new AccountFiles(vertx, member, originals.folder().resolve(ACCOUNT + member.shard()), originals);
+    }
+
     private UploadQuota quotaOf(Owner account) {
         return quotas.computeIfAbsent(account, _ -> new UploadQuota(quota, folder(account), System::nanoTime));
     }

@@ -43,6 +43,10 @@ final class AccountPrinter {
     }
 
     private String describeState(JsonObject account) {
+        if (account.getString("state").equals("deleting")) {
+            String problem = account.getString("problem");
+            return problem == null ? "being deleted" : "being deleted, but stuck: " + problem;
+        }
         var text = new StringBuilder(account.getString("state"));
         Instant used = account.getInstant("lastUsed");
         Instant expires = account.getInstant("invitationExpires");

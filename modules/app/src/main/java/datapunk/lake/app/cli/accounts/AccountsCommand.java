@@ -14,10 +14,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Lists, adds, invites, disables, enables and resets members. */
+/** Lists, adds, invites, disables, enables, resets and deletes members. */
 @Command(
         name = "accounts",
-        description = "List, add or disable the members of the lake. Each has a separate history.",
+        description = "List, add, disable or delete the members of the lake. Each has a separate history.",
         synopsisSubcommandLabel = "[COMMAND]")
 public final class AccountsCommand implements Runnable {
     private static final String MEMBER = "The member's name or ID.";
@@ -99,6 +99,22 @@ public final class AccountsCommand implements Runnable {
             @Parameters(paramLabel = "NAME", description = MEMBER) String member) {
         Duration duration = validity.parse();
         request(options, client -> client.reset(member, duration), AccountPrinter::printReset);
+    }
+
+    @Command(
+            name = "delete",
+            description = {
+                "Permanently delete a member with all data and uploaded files. Backups are not changed.",
+                "Without --yes, shows a preview first."
+            })
+    void delete(
+            @Mixin GlobalOptions options,
+            @Option(names = "--yes", description = "Delete without confirmation. This cannot be undone.") boolean yes,
+            @Parameters(paramLabel = "NAME", description = MEMBER) String member) {
+        options.json |= shared.json;
+        try (var lake = options.requireRunning()) {
+            new AccountDeletion(options, new AccountClient(lake)).run(member, yes);
+        }
     }
 
     private void request(

@@ -31,12 +31,21 @@ public final class AccountApi {
     /** Disables or enables a member. Nothing is deleted, so enabling restores every credential. */
     public static final Call<SetDisabled, AccountStatus> SET_DISABLED = new Call<>("store.member.disable", SHORT);
 
-    /** This process has disabled, enabled or reset an account. Other processes notice within seconds. */
+    /**
+     * Marks a member as deleted and revokes all access, for good. {@link PurgeApi} removes the data. From then on, the
+     * other calls that change the member fail with {@code account-deleting}.
+     */
+    public static final Call<DeleteMember, AccountStatus> DELETE = new Call<>("store.member.delete", SHORT);
+
+    /** This process has disabled, enabled, reset or deleted an account. Other processes notice within seconds. */
     public static final Topic<Account> CHANGED = new Topic<>("store.account.changed");
 
     /** The response to any valid credential of a disabled account. */
     public static final Fault DISABLED =
             Fault.user("account-disabled", "This account is disabled. Ask the administrator to enable it.");
+
+    /** The response to a request for an account whose deletion has not finished. */
+    public static final Fault DELETING = Fault.user("account-deleting", "This account is being deleted.");
 
     private AccountApi() {}
 
@@ -47,7 +56,9 @@ public final class AccountApi {
         /** The account has an access token. */
         ACTIVE,
         /** Every credential of the account is refused. */
-        DISABLED
+        DISABLED,
+        /** The account is deleted, and its data is being removed. */
+        DELETING
     }
 
     /**
@@ -83,6 +94,9 @@ public final class AccountApi {
 
     /** Asks to reset a member. */
     public record ResetMember(Owner owner) implements BusMessage {}
+
+    /** Asks to delete a member. */
+    public record DeleteMember(Owner owner) implements BusMessage {}
 
     /** Asks to disable or enable a member. */
     public record SetDisabled(Owner owner, boolean disabled) implements BusMessage {}

@@ -1,0 +1,109 @@
+package datapunk.lake.store.purge;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Done;
+import datapunk.lake.bus.store.account.PurgeApi;
+import datapunk.lake.bus.store.account.PurgeApi.Contents;
+import datapunk.lake.bus.store.account.PurgeApi.DeletedAccount;
+import datapunk.lake.bus.store.account.PurgeApi.Purged;
+import datapunk.lake.model.Owner;
+import datapunk.lake.pg.Queries;
+import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.WriteConnections;
+import datapunk.lake.store.day.Locks;
+import datapunk.lake.store.deletion.UnusedLocalities;
+import datapunk.lake.store.throttle.SqlThreads;
+import datapunk.lake.store.transfer.AccountTables;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.sqlclient.Pool;
+import io.vertx.sqlclient.Row;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Answers the calls of {@link PurgeApi}. */
+public final class PurgeVerticle extends VerticleBase {
+    private final Bus bus;
+    private final Queries queries;
+    private final WriteConnections connections;
+    private final SqlThreads threads;
+    private final Consumer<Owner> releaseImports;
+
+    /** Reads through this pool. {@code releaseImports} ends this process's claims on an account's imports. */
+    public PurgeVerticle(
+            Bus bus, Pool pool, WriteConnections connections, SqlThreads threads, Consumer<Owner> releaseImports) {
+        this.bus = bus;
+        this.queries = new Queries(pool, PurgeVerticle.class);
+        this.connections = connections;
+        this.threads = threads;
+        this.releaseImports = releaseImports;
+    }
+
+    @Override
+    public Future<?> start() {
+        bus.answer(
+                PurgeApi.COUNT,
+                account -> queries.list(
+                                "contents",
+                                PurgeVerticle::contents,
+                                account.owner().shard())
+                        .map(List::getFirst));
+        bus.answer(
+                PurgeApi.LIST,
+                _ -> queries.list("deleted", PurgeVerticle::deleted).map(PurgeApi.DeletedAccounts::new));
+        bus.answer(PurgeApi.PURGE, account -> threads.write(() -> purge(account.owner())));
+        bus.answer(PurgeApi.FINISH, account -> threads.write(() -> finish(account.owner())));
+        return Future.succeededFuture();
+    }
+
+    private static Contents contents(Row row) {
+        return new Contents(
+                row.getLong("points"),
+                row.getLong("measurements"),
+                row.getLong("items"),
+                row.getLong("edits"),
+                row.getLong("imports"),
+                row.getLong("devices"));
+    }
+
+    private static DeletedAccount deleted(Row row) {
+        return new DeletedAccount(
+                new Owner(row.getInteger("shard_key")),
+                Duration.ofMillis(row.getLong("age")),
+                row.getBoolean("finished"));
+    }
+
+    /**
+     * One transaction, so that background work sees either all of the account or nothing. An import can commit no more
+     * afterwards, because its row is gone.
+     */
+    private Purged purge(Owner owner) throws SQLException {
+        return connections.transaction(connection -> {
+            if (!run(connection, "lock", owner)) {
+                return new Purged(true, true, 0);
+            }
+            Locks.deletion(connection, owner.shard());
+            releaseImports.accept(owner);
+            boolean isBusy = run(connection, "writing", owner);
+            run(connection, "alerts_delete", owner);
+            return new Purged(false, isBusy, AccountTables.deleteRows(connection, owner));
+        });
+    }
+
+    private Done finish(Owner owner) throws SQLException {
+        connections.transaction(UnusedLocalities::delete);
+        connections.transaction(connection -> run(connection, "finish", owner));
+        return Done.DONE;
+    }
+
+    /** Runs a statement about an account, and returns whether it gave a row. */
+    private static boolean run(Connection connection, String name, Owner owner) throws SQLException {
+        try (var statement = connection.prepareStatement(Sql.of(PurgeVerticle.class, name))) {
+            statement.setInt(1, owner.shard());
+            return statement.execute() && statement.getResultSet().next();
+        }
+    }
+}
