@@ -120,7 +120,7 @@ public final class StoreModule implements LakeModule {
                         new FeedVerticle(bus, database.pool(vertx, Purpose.SEARCH, FEED_CONNECTIONS), throttle)))
                 .onSuccess(deployments::add)
                 .compose(id -> deploy(new PhotoFilesVerticle(bus, queryPool)))
-                .compose(id -> deploy(new ExportVerticle(bus, queryPool)))
+                .compose(id -> deploy(new ExportVerticle(bus, queryPool, connections, threads)))
                 .compose(id -> vertx.deployVerticle(new EventVerticle(bus, eventPool, writes)))
                 .onSuccess(deployments::add)
                 .compose(id ->

@@ -137,10 +137,12 @@ final class WebRoutes {
         session.addPublic(router);
         var media = new MediaRoutes(bus, authenticator, InstantSource.system());
         media.addPublic(router);
+        var exports = new ExportRoutes(bus, authenticator, recentExports, uploads.originals(), config.version());
+        exports.addPublic(router);
         guard(router, signInHandler);
         router.route("/api/*").handler(new FormatCheck());
         media.add(router);
-        new ExportRoutes(bus, authenticator, recentExports).add(router);
+        exports.add(router);
         session.add(router);
         health.add(router);
         devices.add(router);

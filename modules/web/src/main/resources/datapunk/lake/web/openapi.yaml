@@ -955,6 +955,7 @@ paths:
           description: The default is `ndjson` with a kind, and `zip` without. A format that does not fit the kind is refused.
           schema: {type: string, enum: [zip, ndjson, csv, geojson, gpx, kml]}
         - {name: originals, in: query, description: 'Add uploaded files, photos, videos and emails to the ZIP file.', schema: {type: boolean, default: false}}
+        - {name: link, in: query, description: 'Authorises the request in place of the header; see `/api/export/link`.', schema: {type: string}}
       responses:
         '200':
           description: The file.
@@ -962,6 +963,25 @@ paths:
             Lake-Export: {description: 'The ID in `/api/export/progress`. Timeline lists have none.', schema: {type: string}}
           content:
             '*/*': {}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/export/link:
+    post:
+      tags: [lake]
+      operationId: exportLink
+      x-access: member
+      summary: Create a URL that starts one export without a header, for a browser's download.
+      description: The URL is valid for one minute, and only while the caller is signed in. Append the parameters of the export.
+      responses:
+        '200':
+          description: The URL, and the ID that the export will have in `/api/export/progress`.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [id, url]
+                properties:
+                  id: {type: string}
+                  url: {type: string}
         default: {$ref: '#/components/responses/Problem'}
   /api/export/progress:
     get:

@@ -134,6 +134,7 @@ final class ReadCases {
                 impersonal("GET /api/rules", 200, "The rules are part of the program."),
                 impersonal("GET /api/kinds", 200, "The kinds are part of the program."),
                 impersonal("GET /api/media/status", 200, "It counts only unfinished work, and none is left."),
+                impersonal("POST /api/export/link", 200, "It is random; see ExportArchiveIT."),
                 impersonal("GET /api/export/progress", 200, "It changes with each export; see ExportIT."),
                 impersonal("GET /api/maps", 200, maps),
                 impersonal("GET /api/maps/{name=town.pmtiles}", 404, maps),

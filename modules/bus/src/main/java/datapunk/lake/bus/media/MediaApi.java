@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
 
 /** Calls of {@code media}. A fault whose code starts with {@code media-} says why a file cannot be shown. */
@@ -31,6 +32,9 @@ public final class MediaApi {
 
     /** Returns what the file of an item is, and whether it can be read. */
     public static final Call<Item, Description> DESCRIBE = new Call<>("media.file.describe", SHORT);
+
+    /** Lists the next items that have a file, hidden ones included. The page after the last is empty. */
+    public static final Call<ListFiles, LocatedFiles> LIST_FILES = new Call<>("media.files.list", SHORT);
 
     /** Returns the progress of the background work. */
     public static final Call<Account, MediaStatus> STATUS = new Call<>("media.status.read", SHORT);
@@ -58,6 +62,15 @@ public final class MediaApi {
 
     /** An account. */
     public record Account(Owner owner) implements BusMessage {}
+
+    /** Requests the items whose {@link ItemId#item} is greater than this one. */
+    public record ListFiles(Owner owner, UUID after) implements BusMessage {}
+
+    /** A page of items, and whether an import still has to be scanned for more. */
+    public record LocatedFiles(List<LocatedFile> files, boolean locating) implements BusMessage {}
+
+    /** An item with the path of its file, and the keys of the uploads that contain it. */
+    public record LocatedFile(ItemId id, String path, boolean inMailbox, List<String> uploads) {}
 
     /** A key. */
     public record LinkKey(Body bytes) implements BusMessage {}

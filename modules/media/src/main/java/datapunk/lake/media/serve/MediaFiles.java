@@ -6,6 +6,7 @@ import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.media.MediaApi.Description;
 import datapunk.lake.bus.media.MediaApi.Item;
 import datapunk.lake.bus.media.MediaApi.MediaFile;
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.photos.PhotoFilesApi;
 import datapunk.lake.media.catalogue.Catalogue;
 import datapunk.lake.media.catalogue.Location;
@@ -66,6 +67,24 @@ public final class MediaFiles {
     /** Whether an import of this account has not been scanned yet. */
     public boolean isLocating(Owner owner) {
         return !workspace.catalogue().read("locating", _ -> true, owner.shard()).isEmpty();
+    }
+
+    /** See {@link MediaApi#LIST_FILES}. */
+    public MediaApi.LocatedFiles list(MediaApi.ListFiles asked) {
+        boolean locating = isLocating(asked.owner());
+        return new MediaApi.LocatedFiles(
+                workspace
+                        .catalogue()
+                        .read(
+                                "list_files",
+                                row -> new MediaApi.LocatedFile(
+                                        new ItemId(row.getLong(1), row.getUUID(0)),
+                                        row.getString(2),
+                                        row.getBoolean(3),
+                                        List.of(row.getArrayOfStrings(4))),
+                                asked.owner().shard(),
+                                asked.after()),
+                locating);
     }
 
     /** The best location that can be read now. */

@@ -14,12 +14,15 @@ import java.util.UUID;
 /** Computes SHA-256 hashes. After each hash it starts with the next one. Not thread-safe. */
 public final class Sha256 {
     private static final int BUFFER_SIZE = 1 << 18;
-    private final MessageDigest digest;
+    private final MessageDigest digest = newDigest();
 
     /** Starts the first hash. */
-    public Sha256() {
+    public Sha256() {}
+
+    /** A new digest, for streams that take one. */
+    public static MessageDigest newDigest() {
         try {
-            digest = MessageDigest.getInstance("SHA-256");
+            return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java has SHA-256", e);
         }

@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -105,6 +106,15 @@ final class ImportInputs {
         if (path.contains("/*") && !path.contains("!/")) {
             folders.add(line);
         }
+    }
+
+    /** The uploaded files, by name. */
+    List<Input> uploads() {
+        return byName.values().stream()
+                .flatMap(List::stream)
+                .filter(Input::uploaded)
+                .sorted(Comparator.comparing(Input::name))
+                .toList();
     }
 
     /** The lines of each file that has any of its own. */

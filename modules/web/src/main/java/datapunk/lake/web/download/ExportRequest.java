@@ -2,7 +2,9 @@ package datapunk.lake.web.download;
 
 import datapunk.lake.bus.store.LifePart;
 import datapunk.lake.bus.store.Period;
+import datapunk.lake.bus.store.Question;
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.web.api.Params;
 import datapunk.lake.web.api.PeriodParser;
@@ -38,6 +40,11 @@ sealed interface ExportRequest {
         @Override
         public String name() {
             return part.code();
+        }
+
+        /** The query for one page. */
+        Question.Life page(Owner owner, Optional<String> after) {
+            return new Question.Life(owner, part, period, 2_000, after);
         }
     }
 

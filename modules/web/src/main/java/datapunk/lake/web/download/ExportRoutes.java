@@ -4,11 +4,10 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.Answer;
-import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.export.ExportApi;
 import datapunk.lake.model.Owner;
-import datapunk.lake.web.api.Params;
+import datapunk.lake.objects.originals.OriginalStore;
 import datapunk.lake.web.auth.Authenticator;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.export.Export;
@@ -23,8 +22,10 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.ClosedChannelException;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
@@ -34,7 +35,6 @@ import java.util.logging.Logger;
 /** The routes under {@code /api/export}. If an export fails partway, its connection is reset. */
 public final class ExportRoutes {
     private static final Logger LOG = Logger.getLogger(ExportRoutes.class.getName());
-    private static final int LIST_PAGE = 2_000;
     private static final Fault SIGNED_OUT = Fault.user("token-unknown", "You were signed out during the export.");
     private static final Fault FAILED =
             new Fault(Fault.Category.LAKE, "internal", "The export failed. See the server log for details.");
@@ -46,32 +46,79 @@ public final class ExportRoutes {
     private final Bus bus;
     private final Authenticator authenticator;
     private final RecentExports recent;
+    private final OriginalStore originals;
+    private final String version;
+    private final ExportLinks links;
 
     /** Routes that end an export when the authenticator no longer accepts its caller. */
-    public ExportRoutes(Bus bus, Authenticator authenticator, RecentExports recent) {
+    public ExportRoutes(
+            Bus bus, Authenticator authenticator, RecentExports recent, OriginalStore originals, String version) {
         this.bus = bus;
         this.authenticator = authenticator;
         this.recent = recent;
+        this.originals = originals;
+        this.version = version;
+        this.links = new ExportLinks(bus);
+    }
+
+    /** Adds the route that a link authorises. Without a link, its requests continue to the sign-in. */
+    public void addPublic(Router router) {
+        router.get("/api/export").handler(ctx -> {
+            String link = ctx.queryParams().get("link");
+            if (link == null) {
+                ctx.next();
+            } else {
+                links.open(link)
+                        .compose(permit -> requireSignedIn(permit).map(_ -> {
+                            export(ctx, permit);
+                            return permit;
+                        }))
+                        .onFailure(ctx::fail);
+            }
+        });
     }
 
     /** Adds the routes that need sign-in. */
     public void add(Router router) {
-        router.get("/api/export").handler(ctx -> {
-            Caller caller = Caller.of(ctx);
-            export(ctx, caller.owner(), caller.secretHash(), UUID.randomUUID());
+        router.get("/api/export").handler(ctx -> export(ctx, newPermit(ctx)));
+        router.post("/api/export/link").handler(ctx -> {
+            ExportLinks.Permit permit = newPermit(ctx);
+            recent.requireRoom(permit.owner());
+            links.seal(permit)
+                    .onSuccess(link ->
+                            send(ctx, JsonObject.of("id", permit.id().toString(), "url", "/api/export?link=" + link)))
+                    .onFailure(ctx::fail);
         });
-        router.get("/api/export/progress").handler(ctx -> {
-            var exports = recent.list(Caller.of(ctx).owner()).stream()
-                    .map(ExportProgress::json)
-                    .toList();
-            ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-            ctx.json(JsonObject.of("exports", exports));
-        });
+        router.get("/api/export/progress")
+                .handler(ctx -> send(
+                        ctx,
+                        JsonObject.of(
+                                "exports",
+                                recent.list(Caller.of(ctx).owner()).stream()
+                                        .map(ExportProgress::json)
+                                        .toList())));
     }
 
-    private void export(RoutingContext ctx, Owner owner, Optional<String> secretHash, UUID id) {
+    private static ExportLinks.Permit newPermit(RoutingContext ctx) {
+        return new ExportLinks.Permit(Caller.of(ctx).owner(), Caller.of(ctx).secretHash(), UUID.randomUUID());
+    }
+
+    private static void send(RoutingContext ctx, JsonObject json) {
+        ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+        ctx.json(json);
+    }
+
+    private Future<?> requireSignedIn(ExportLinks.Permit permit) {
+        return authenticator
+                .isSignedIn(permit.secretHash())
+                .compose(valid -> valid ? Future.succeededFuture() : Future.failedFuture(SIGNED_OUT.exception()));
+    }
+
+    private void export(RoutingContext ctx, ExportLinks.Permit permit) {
         ExportRequest request = ExportRequest.parse(ctx.queryParams());
-        String file = "lake-" + request.name() + "-" + LocalDate.now(ZoneOffset.UTC) + "." + request.extension();
+        Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        String file =
+                "lake-" + request.name() + "-" + LocalDate.ofInstant(now, ZoneOffset.UTC) + "." + request.extension();
         HttpServerResponse response = ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
         ctx.addHeadersEndHandler(_ -> {
             if (response.getStatusCode() == 200) {
@@ -79,22 +126,31 @@ public final class ExportRoutes {
             }
         });
         switch (request) {
-            case ExportRequest.TimelineList list -> sendList(ctx, owner, list);
+            case ExportRequest.TimelineList list -> sendList(ctx, permit.owner(), list);
             case ExportRequest.Records records -> {
                 response.putHeader(HttpHeaders.CONTENT_TYPE, records.format().mediaType());
-                stream(ctx, recent.start(owner, id), secretHash, (progress, out) -> {
+                stream(ctx, permit, (progress, out) -> {
                     var source = new RecordSource(bus, progress, records.period());
                     progress.expect(source.count(records.kinds()), 0);
                     source.write(records.kinds(), ExportApi.Versions.SHOWN, records.format(), out);
                 });
             }
-            case ExportRequest.Archive _ -> throw Params.malformed("kind", "is required.");
+            case ExportRequest.Archive(boolean withOriginals) -> {
+                // The encoding keeps the server from compressing it again.
+                response.putHeader(HttpHeaders.CONTENT_TYPE, "application/zip")
+                        .putHeader(HttpHeaders.CONTENT_ENCODING, HttpHeaders.IDENTITY);
+                var origin = JsonObject.of("created", now.toString(), "lake_version", version);
+                stream(
+                        ctx,
+                        permit,
+                        (progress, out) -> new AccountArchive(bus, progress, new ExportZip(out, origin))
+                                .write(Optional.of(originals).filter(_ -> withOriginals)));
+            }
         }
     }
 
     private void sendList(RoutingContext ctx, Owner owner, ExportRequest.TimelineList list) {
-        Function<Optional<String>, Future<Answer>> page = after ->
-                bus.ask(StoreApi.ANSWER, new Question.Life(owner, list.part(), list.period(), LIST_PAGE, after));
+        Function<Optional<String>, Future<Answer>> page = after -> bus.ask(StoreApi.ANSWER, list.page(owner, after));
         Export export = Export.of(ctx.vertx(), list.extension(), list.name(), after -> page.apply(Optional.of(after)))
                 .orElseThrow();
         page.apply(Optional.empty())
@@ -102,18 +158,12 @@ public final class ExportRoutes {
                 .onFailure(ctx::fail);
     }
 
-    private void stream(RoutingContext ctx, ExportProgress progress, Optional<String> secretHash, Content content) {
+    private void stream(RoutingContext ctx, ExportLinks.Permit permit, Content content) {
+        ExportProgress progress = recent.start(permit.owner(), permit.id());
         Context context = ctx.vertx().getOrCreateContext();
         HttpServerResponse response =
                 ctx.response().putHeader("Lake-Export", progress.id().toString());
-        var out = new ResponseStream(
-                context,
-                response,
-                progress,
-                () -> authenticator
-                        .isSignedIn(secretHash)
-                        .compose(valid ->
-                                valid ? Future.succeededFuture() : Future.failedFuture(SIGNED_OUT.exception())));
+        var out = new ResponseStream(context, response, progress, () -> requireSignedIn(permit));
         Thread.ofVirtual()
                 .name("export")
                 .uncaughtExceptionHandler((_, error) -> {

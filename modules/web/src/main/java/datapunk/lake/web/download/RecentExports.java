@@ -16,8 +16,8 @@ public final class RecentExports {
 
     private final Deque<ExportProgress> exports = new ArrayDeque<>();
 
-    /** Starts an export; fault {@code exports-busy}. */
-    synchronized ExportProgress start(Owner owner, UUID id) {
+    /** Fails with {@code exports-busy} unless this account can start an export now. */
+    synchronized void requireRoom(Owner owner) {
         List<Owner> running = exports.stream()
                 .filter(ExportProgress::isRunning)
                 .map(ExportProgress::owner)
@@ -29,6 +29,14 @@ public final class RecentExports {
                             "Too many exports are running. Try again when one has finished.")
                     .exception();
         }
+    }
+
+    /** Starts an export. An ID can be used only once. */
+    synchronized ExportProgress start(Owner owner, UUID id) {
+        if (exports.stream().anyMatch(one -> one.id().equals(id))) {
+            throw ExportLinks.INVALID.exception();
+        }
+        requireRoom(owner);
         if (exports.size() >= MAX_KEPT) {
             exports.stream().filter(one -> !one.isRunning()).findFirst().ifPresent(exports::remove);
         }

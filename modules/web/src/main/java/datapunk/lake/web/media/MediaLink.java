@@ -22,19 +22,20 @@ import javax.crypto.spec.SecretKeySpec;
  *
  * @param secretHash of the session or token that asked for it; the link ends with that
  */
-record MediaLink(Owner owner, Instant expires, Optional<String> secretHash) {
+public record MediaLink(Owner owner, Instant expires, Optional<String> secretHash) {
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
     private static final int HEADER_BYTES = Integer.BYTES + NONCE_BYTES;
     private static final Pattern TOKEN = Pattern.compile("(?:[A-Za-z0-9_-]{4}){10,40}(?:[A-Za-z0-9_-]{2,3})?");
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    boolean isValidAt(Instant time) {
+    /** Whether it has not expired yet. */
+    public boolean isValidAt(Instant time) {
         return time.isBefore(expires);
     }
 
     /** The link as text for a URL. Only its account is readable, and it is valid only for this item. */
-    String seal(Body key, ItemId item) {
+    public String seal(Body key, ItemId item) {
         byte[] nonce = new byte[NONCE_BYTES];
         RANDOM.nextBytes(nonce);
         byte[] header = ByteBuffer.allocate(HEADER_BYTES)
@@ -59,7 +60,7 @@ record MediaLink(Owner owner, Instant expires, Optional<String> secretHash) {
     }
 
     /** The account whose key opens a token, if it is well-formed. */
-    static Optional<Owner> ownerOf(String token) {
+    public static Optional<Owner> ownerOf(String token) {
         return Optional.of(token)
                 .filter(TOKEN.asMatchPredicate())
                 .map(text ->
@@ -69,7 +70,7 @@ record MediaLink(Owner owner, Instant expires, Optional<String> secretHash) {
     }
 
     /** Opens a well-formed token; empty unless it was sealed with this key for this item. */
-    static Optional<MediaLink> open(String token, Body key, ItemId item) {
+    public static Optional<MediaLink> open(String token, Body key, ItemId item) {
         byte[] whole = Base64.getUrlDecoder().decode(token);
         try {
             byte[] plain = cipher(Cipher.DECRYPT_MODE, key, Arrays.copyOf(whole, HEADER_BYTES), item)

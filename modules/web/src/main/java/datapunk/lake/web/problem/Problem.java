@@ -32,6 +32,7 @@ public record Problem(int status, String code, String detail) {
             Map.entry("address-forbidden", 403),
             Map.entry("origin-foreign", 403),
             Map.entry("media-link-invalid", 403),
+            Map.entry("export-link-invalid", 403),
             Map.entry("method-unknown", 405),
             Map.entry("name-taken", 409),
             Map.entry("account-deleting", 409),

@@ -266,6 +266,11 @@ public final class Uploads {
         return error;
     }
 
+    /** Where the finished uploads are. */
+    public OriginalStore originals() {
+        return originals;
+    }
+
     /** Verifies uploaded files, makes them durable in the store of originals, and then starts their import. */
     public <T> Future<T> complete(Owner account, List<UploadedFile> sent, Function<List<InputPath>, Future<T>> start) {
         UploadFolder folder = folder(account);

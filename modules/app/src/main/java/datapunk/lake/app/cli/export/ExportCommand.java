@@ -119,7 +119,7 @@ public final class ExportCommand implements Callable<Integer> {
         lines.add("Saved " + result.getString("file") + " (" + ExportTransfer.describe(result) + ").");
         if (result.getLong("omittedFiles", 0L) > 0) {
             lines.add("Originals left out: " + TextFormat.number(result.getLong("omittedFiles"))
-                    + ". originals.ndjson in the ZIP file lists them with the reasons.");
+                    + ". originals-omitted.ndjson in the ZIP file lists them with the reasons.");
         }
         return lines;
     }

@@ -24,6 +24,24 @@ public final class ExportApi {
     /** Returns a few megabytes of one stream, in the order of its keys. The page after the last is empty. */
     public static final Call<ReadRecords, Records> READ_RECORDS = new Call<>("store.export.read", DEADLINE);
 
+    /** Returns a few megabytes of live devices, corrections and removal marks. The page after the last is empty. */
+    public static final Call<ReadEdits, EditLines> READ_EDITS = new Call<>("store.export.edits", DEADLINE);
+
+    /** Lists the uploaded files that the lake keeps. */
+    public static final Call<ListUploads, UploadedFiles> LIST_UPLOADS =
+            new Call<>("store.export.uploads", Duration.ofMinutes(10));
+
+    /**
+     * Adds the live devices and corrections that the account does not have yet. It deletes nothing, so a deleted period
+     * in which the account has records is skipped.
+     */
+    public static final Call<ExportedEdits, ExportedEdits.Skipped> IMPORT_CORRECTIONS =
+            new Call<>("store.corrections.import", Duration.ofMinutes(10));
+
+    /** Adds the marks, and hides their items. The mark of a deleted item that the account has is skipped. */
+    public static final Call<ExportedEdits, ExportedEdits.Skipped> IMPORT_MARKS =
+            new Call<>("store.marks.import", Duration.ofMinutes(10));
+
     private ExportApi() {}
 
     /** Which records of a stream are wanted. */
@@ -49,6 +67,21 @@ public final class ExportApi {
     public record ReadRecords(
             Owner owner, StreamSize stream, Period period, Versions versions, Optional<Observation> after)
             implements BusMessage {}
+
+    /** Requests the edits after a cursor, which is empty at first. */
+    public record ReadEdits(Owner owner, String after) implements BusMessage {}
+
+    /** Edits as JSON objects, and the cursor of the next page. */
+    public record EditLines(List<String> lines, String next) implements BusMessage {}
+
+    /** Requests the uploads of an account. */
+    public record ListUploads(Owner owner) implements BusMessage {}
+
+    /** Uploads, each once, in the order of their imports. */
+    public record UploadedFiles(List<UploadedFile> files) implements BusMessage {}
+
+    /** An original. It {@code hasDeletedData} if it may contain anything that the user has deleted or left out. */
+    public record UploadedFile(String key, String name, boolean hasDeletedData) {}
 
     /** A page. It never ends between two versions of a record. */
     public record Records(List<Observation> records) implements BusMessage {}

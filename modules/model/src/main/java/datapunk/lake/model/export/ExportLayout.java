@@ -1,0 +1,18 @@
+package datapunk.lake.model.export;
+
+/** The names in an account export; see {@code docs/export.md}. Every later release must read every earlier version. */
+public final class ExportLayout {
+    /** The format version. Raise it for any change that an earlier reader would misread. */
+    public static final int VERSION = 1;
+
+    /** The only field of the first and the last line of each file. */
+    public static final String FRAME = "lake_export";
+
+    /** The last file, which lists the others. */
+    public static final String MANIFEST = "manifest.ndjson";
+
+    /** The folder of the originals, which is also the format of their line in an import report. */
+    public static final String ORIGINALS = "lake-originals";
+
+    private ExportLayout() {}
+}

@@ -1,0 +1,25 @@
+-- About 2 MB of edits after the cursor $2, in the order in which they must be imported.
+with edits as (
+    select '1' || d.id as key,
+           json_build_object('type', 'live-device', 'id', d.id, 'name', d.name, 'own', d.own) as line
+    from live_device d
+    where d.shard_key = $1 and exists (select from stream where shard_key = $1 and feed = 'live.' || d.id)
+    union all
+    select '2' || lpad(number::text, 20, '0'),
+           json_build_object('type', 'correction', 'id', id, 'made', made, 'correction', value)
+    from correction
+    where shard_key = $1
+    union all
+    select concat('3', entry, id, stream, mail_millis(t)),
+           json_build_object('type', case when deleted then 'deleted-item' else 'hidden-item' end, 'id', id,
+                             'kind', kind, 'stream', stream, 'time_ms', nullif(mail_millis(t), '-9223372036854775808'::bigint), 'any_time', any_time,
+                             'entry', entry, 'made', removed)
+    from removed_item
+    where shard_key = $1
+), sized as (
+    select key, line::text,
+           sum(octet_length(line::text)) over (order by key rows between unbounded preceding and 1 preceding) as bytes_before
+    from edits
+    where key > $2::text
+)
+select key, line from sized where coalesce(bytes_before, 0) < 2000000 order by key

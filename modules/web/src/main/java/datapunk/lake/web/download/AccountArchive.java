@@ -1,0 +1,98 @@
+package datapunk.lake.web.download;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.store.LifePart;
+import datapunk.lake.bus.store.Period;
+import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.export.ExportApi;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.Owner;
+import datapunk.lake.objects.originals.OriginalStore;
+import datapunk.lake.web.export.RecordFormat;
+import datapunk.lake.web.export.RecordShape;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** Writes a whole account as a ZIP file; see {@code docs/export.md}. Blocks; for one virtual thread. */
+final class AccountArchive {
+    private static final List<LifePart> TIMELINE =
+            List.of(LifePart.STAYS, LifePart.MOVES, LifePart.PLACES, LifePart.TRIPS, LifePart.NOTES);
+
+    private final Bus bus;
+    private final ExportProgress progress;
+    private final Owner owner;
+    private final ExportZip zip;
+
+    AccountArchive(Bus bus, ExportProgress progress, ExportZip zip) {
+        this.bus = bus;
+        this.progress = progress;
+        this.owner = progress.owner();
+        this.zip = zip;
+    }
+
+    /** Writes it, with the originals in this store if there is one. Edits come first, so an import obeys them. */
+    void write(Optional<OriginalStore> store) throws IOException {
+        var source = new RecordSource(bus, progress, Period.ALWAYS);
+        progress.expect(source.count(Set.of(ObservationKind.values())), 0);
+        Optional<ArchiveOriginals> originals = store.map(found -> new ArchiveOriginals(bus, progress, zip, found));
+        if (originals.isPresent()) {
+            originals.get().count();
+        }
+        writeEdits();
+        for (RecordShape shape : RecordShape.values()) {
+            writeRecords(shape.code(), source, shape, ExportApi.Versions.ALL);
+        }
+        writeRecords("items-hidden", source, RecordShape.ITEMS, ExportApi.Versions.HIDDEN);
+        for (LifePart part : TIMELINE) {
+            zip.add("timeline-" + part.code() + ".ndjson", "derived", out -> writeList(part, out));
+        }
+        if (originals.isPresent()) {
+            originals.get().write();
+        }
+        zip.finish();
+    }
+
+    private void writeRecords(String name, RecordSource source, RecordShape shape, ExportApi.Versions versions)
+            throws IOException {
+        zip.add(name + ".ndjson", "records", out -> source.write(shape.kinds(), versions, RecordFormat.NDJSON, out));
+    }
+
+    /** An import holds a file of edits in memory until its checksum is verified, so each page is a file. */
+    private void writeEdits() throws IOException {
+        ExportApi.EditLines page = readEdits("");
+        for (int number = 1; number == 1 || !page.lines().isEmpty(); number++) {
+            zip.add(String.format(Locale.ROOT, "edits-%04d.ndjson", number), "edits", page.lines());
+            page = readEdits(page.next());
+        }
+    }
+
+    private ExportApi.EditLines readEdits(String after) {
+        return bus.ask(ExportApi.READ_EDITS, new ExportApi.ReadEdits(owner, after))
+                .await();
+    }
+
+    private long writeList(LifePart part, OutputStream out) throws IOException {
+        var list = new ExportRequest.TimelineList(part, Period.ALWAYS, "ndjson");
+        long count = 0;
+        Optional<String> after = Optional.empty();
+        do {
+            JsonObject page = bus.ask(StoreApi.ANSWER, list.page(owner, after))
+                    .await()
+                    .body()
+                    .buffer()
+                    .toJsonObject();
+            for (Object element : page.getJsonArray(part.code())) {
+                ExportZip.writeLine(out, Json.encode(element));
+                count++;
+            }
+            after = Optional.ofNullable(page.getString("next"));
+        } while (after.isPresent());
+        return count;
+    }
+}
