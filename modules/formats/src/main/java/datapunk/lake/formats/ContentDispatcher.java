@@ -40,6 +40,10 @@ final class ContentDispatcher {
 
     /** Passes on one content, which is at its first byte. @param size size in bytes, or -1 when unknown */
     void dispatch(String path, long size, PeekableInputStream in, ArchiveLevel level) {
+        if (ExportOriginals.include(path)) {
+            readWith(ExportOriginals.READER, path, size, in, level);
+            return;
+        }
         switch (in.packing()) {
             case ZIP -> {
                 if (UnreadContent.isOfficeDocument(in.head())) {
@@ -84,7 +88,10 @@ final class ContentDispatcher {
             return;
         }
         lastReader = found;
-        FormatReader reader = found.get();
+        readWith(found.get(), path, size, in, level);
+    }
+
+    private void readWith(FormatReader reader, String path, long size, PeekableInputStream in, ArchiveLevel level) {
         String inside = inside(path);
         var content = new Content(in, size, inside, level.siblings(inside), !level.isAmongOthers());
         Optional<WholeFolder> folder = level.folder(reader, readers.version(reader), path, visitor);

@@ -3,6 +3,7 @@ package datapunk.lake.formats;
 import datapunk.lake.model.PositionRecord;
 import datapunk.lake.model.RecordFlags;
 import datapunk.lake.model.SourceRecord;
+import java.util.List;
 
 /** A sink that remembers whether the reader reported damage, and whether it said anything else. */
 final class DamageTrackingSink implements Sink {
@@ -56,6 +57,11 @@ final class DamageTrackingSink implements Sink {
             damage = message;
         }
         sink.partial(message);
+    }
+
+    @Override
+    public void edits(List<String> lines) {
+        sink.edits(lines);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package datapunk.lake.formats;
 
 import datapunk.lake.model.SourceRecord;
+import java.util.List;
 
 /** Receives what a reader finds. Every call may block until there is room. Used by one thread at a time. */
 public interface Sink {
@@ -43,4 +44,13 @@ public interface Sink {
      * @param sentence what was assumed, and which option changes it
      */
     default void assumed(String sentence) {}
+
+    /**
+     * Adds the edits of a lake's export, and returns when they are committed.
+     *
+     * @param lines JSON objects, as {@code docs/export.md} describes them
+     */
+    default void edits(List<String> lines) {
+        partial("The edits in this file cannot be imported here.");
+    }
 }

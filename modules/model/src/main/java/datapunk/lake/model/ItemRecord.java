@@ -1,5 +1,6 @@
 package datapunk.lake.model;
 
+import datapunk.lake.model.hash.KnownItem;
 import datapunk.lake.model.hash.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -50,6 +51,10 @@ public record ItemRecord(
 
     /** The {@link Item#id} that this record gets. */
     public UUID id() {
+        return KnownItem.id(key).orElseGet(this::hashKey);
+    }
+
+    private UUID hashKey() {
         var hash = new Sha256();
         for (String part : List.of(feed.name(), key)) {
             byte[] bytes = part.getBytes(StandardCharsets.UTF_8);

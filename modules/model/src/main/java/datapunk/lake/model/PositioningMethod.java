@@ -20,6 +20,9 @@ public enum PositioningMethod {
     /** Anything else; the word of the source is kept in the attributes. */
     OTHER(6);
 
+    /** The word for {@link #OTHER} when the attributes already have the source's own word, as in an export. */
+    public static final String OTHER_IN_ATTRIBUTES = "lake-method:other";
+
     private final int code;
 
     PositioningMethod(int code) {

@@ -1,9 +1,13 @@
 package datapunk.lake.ingest.job;
 
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.StoreWriteApi.FileEnd;
 import datapunk.lake.bus.store.StoreWriteApi.RejectedRecord;
+import datapunk.lake.bus.store.export.ExportApi;
+import datapunk.lake.bus.store.export.ExportedEdits;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.ingest.batch.BatchOrigin;
 import datapunk.lake.ingest.batch.RawBatch;
@@ -41,6 +45,8 @@ final class ContentSink implements Sink {
     private static final long SKIP_REPORT_INTERVAL = 1000;
 
     private final PipelineInput pipelineInput;
+    private final Retrier retrier;
+    private final Bus bus;
     private final ImportLimits limits;
     private final BatchOrigin origin;
     private final Set<ObservationKind> without;
@@ -58,7 +64,14 @@ final class ContentSink implements Sink {
     private Optional<String> partial = Optional.empty();
 
     /** @param without kinds that the import leaves out */
-    ContentSink(PipelineInput pipelineInput, ImportContext context, BatchOrigin origin, Set<ObservationKind> without) {
+    ContentSink(
+            PipelineInput pipelineInput,
+            Retrier retrier,
+            ImportContext context,
+            BatchOrigin origin,
+            Set<ObservationKind> without) {
+        this.retrier = retrier;
+        this.bus = context.bus();
         this.skippedSecrets = new SecretFilter(context.maskSecrets());
         this.pipelineInput = pipelineInput;
         this.limits = context.limits();
@@ -147,6 +160,21 @@ final class ContentSink implements Sink {
             assumptions.add(sentence);
         } else if (!assumptions.contains(sentence)) {
             assumptions.add("Further assumptions are not listed.");
+        }
+    }
+
+    /** Edits have no checkpoint, because importing them again changes nothing. */
+    @Override
+    public void edits(List<String> lines) {
+        ExportedEdits edits;
+        try {
+            edits = ExportedEdits.parse(origin.owner(), lines);
+        } catch (FaultException e) {
+            partial(e.fault().detail());
+            return;
+        }
+        for (var call : List.of(ExportApi.IMPORT_CORRECTIONS, ExportApi.IMPORT_MARKS)) {
+            retrier.ask(() -> bus.ask(call, edits)).sentences().forEach(this::assumed);
         }
     }
 

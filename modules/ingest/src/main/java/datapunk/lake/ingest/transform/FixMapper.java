@@ -98,7 +98,9 @@ final class FixMapper {
         json = withIfLost(json, "speed", m.speed(), q.speed());
         json = withIfLost(json, "course", m.course(), q.course());
         String stated = p.method();
-        return positioningMethod == PositioningMethod.OTHER && stated != null
+        return positioningMethod == PositioningMethod.OTHER
+                        && stated != null
+                        && !stated.equals(PositioningMethod.OTHER_IN_ATTRIBUTES)
                 ? JsonMembers.append(json, "method", JsonMembers.quote(stated))
                 : json;
     }

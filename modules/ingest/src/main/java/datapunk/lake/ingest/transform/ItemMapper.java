@@ -4,6 +4,7 @@ import datapunk.lake.model.Feed;
 import datapunk.lake.model.Item;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.Texts;
+import datapunk.lake.model.hash.KnownItem;
 import datapunk.lake.model.hash.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +21,7 @@ final class ItemMapper {
     Item toItem(ItemRecord r) {
         return new Item(
                 id(r.feed(), r.key()),
-                payload(r),
+                KnownItem.payload(r.key()).orElseGet(() -> payload(r)),
                 r.feed(),
                 r.kind(),
                 r.span(),
@@ -32,6 +33,10 @@ final class ItemMapper {
     }
 
     private UUID id(Feed feed, String key) {
+        return KnownItem.id(key).orElseGet(() -> hashKey(feed, key));
+    }
+
+    private UUID hashKey(Feed feed, String key) {
         text(feed.name());
         text(key);
         return hash();

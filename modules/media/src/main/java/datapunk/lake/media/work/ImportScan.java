@@ -12,6 +12,7 @@ import datapunk.lake.media.source.ItemFinder;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.Texts;
+import datapunk.lake.model.export.ExportLayout;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.objects.LocalCopy;
 import datapunk.lake.objects.StoreException;
@@ -188,7 +189,7 @@ final class ImportScan {
     /** Those of the most specific line. A format without a line was excluded from the import. */
     private static Optional<ReadOptions> options(List<Line> lines, String format, String path) {
         return lines.stream()
-                .filter(line -> line.format().equals(format))
+                .filter(line -> line.format().equals(format) || line.format().equals(ExportLayout.ORIGINALS))
                 .max(Comparator.comparingInt(
                         line -> path.startsWith(line.prefix()) ? line.prefix().length() : -1))
                 .map(Line::options);

@@ -1,5 +1,6 @@
 package datapunk.lake.store.deletion;
 
+import datapunk.lake.model.export.ExportLayout;
 import java.util.Collection;
 import java.util.Set;
 
@@ -10,7 +11,7 @@ import java.util.Set;
 final class SkippedParts {
     /** Their readers do not count what they pass over, such as sleep stages, water depths or ratings. */
     private static final Set<String> UNCOUNTED_FORMATS =
-            Set.of("fit", "nmea", "swarm", "polarsteps", "google-settings");
+            Set.of("fit", "nmea", "swarm", "polarsteps", "google-settings", ExportLayout.ORIGINALS);
 
     /** The counts of shortened texts, of Wi-Fi scans, and of the settings and commands of OwnTracks. */
     private static final Set<String> SKIPPED_ELEMENTS = Set.of(

@@ -3,6 +3,8 @@ package datapunk.lake.store.removal;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.deletion.DeletionApi.OriginalsPolicy;
+import datapunk.lake.bus.store.export.ExportApi;
+import datapunk.lake.bus.store.export.ExportedEdits;
 import datapunk.lake.bus.store.removal.RemovalApi.Outcome;
 import datapunk.lake.bus.store.removal.RemovalApi.Removed;
 import datapunk.lake.model.Owner;
@@ -24,6 +26,7 @@ import datapunk.lake.store.write.TransactionChange;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,10 +62,14 @@ final class ItemRemoval {
     Outcome hide(Map<ItemId, List<ItemId>> entries) throws SQLException {
         List<Part> parts = new ArrayList<>();
         List<Removed> removed = mark(entries, false, parts);
+        hide(parts);
+        return new Outcome(removed, List.of());
+    }
+
+    private void hide(List<Part> parts) throws SQLException {
         for (var days : changedDays(parts).entrySet()) {
             new HiddenItems(connection, shard, days.getKey()).hide(days.getValue());
         }
-        return new Outcome(removed, List.of());
     }
 
     /** Deletes entries, each given with the IDs of its items. */
@@ -108,6 +115,37 @@ final class ItemRemoval {
             new Statements(connection, Statements.class).update("deletion_taken_back", shard);
         }
         return new Outcome(restored, List.of());
+    }
+
+    /** See {@link ExportApi#IMPORT_MARKS}. */
+    ExportedEdits.Skipped importMarks(List<ExportedEdits.Mark> marks) throws SQLException {
+        List<Part> parts = new ArrayList<>();
+        Set<ItemId> kept = new HashSet<>();
+        for (ExportedEdits.Mark mark : marks) {
+            List<Part> stored = Part.read(statements, "exported_parts", shard, mark.stream(), mark.id(), mark.time());
+            if (mark.deleted() && !stored.isEmpty()) {
+                kept.add(mark.entry());
+                continue;
+            }
+            statements.update(
+                    "exported_mark",
+                    shard,
+                    mark.id(),
+                    mark.stream(),
+                    mark.time(),
+                    mark.anyTime(),
+                    mark.entry().text(),
+                    mark.kind().code(),
+                    mark.deleted(),
+                    mark.made().toString());
+            parts.addAll(stored);
+        }
+        hide(parts);
+        return new ExportedEdits.Skipped(
+                kept.isEmpty()
+                        ? List.of()
+                        : List.of("Items that were deleted in the export, but stay because this account has them: "
+                                + kept.size() + "."));
     }
 
     void withdraw(Stream stream, List<UUID> items) throws SQLException {

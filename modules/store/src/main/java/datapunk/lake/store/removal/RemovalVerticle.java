@@ -6,6 +6,7 @@ import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.StoreWriteApi.UpdateIndex;
+import datapunk.lake.bus.store.export.ExportApi;
 import datapunk.lake.bus.store.removal.RemovalApi;
 import datapunk.lake.bus.store.removal.RemovalApi.ListRemoved;
 import datapunk.lake.bus.store.removal.RemovalApi.RemovedPage;
@@ -74,6 +75,9 @@ public final class RemovalVerticle extends VerticleBase {
                     removal.withdraw(Stream.of(asked.feed(), asked.kind()), asked.items());
                     return Done.DONE;
                 }));
+        bus.answer(
+                ExportApi.IMPORT_MARKS,
+                edits -> write(edits.owner(), false, removal -> removal.importMarks(edits.marks())));
         bus.answer(RemovalApi.LIST, asked -> writing.threads().read(() -> list(asked)));
         return Future.succeededFuture();
     }

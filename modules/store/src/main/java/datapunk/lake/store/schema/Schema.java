@@ -53,7 +53,8 @@ public final class Schema {
             "V038_photo_groups",
             "V039_immich_sync",
             "V040_member_accounts",
-            "V041_deleted_accounts");
+            "V041_deleted_accounts",
+            "V042_export_originals");
 
     private Schema() {}
 

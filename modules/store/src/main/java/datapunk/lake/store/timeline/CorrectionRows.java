@@ -2,6 +2,7 @@ package datapunk.lake.store.timeline;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.correction.CorrectionJson;
+import datapunk.lake.bus.store.export.ExportedEdits;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.Correction.AddMove;
@@ -35,6 +36,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The corrections of a person, which nothing but they themselves changes. */
 final class CorrectionRows {
@@ -74,8 +76,19 @@ final class CorrectionRows {
     /** Stores a correction; an impossible move is a fault. */
     void add(UUID id, Correction sent) throws SQLException {
         Correction correction = sent instanceof AddMove move ? complete(move) : sent;
+        insert(id, correction, CorrectionJson.of(correction).encode(), null);
+    }
+
+    /** Stores a correction of an export as it is, and returns whether it is new. */
+    boolean addExported(ExportedEdits.MadeCorrection made) throws SQLException {
+        return insert(made.id(), made.correction(), made.json(), made.made().atOffset(ZoneOffset.UTC));
+    }
+
+    private boolean insert(UUID id, Correction correction, String value, @Nullable OffsetDateTime made)
+            throws SQLException {
         try (var s = connection.prepareStatement(
-                "insert into correction (shard_key, id, at, value) values (?, ?, ?, ?::jsonb)")) {
+                "insert into correction (shard_key, id, at, value, made)"
+                        + " values (?, ?, ?, ?::jsonb, coalesce(?::timestamptz, now())) on conflict (shard_key, id) do nothing")) {
             s.setInt(1, shard);
             s.setObject(2, id);
             s.setObject(
@@ -84,8 +97,9 @@ final class CorrectionRows {
                             .findFirst()
                             .map(CorrectionRows::time)
                             .orElse(null));
-            s.setString(4, CorrectionJson.of(correction).encode());
-            s.executeUpdate();
+            s.setString(4, value);
+            s.setObject(5, made);
+            return s.executeUpdate() > 0;
         }
     }
 

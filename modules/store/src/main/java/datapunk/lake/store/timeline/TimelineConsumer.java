@@ -1,5 +1,6 @@
 package datapunk.lake.store.timeline;
 
+import datapunk.lake.bus.store.export.ExportedEdits;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.model.correction.Correction.PreferPayload;
@@ -108,6 +109,12 @@ public final class TimelineConsumer implements ChangeConsumer {
             rows.add(ids.getLast(), correction);
         }
         return ids;
+    }
+
+    /** Adds a correction of an export, and returns whether it is new. */
+    public boolean addExported(Connection connection, int shard, ExportedEdits.MadeCorrection made)
+            throws SQLException {
+        return new CorrectionRows(connection, shard).addExported(made);
     }
 
     /** Works out again what these corrections are about, which were added or taken back. */

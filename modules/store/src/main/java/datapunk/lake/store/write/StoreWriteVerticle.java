@@ -10,6 +10,8 @@ import datapunk.lake.bus.store.RereadApi;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.deletion.DeletionApi;
+import datapunk.lake.bus.store.export.ExportApi;
+import datapunk.lake.bus.store.export.ExportedEdits;
 import datapunk.lake.bus.store.group.FileGroupApi;
 import datapunk.lake.bus.store.live.TailApi;
 import datapunk.lake.bus.store.originals.OriginalsApi;
@@ -87,6 +89,7 @@ public final class StoreWriteVerticle extends VerticleBase {
                 StoreApi.TAKE_BACK,
                 takeBack -> threads.write(() -> writer.takeBack(takeBack))
                         .compose(done -> afterPublishing(done.change(), Done.DONE)));
+        bus.answer(ExportApi.IMPORT_CORRECTIONS, this::importCorrections);
         answerDeletions(writer.deletions());
         WatchedFolders folders = writer.folders();
         answerRead(FolderStoreApi.LIST, question -> folders.list());
@@ -142,6 +145,11 @@ public final class StoreWriteVerticle extends VerticleBase {
                         : threads.write(() -> writer.correct(asked)))
                 .compose(done -> afterPublishing(done.change(), new StoreApi.Corrected(done.ids(), done.deleted())))
                 .compose(done -> deletes ? clearHeld(asked.owner(), Set.of()).map(done) : Future.succeededFuture(done));
+    }
+
+    private Future<ExportedEdits.Skipped> importCorrections(ExportedEdits edits) {
+        return afterFolding(edits.owner(), () -> writer.importCorrections(edits))
+                .compose(done -> afterPublishing(done.change(), done.skipped()));
     }
 
     private Future<Done> clearHeld(Owner owner, Set<ObservationKind> kinds) {

@@ -24,6 +24,8 @@ import datapunk.lake.bus.store.StoreWriteApi.Undo;
 import datapunk.lake.bus.store.StoreWriteApi.UnfinishedImports;
 import datapunk.lake.bus.store.StoreWriteApi.UpdateIndex;
 import datapunk.lake.bus.store.deletion.DeletionReport;
+import datapunk.lake.bus.store.export.ExportApi;
+import datapunk.lake.bus.store.export.ExportedEdits;
 import datapunk.lake.bus.store.group.FileGroupApi.FileGroup;
 import datapunk.lake.bus.store.group.FileGroupApi.ListKnown;
 import datapunk.lake.bus.store.group.KnownContents;
@@ -244,6 +246,16 @@ public final class StoreWriter implements AutoCloseable {
         });
     }
 
+    /** See {@link ExportApi#IMPORT_CORRECTIONS}. */
+    EditsImported importCorrections(ExportedEdits edits) throws SQLException {
+        return writeConnections.transaction(c -> {
+            var imported = new ImportedCorrections(c, edits.owner());
+            List<Correction> added = imported.add(edits, timeline);
+            return new EditsImported(
+                    imported.skipped(), added.isEmpty() ? Optional.empty() : follow(c, edits.owner(), added));
+        });
+    }
+
     private Optional<Change> follow(Connection connection, Owner owner, List<Correction> corrections)
             throws SQLException {
         var shown = new ChangeBuilder();
@@ -356,6 +368,9 @@ public final class StoreWriter implements AutoCloseable {
 
     /** Corrections were added or taken back. @param change what changed for readers */
     public record Corrected(List<UUID> ids, Optional<DeletionReport> deleted, Optional<Change> change) {}
+
+    /** Edits were imported. */
+    record EditsImported(ExportedEdits.Skipped skipped, Optional<Change> change) {}
 
     /** Kinds were removed. @param change what changed for readers */
     public record KindsGone(KindsRemoved removed, Optional<Change> change) {}

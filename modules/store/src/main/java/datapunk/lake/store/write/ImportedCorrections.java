@@ -1,0 +1,55 @@
+package datapunk.lake.store.write;
+
+import datapunk.lake.bus.store.export.ExportedEdits;
+import datapunk.lake.model.Fix;
+import datapunk.lake.model.Owner;
+import datapunk.lake.model.correction.Correction;
+import datapunk.lake.store.timeline.TimelineConsumer;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Stores the live devices and corrections of an export, within the caller's transaction. */
+final class ImportedCorrections {
+    private final Connection connection;
+    private final Statements statements;
+    private final int shard;
+    private final List<String> skipped = new ArrayList<>();
+
+    ImportedCorrections(Connection connection, Owner owner) {
+        this.connection = connection;
+        this.statements = new Statements(connection);
+        this.shard = owner.shard();
+    }
+
+    /** Returns the corrections that were new. */
+    List<Correction> add(ExportedEdits edits, TimelineConsumer timeline) throws SQLException {
+        for (ExportedEdits.LiveSource device : edits.devices()) {
+            if (statements.returnsRow("exported_device", shard, device.id(), device.name(), device.own())) {
+                skipped.add("The export and this account disagree on whether the device " + device.id()
+                        + " is yours. The account's setting was kept.");
+            }
+        }
+        List<Correction> added = new ArrayList<>();
+        for (ExportedEdits.MadeCorrection made : edits.corrections()) {
+            if (made.correction() instanceof Correction.Delete(long start, long end)
+                    && statements.returnsRow("exported_period_used", shard, made.id(), day(start), day(end - 1))) {
+                skipped.add("The period from " + Instant.ofEpochMilli(start) + " to " + Instant.ofEpochMilli(end)
+                        + " was deleted in the export, but not here, because this account has records on those days.");
+            } else if (timeline.addExported(connection, shard, made)) {
+                added.add(made.correction());
+            }
+        }
+        return added;
+    }
+
+    private static int day(long millis) {
+        return (int) Math.floorDiv(millis, Fix.DAY);
+    }
+
+    ExportedEdits.Skipped skipped() {
+        return new ExportedEdits.Skipped(List.copyOf(skipped));
+    }
+}
