@@ -319,7 +319,8 @@ public final class LakeClient implements AutoCloseable {
                 throw new LakeClientException(
                         json(problem.read(response.body()))
                                 .getString("detail", "The server responded with status " + response.statusCode()),
-                        response.headers().firstValue("Retry-After").isPresent());
+                        response.headers().firstValue("Retry-After").isPresent(),
+                        response.statusCode() < 500);
             }
             return response;
         } catch (IOException e) {

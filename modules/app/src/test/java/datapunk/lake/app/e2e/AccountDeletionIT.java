@@ -6,14 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.app.cli.imports.ImportRun;
 import datapunk.lake.app.client.AccountClient;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.e2e.LakeProgram.CommandResult;
 import datapunk.lake.app.e2e.MemberLake.Member;
+import datapunk.lake.app.output.Terminal;
 import datapunk.lake.store.transfer.AccountTables;
 import datapunk.lake.testkit.TestDatabase;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -21,6 +25,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -145,7 +150,10 @@ class AccountDeletionIT {
             var process = program.presence().orElseThrow();
             try (var gate = new CommitGate(database, 1000);
                     var client = new LakeClient(process.url(), process.key(), Optional.of("Anna"))) {
-                client.startImport(List.of(records));
+                var run = new ImportRun(
+                        client, new Terminal(new PrintStream(OutputStream.nullOutputStream()), false), "");
+                var following = new FutureTask<>(() -> run.follow(server -> server.startImport(List.of(records))));
+                Thread.startVirtualThread(following);
                 gate.awaitImport();
                 for (int request = 0; request < 2; request++) {
                     JsonObject begun = json(202, members.post("/api/accounts/2/delete", "{\"name\":\"ANNA\"}"));
@@ -157,6 +165,10 @@ class AccountDeletionIT {
                 assertEquals("token-unknown", members.identify(anna.session()));
                 assertTrue(program.run("imports", "--account", "Anna").err().contains("being deleted"));
                 assertTrue(program.run("accounts").out().contains("being deleted"));
+                Await.until("the import is no longer followed", following::isDone);
+                assertEquals(
+                        "The import can no longer be followed. This account is being deleted.",
+                        following.exceptionNow().getMessage());
             }
             Await.until(
                     "the account is gone",

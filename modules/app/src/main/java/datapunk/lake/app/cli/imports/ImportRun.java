@@ -96,6 +96,9 @@ public final class ImportRun {
                 return Optional.empty();
             }
             out.finish();
+            if (e.refused()) {
+                throw new CommandException("The import can no longer be followed. " + e.getMessage());
+            }
             throw new CommandException("Lost the connection to the lake during the import (" + e.getMessage()
                     + "). No data is lost: the import resumes in another process of the lake, or at the next start"
                     + " (" + CommandName.with("up") + "). Check its progress with: " + CommandName.with("imports"));
