@@ -17,6 +17,7 @@ import datapunk.lake.cache.region.ConsistencyLevel;
 import datapunk.lake.cache.region.RegionConfig;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,6 +33,15 @@ final class CacheProcess {
     }
 
     CacheProcess(FakeDatabase database, Optional<String> redis, Timing timing, ConsistencyLevel level) {
+        this(database, redis, timing, level, Optional.empty());
+    }
+
+    CacheProcess(
+            FakeDatabase database,
+            Optional<String> redis,
+            Timing timing,
+            ConsistencyLevel level,
+            Optional<Path> snapshot) {
         store = new FakeStore(bus, database);
         var config = new CacheConfig(
                 List.of(
@@ -40,7 +50,7 @@ final class CacheProcess {
                 false,
                 redis,
                 List.of(),
-                Optional.empty(),
+                snapshot,
                 RequestLogMode.OFF);
         module = new CacheModule(vertx, bus, config, timing);
     }

@@ -5,26 +5,33 @@ import static datapunk.lake.cache.TestTime.await;
 import static datapunk.lake.cache.TestTime.awaitUntil;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.cache.CacheApi;
 import datapunk.lake.bus.cache.ServedAnswer;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
+import datapunk.lake.bus.store.account.PurgeApi;
 import datapunk.lake.cache.coherence.Timing;
 import datapunk.lake.cache.region.ConsistencyLevel;
 import datapunk.lake.model.Owner;
 import datapunk.lake.servers.PrivateRedis;
 import datapunk.lake.servers.ServerSettings;
+import datapunk.lake.warming.Warmer;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.Request;
+import io.vertx.redis.client.Response;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
@@ -92,9 +99,17 @@ class CacheVerticleIT {
     }
 
     private long answersInRedis() throws Exception {
+        return keysInRedis("*:v:*");
+    }
+
+    private long keysInRedis(String pattern) throws Exception {
+        return send(Request.cmd(Command.KEYS).arg(pattern)).size();
+    }
+
+    private Response send(Request request) throws Exception {
         Redis client = Redis.createClient(process().vertx, redis.orElseThrow().url());
         try {
-            return await(client.send(Request.cmd(Command.KEYS).arg("*:v:*"))).size();
+            return await(client.send(request));
         } finally {
             client.close();
         }
@@ -152,6 +167,42 @@ class CacheVerticleIT {
         restart(ConsistencyLevel.BOUNDED);
         assertEquals(database.generation(), answer(FIVE).generation());
         assertEquals(1, store().requests(FIVE));
+    }
+
+    @Test
+    void aPurgeRightAfterAStartRemovesAnAccountFromTheSnapshotAndFromRedis() throws Exception {
+        Path snapshot = home.resolve("warm.snapshot");
+        restartWithSnapshot(snapshot);
+        time.advanceUntil(process()::receivesHints);
+        answer(FIVE);
+        awaitUntil(() -> answersInRedis() == 1);
+        String others = "lake:3:{" + database.lakeId + ".11}:g";
+        send(Request.cmd(Command.SET).arg(others).arg("7"));
+        restartWithSnapshot(snapshot);
+        assertNotEquals(0, countLearnedKeys(snapshot));
+
+        await(process().bus.ask(CacheApi.PURGE, new PurgeApi.ForAccount(OWNER)));
+
+        assertEquals(0, countLearnedKeys(snapshot));
+        time.advanceUntil(() -> keysInRedis("*.1}:*") == 0);
+        assertEquals(1, keysInRedis(others));
+    }
+
+    private void restartWithSnapshot(Path snapshot) throws Exception {
+        process().stop();
+        running = Optional.of(new CacheProcess(
+                        database,
+                        redis.map(PrivateRedis::url),
+                        time.longTimeouts(),
+                        ConsistencyLevel.BOUNDED,
+                        Optional.of(snapshot))
+                .start());
+    }
+
+    private static int countLearnedKeys(Path snapshot) throws IOException {
+        Warmer warmer = SnapshotFileTest.warmer();
+        warmer.restore(Files.readAllBytes(snapshot));
+        return warmer.knownKeys(OWNER.shard()).size();
     }
 
     @Test

@@ -22,7 +22,7 @@ class SnapshotFileTest {
     @TempDir
     Path folder;
 
-    private static Warmer warmer() {
+    static Warmer warmer() {
         var nothing = new Warmer.Cache() {
             @Override
             public boolean resident(QuestionKey key) {
