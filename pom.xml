@@ -63,6 +63,7 @@
     <zxing.version>3.5.4</zxing.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <parquet-floor.version>2.3</parquet-floor.version>
     <zstd.version>1.5.7-28</zstd.version>
     <jsoup.version>1.24.1</jsoup.version>
     <biweekly.version>0.6.8</biweekly.version>
@@ -208,6 +209,31 @@
         <groupId>com.github.luben</groupId>
         <artifactId>zstd-jni</artifactId>
         <version>${zstd.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Apache Parquet without Hadoop. Exports use only Zstandard, and the other codecs are left out. -->
+        <groupId>blue.strategic.parquet</groupId>
+        <artifactId>parquet-floor</artifactId>
+        <version>${parquet-floor.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.xerial.snappy</groupId>
+            <artifactId>snappy-java</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.airlift</groupId>
+            <artifactId>aircompressor</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>javax.annotation</groupId>
+            <artifactId>javax.annotation-api</artifactId>
+          </exclusion>
+          <exclusion>
+            <!-- slf4j-jdk14 brings version 2. -->
+            <groupId>org.slf4j</groupId>
+            <artifactId>slf4j-api</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.dhatim</groupId>

@@ -70,6 +70,14 @@ use_ntfy() { # for the test of alerts by ntfy, which is skipped without it
   export LAKE_TEST_NTFY="$home/target/ntfy/bin/ntfy"
 }
 
+use_export_readers() { # for the test of exports with GDAL and DuckDB, which is skipped without them
+  [ -z "${LAKE_TEST_EXPORT_READERS:-}" ] || return 0
+  have micromamba || { say "micromamba is missing, so the test of exports with GDAL and DuckDB is skipped" && return 0; }
+  [ -x target/export-readers/bin/duckdb ] \
+    || micromamba create -q -y -p "$home/target/export-readers" -c conda-forge libgdal-arrow-parquet duckdb-cli >&2
+  export LAKE_TEST_EXPORT_READERS="$home/target/export-readers"
+}
+
 use_prometheus() { # for the tests of the dashboard and the rules; unpacked, because installing it starts a service
   [ -z "${LAKE_TEST_PROMETHEUS_BIN:-}" ] || return 0
   have apt-get || { say "apt-get is missing, so the tests with Prometheus are skipped" && return 0; }
@@ -196,6 +204,7 @@ if [ -z "$fast$lint_only" ]; then
     have pgbackrest || want pgbackrest
   fi
 fi
+[ -z "$all" ] || have gpsbabel || want gpsbabel
 use_build_tools
 # Most of Maven's work is over before the optimising compiler would pay.
 MAVEN_OPTS="$MAVEN_OPTS -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC"
@@ -207,7 +216,7 @@ if [ -n "$lint_only" ]; then
   exec sh tools/lint/lint.sh
 fi
 rm -rf modules/*/target/surefire-reports
-[ -z "$all" ] || { use_newer_postgres; use_seaweedfs; use_ntfy; use_prometheus; }
+[ -z "$all" ] || { use_newer_postgres; use_seaweedfs; use_ntfy; use_prometheus; use_export_readers; }
 if [ -n "$all" ] && { [ -z "$selection" ] || selected_uses LAKE_TEST_RELEASE; }; then use_release; fi
 [ -z "$coverage" ] || { use_jacoco; set -- "$@" "-Dlake.test.args=-javaagent:$jacoco/agent.jar=destfile=$jacoco/all.exec,includes=datapunk.*"; }
 

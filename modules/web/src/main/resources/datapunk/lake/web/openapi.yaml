@@ -953,7 +953,7 @@ paths:
         - name: format
           in: query
           description: The default is `ndjson` with a kind, and `zip` without. A format that does not fit the kind is refused.
-          schema: {type: string, enum: [zip, ndjson, csv, geojson, gpx, kml]}
+          schema: {type: string, enum: [zip, ndjson, csv, geojson, gpx, kml, parquet]}
         - {name: originals, in: query, description: 'Add uploaded files, photos, videos and emails to the ZIP file.', schema: {type: boolean, default: false}}
         - {name: link, in: query, description: 'Authorises the request in place of the header; see `/api/export/link`.', schema: {type: string}}
       responses:

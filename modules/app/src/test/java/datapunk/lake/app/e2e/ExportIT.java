@@ -10,6 +10,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -153,11 +154,21 @@ class ExportIT {
     }
 
     @Test
+    void parquetIsCompleteAndNamesItsGeometry() throws Exception {
+        for (String kind : List.of("points", "items", "measurements")) {
+            String file = new String(
+                    new MediaLake(lake).bytes("/api/export?format=parquet&kind=" + kind), StandardCharsets.ISO_8859_1);
+            assertTrue(file.startsWith("PAR1") && file.endsWith("PAR1"), kind);
+            assertEquals(!kind.equals("measurements"), file.contains("\"primary_column\":\"geometry\""), kind);
+        }
+    }
+
+    @Test
     void refusesWhatItCannotDo() {
         Map.of(
                         "kind=pionts", "The kinds are points, measurements",
                         "kind=", "The kinds are",
-                        "kind=steps&format=gpx", "Use ndjson, csv",
+                        "kind=steps&format=gpx", "Use ndjson, csv, parquet.",
                         "kind=health&format=csv", "Use ndjson.",
                         "kind=points&form=2020-01-01", "form is unknown",
                         "from=2020-01-01", "kind is needed",

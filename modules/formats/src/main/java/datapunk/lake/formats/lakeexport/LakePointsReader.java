@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,9 @@ public final class LakePointsReader implements FormatReader {
             "device",
             "source",
             "device_name");
+    private static final List<String> WITH_DETAILS = Stream.concat(
+                    WITH_NAMES.stream(), Stream.of("kind", "vertical_accuracy", "activities", "attributes", "flags"))
+            .toList();
     private static final int ACCURACY = COLUMNS.indexOf("accuracy");
     private static final int ALTITUDE = COLUMNS.indexOf("altitude");
     private static final int SPEED = COLUMNS.indexOf("speed");
@@ -66,7 +70,7 @@ public final class LakePointsReader implements FormatReader {
                 "Datapunk Lake points",
                 "the export of all points in a lake's settings",
                 "points with their original source and device, so existing points are not duplicated",
-                "");
+                "vertical accuracy, activities and attributes");
     }
 
     /** A table that a spreadsheet has rewritten has other times, and is read like any other table. */
@@ -74,7 +78,7 @@ public final class LakePointsReader implements FormatReader {
     public int certainty(ContentHead head) {
         List<List<String>> rows = CsvHead.of(head).rows();
         boolean own = rows.size() > 1
-                && (rows.getFirst().equals(COLUMNS) || rows.getFirst().equals(WITH_NAMES))
+                && List.of(COLUMNS, WITH_NAMES, WITH_DETAILS).contains(rows.getFirst())
                 && TIME.matcher(rows.get(1).getFirst()).matches();
         return own ? CERTAIN : 0;
     }
@@ -85,6 +89,9 @@ public final class LakePointsReader implements FormatReader {
         if (!table.nextAsColumns() || !table.columns().containsAll(COLUMNS)) {
             sink.partial("This table does not have the columns of a Datapunk Lake export.");
             return;
+        }
+        if (table.columns().equals(WITH_DETAILS)) {
+            sink.assumed("The columns after device_name were not imported. An export as NDJSON or ZIP keeps them.");
         }
         var position = new StatedPosition();
         while (table.next()) {

@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -15,12 +16,30 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes one row for each record (RFC 4180). A geometry is well-known text. */
 final class CsvRecordWriter implements RecordWriter {
+    /** The first columns of points, whose positions programs rely on. */
+    private static final List<String> POINT_COLUMNS = List.of(
+            "time",
+            "lon",
+            "lat",
+            "accuracy",
+            "altitude",
+            "speed",
+            "course",
+            "method",
+            "device",
+            "source",
+            "device_name");
+
     private final Writer out;
     private final List<RecordColumns.Column> columns;
 
-    CsvRecordWriter(OutputStream target, List<RecordColumns.Column> columns) throws IOException {
+    CsvRecordWriter(OutputStream target, RecordShape shape, RecordColumns all) throws IOException {
         this.out = new BufferedWriter(new OutputStreamWriter(target, StandardCharsets.UTF_8));
-        this.columns = columns;
+        List<String> first = shape == RecordShape.POINTS ? POINT_COLUMNS : List.of();
+        this.columns = all.of(shape).stream()
+                .sorted(Comparator.comparingInt(
+                        column -> first.contains(column.name()) ? first.indexOf(column.name()) : first.size()))
+                .toList();
         writeRow(RecordColumns.Column::name);
     }
 

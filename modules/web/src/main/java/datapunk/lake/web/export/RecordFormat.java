@@ -10,7 +10,8 @@ public enum RecordFormat {
     NDJSON("application/x-ndjson"),
     CSV("text/csv; charset=utf-8"),
     GEOJSON("application/geo+json"),
-    GPX("application/gpx+xml");
+    GPX("application/gpx+xml"),
+    PARQUET("application/vnd.apache.parquet");
 
     private final String mediaType;
 
@@ -32,7 +33,7 @@ public enum RecordFormat {
     public boolean fits(Set<RecordShape> shapes) {
         return switch (this) {
             case NDJSON -> true;
-            case CSV -> shapes.size() == 1;
+            case CSV, PARQUET -> shapes.size() == 1;
             case GEOJSON -> !shapes.contains(RecordShape.MEASUREMENTS);
             case GPX -> shapes.equals(Set.of(RecordShape.POINTS));
         };
@@ -43,7 +44,8 @@ public enum RecordFormat {
         return switch (this) {
             case NDJSON -> new JsonRecordWriter(out, columns, false);
             case GEOJSON -> new JsonRecordWriter(out, columns, true);
-            case CSV -> new CsvRecordWriter(out, columns.of(shapes.iterator().next()));
+            case CSV -> new CsvRecordWriter(out, shapes.iterator().next(), columns);
+            case PARQUET -> new ParquetRecordWriter(out, shapes.iterator().next(), columns);
             case GPX -> new GpxRecordWriter(out, columns);
         };
     }
