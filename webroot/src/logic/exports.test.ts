@@ -1,13 +1,15 @@
 import { expect, test } from 'vitest'
-import { pointLines } from './exports'
+import { exportQuery, type ExportProgress, shareDone } from './exports'
 
-test('a point is a line with its time first and the name of its device last', () =>
-  expect(pointLines([[0, -13.4, null, 'ab']], 3, new Map([['ab', 'Pixel']]))).toBe('1970-01-01T00:00:00.000Z,-13.4,,ab,Pixel\r\n'))
+const start: ExportProgress = { id: '', status: 'running', records: 0, totalRecords: 0, files: 0, totalFiles: 0, omittedFiles: 0, bytes: 0, problem: null }
 
-test.each([
-  ['=1+1', "'=1+1"],
-  ['@SUM(1)', "'@SUM(1)"],
-  [' -2', "' -2"],
-  ['Anna, "old"\nphone', '"Anna, ""old""\nphone"'],
-])('the device name %j stays text', (name, written) =>
-  expect(pointLines([[0, 'ab']], 1, new Map([['ab', name]]))).toBe(`1970-01-01T00:00:00.000Z,ab,${written}\r\n`))
+test('originals are requested only for the whole account', () => {
+  expect(exportQuery('everything', 'zip', true)).toBe('originals=true')
+  expect(exportQuery('points', 'gpx', true)).toBe('kind=points&format=gpx')
+})
+
+test('the progress is not complete before the originals are', () => {
+  expect(shareDone(start)).toBe(0)
+  expect(shareDone({ ...start, records: 3, totalRecords: 4 })).toBe(0.75)
+  expect(shareDone({ ...start, records: 4, totalRecords: 4, files: 1, totalFiles: 2 })).toBe(0.75)
+})

@@ -1,31 +1,38 @@
-/** What can be taken along, and in which formats. */
+/** What can be exported, and in which formats. Except for `everything`, the names are kinds of the API. */
 export const EXPORTS = {
+  everything: ['zip'],
   places: ['csv', 'geojson', 'gpx', 'kml'],
   stays: ['csv', 'geojson', 'gpx', 'kml'],
   moves: ['csv', 'geojson', 'gpx', 'kml'],
   trips: ['csv'],
-  points: ['csv'],
+  points: ['csv', 'geojson', 'gpx', 'ndjson', 'parquet'],
+  measurements: ['csv', 'ndjson', 'parquet'],
+  items: ['csv', 'geojson', 'ndjson', 'parquet'],
 } as const
 export type Export = keyof typeof EXPORTS
 export type Format = (typeof EXPORTS)[Export][number]
 
-export const MEDIA_TYPES: Record<Format, string> = {
-  csv: 'text/csv', geojson: 'application/geo+json', gpx: 'application/gpx+xml', kml: 'application/vnd.google-earth.kml+xml',
+/** Whether it is a list of the timeline. These are small, and the server reports no progress for them. */
+export const isList = (what: Export): boolean => ['places', 'stays', 'moves', 'trips'].includes(what)
+
+/** The query of an export. */
+export const exportQuery = (what: Export, format: Format, originals: boolean): string =>
+  what === 'everything' ? `originals=${originals}` : `kind=${what}&format=${format}`
+
+export interface ExportProgress {
+  id: string
+  status: 'running' | 'done' | 'cancelled' | 'failed'
+  records: number
+  totalRecords: number
+  files: number
+  totalFiles: number
+  omittedFiles: number
+  bytes: number
+  problem: string | null
 }
 
-/** A CSV cell. Text that a spreadsheet would evaluate gets a leading apostrophe. */
-function cell(value: string | number | null): string {
-  if (typeof value !== 'string') return String(value ?? '')
-  const text = /^([\t\r\n]|\s*[=+\-@＝＋－＠])/.test(value) ? `'${value}` : value
-  return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
+/** The share that is done, from 0 to 1. Records come first, and originals fill the second half. */
+export function shareDone({ records, totalRecords, files, totalFiles }: ExportProgress): number {
+  const ofRecords = records / Math.max(totalRecords, 1)
+  return totalFiles > 0 ? (ofRecords + files / totalFiles) / 2 : ofRecords
 }
-
-/**
- * Rows of the table of points as CSV lines, each followed by the name of its device.
- *
- * @param rows the first column is the time, in milliseconds since 1970
- * @param device the column with the id of the device
- * @param names device names by id
- */
-export const pointLines = (rows: (string | number | null)[][], device: number, names: Map<string, string>): string =>
-  rows.map((row) => `${[new Date(Number(row[0])).toISOString(), ...row.slice(1), names.get(String(row[device])) ?? null].map(cell).join(',')}\r\n`).join('')

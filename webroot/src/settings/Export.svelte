@@ -1,21 +1,26 @@
 <script lang="ts">
   import X from '@lucide/svelte/icons/x'
-    import { EXPORTS, type Export, type Format } from '../logic/exports'
-  import { lake } from '../state/lake.svelte'
+  import { createExportLink, findExport, loadExport } from '../api/exports'
+  import { errorText } from '../api/http'
+  import { EXPORTS, type Export, type ExportProgress, exportQuery, type Format, isList, shareDone } from '../logic/exports'
   import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'
-  import { exportFile } from './saveFile'
+  import { download, saveAs } from './saveFile'
 
-  /** Asks what to take along and in which format, and saves it as a file. */
+  /** Asks what to export and in which format, and shows the progress of the download. */
   let { open = $bindable() }: { open: boolean } = $props()
+  const POLL_MILLISECONDS = 400
   const s = w.settings
   let dialog: HTMLDialogElement
-  let what = $state<Export>('places')
+  let what = $state<Export>('everything')
   let format = $state<Format>('csv')
+  let originals = $state(false)
   let work = $state.raw<AbortController | undefined>()
-  let done = $state(0)
+  let progress = $state.raw<ExportProgress | undefined>()
+  let message = $state('')
   const formats = $derived<readonly Format[]>(EXPORTS[what])
-  const chosen = $derived(formats.includes(format) ? format : 'csv')
+  const chosen = $derived(formats.includes(format) ? format : EXPORTS[what][0])
+  const percent = $derived(progress ? Math.round(shareDone(progress) * 100) : 0)
 
   $effect(() => {
     if (open && !dialog.open) dialog.showModal()
@@ -24,23 +29,44 @@
 
   function close() {
     work?.abort()
+    message = ''
     open = false
+  }
+
+  /** The browser writes the file itself, so it continues when the dialog is closed. */
+  async function stream(query: string, signal: AbortSignal): Promise<ExportProgress> {
+    const link = await createExportLink(query)
+    download(link.url)
+    while (!progress || progress.status === 'running') {
+      await new Promise((resolve) => setTimeout(resolve, POLL_MILLISECONDS))
+      progress = (await findExport(link.id, signal)) ?? progress
+    }
+    return progress
+  }
+
+  function describeEnd({ status, problem, omittedFiles }: ExportProgress): string {
+    if (status === 'done') return omittedFiles > 0 ? s.exportOmitted(omittedFiles) : ''
+    return status === 'failed' ? `${s.exportFailed} ${problem ?? ''}` : s.exportCancelled
   }
 
   async function save(e: SubmitEvent) {
     e.preventDefault()
     const abort = new AbortController()
+    const query = exportQuery(what, chosen, originals)
     work = abort
-    done = 0
-    const [from, to] = [Date.parse(lake.summary?.first ?? ''), Date.parse(lake.summary?.last ?? '')]
+    progress = undefined
+    message = ''
     try {
-      const name = await exportFile(what, chosen, s.exports[what], abort.signal, (until) => (done = Math.max(0, Math.min(1, (until - from) / (to - from)))))
-      toasts.info(s.saved(name))
-      open = false
+      if (isList(what)) saveAs(`${s.exports[what]}.${chosen}`, await loadExport(query, abort.signal))
+      else message = describeEnd(await stream(query, abort.signal))
+      if (!message) {
+        toasts.info(s.exportDone)
+        open = false
+      }
     } catch (error) {
-      if (!abort.signal.aborted) lake.report(error)
+      if (!abort.signal.aborted) message = errorText(error)
     } finally {
-      work = undefined
+      if (work === abort) work = undefined
     }
   }
 </script>
@@ -58,11 +84,22 @@
     <fieldset disabled={!!work}>
       <legend>{s.exportAs}</legend>
       {#each formats as f (f)}<label><input type="radio" name="format" value={f} checked={f === chosen} onchange={() => (format = f)} />{s.formats[f]}</label>{/each}
+      {#if what === 'everything'}
+        <p class="dim">{s.exportEverything}</p>
+        <label><input type="checkbox" bind:checked={originals} aria-describedby="export-originals" />{s.withOriginals}</label>
+        <p class="dim" id="export-originals">{s.withOriginalsText}</p>
+      {:else if what === 'items'}
+        <p class="dim">{s.exportItems}</p>
+      {/if}
     </fieldset>
-    <div class="foot">
+    {#if message}<p class="wide" role="alert">{message}</p>{/if}
+    {#if work && !isList(what)}
+      <p class="wide dim">{progress ? s.exportProgress(progress.records, progress.bytes) : ''} {s.exportContinues}</p>
+    {/if}
+    <div class="foot wide">
       {#if work}
-        <div class="progress" role="progressbar" aria-label={s.exportTitle} aria-valuenow={Math.round(done * 100)} aria-valuemin="0" aria-valuemax="100"><i style:width="{done * 100}%"></i></div>
-        <button type="button" class="button" onclick={() => work?.abort()}>{s.stop}</button>
+        <div class="progress" role="progressbar" aria-label={s.exportTitle} aria-valuenow={percent} aria-valuemin="0" aria-valuemax="100"><i style:width="{percent}%"></i></div>
+        <button type="button" class="button" onclick={close}>{isList(what) ? s.stop : w.close}</button>
       {:else}
         <button class="button primary" data-testid="save-export">{s.saveFile}</button>
       {/if}
@@ -72,7 +109,7 @@
 
 <style>
   dialog {
-    width: min(480px, calc(100vw - 24px));
+    width: min(540px, calc(100vw - 24px));
     padding-top: var(--s16);
   }
 
@@ -118,9 +155,21 @@
     accent-color: var(--text);
   }
 
+  p {
+    margin: 0;
+  }
+
+  fieldset p {
+    padding: 0 0 var(--s8) calc(18px + var(--s8));
+    font: var(--t13);
+  }
+
+  .wide {
+    grid-column: 1 / -1;
+  }
+
   .foot {
     display: flex;
-    grid-column: 1 / -1;
     align-items: center;
     justify-content: flex-end;
     gap: var(--s16);

@@ -1,6 +1,7 @@
 package datapunk.lake.app.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Download;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +54,28 @@ class DeleteAndExportIT extends BrowserTestCase {
                     .locator("[data-testid=ledger][data-status=done]")
                     .first()
                     .waitFor();
+
+            session.go("#/settings").button("Export").click();
+            session.page.getByLabel("Include originals").check();
+            session.assertAccessible();
+            session.saveScreenshot("export-everything");
+            Download everything = session.page.waitForDownload(
+                    () -> session.byTestId("save-export").click());
+            assertTrue(everything.suggestedFilename().matches("lake-export-[-0-9]{10}\\.zip"));
+            try (var zip = new ZipFile(everything.path().toFile())) {
+                assertNotNull(zip.getEntry("lake-originals/uploads/takeout.zip"));
+            }
+            session.awaitText("Export downloaded");
+            session.drop(Files.copy(everything.path(), folder.resolve("export.zip")));
+            Await.until(
+                    "the ZIP file is imported",
+                    () -> client.imports().size() == 2
+                            && client.imports()
+                                    .getJsonObject(0)
+                                    .getString("status")
+                                    .equals("done"));
+            assertEquals(POINTS + 1, client.imports().getJsonObject(0).getLong("duplicate"));
+            client.undo(client.imports().getJsonObject(0).getString("id"));
 
             session.go("#/settings").button("Export").click();
             session.page.getByLabel("All points").check();
