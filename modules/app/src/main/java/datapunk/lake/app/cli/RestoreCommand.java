@@ -167,7 +167,7 @@ final class RestoreCommand implements Callable<Integer> {
         }
         aside.ifPresent(path -> out.say(PointInTime.asideFolder(path.toString())));
         out.say("Device keys were restored too. If you revoked a key after this backup, revoke it again.");
-        out.say("If you disabled or reset a member after this backup, do that again too.");
+        out.say("If you disabled, reset or deleted a member after this backup, do that again too.");
         archive.sayStart();
         if (options.json) {
             System.out.println(new JsonObject()
