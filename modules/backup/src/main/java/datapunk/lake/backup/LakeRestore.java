@@ -161,9 +161,13 @@ public final class LakeRestore {
             requireSpace(fresh, backup.manifest().databaseBytes());
             progress.at("starting a database", 0);
             try (var server = PrivatePostgres.startIn(fresh, ServerSettings.forScratch())) {
-                var address = DatabaseAddress.parse(server.url());
-                fill(backup, address, JOBS);
-                return work.run(new Database(address));
+                try {
+                    var address = DatabaseAddress.parse(server.url());
+                    fill(backup, address, JOBS);
+                    return work.run(new Database(address));
+                } finally {
+                    Thread.interrupted(); // after Ctrl-C, the server must still be stopped and deleted
+                }
             }
         } catch (IOException e) {
             throw failed(data, e);

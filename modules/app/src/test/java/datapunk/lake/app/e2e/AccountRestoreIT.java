@@ -11,19 +11,28 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.app.e2e.LakeHttp.Upload;
 import datapunk.lake.app.e2e.LakeProgram.CommandResult;
 import datapunk.lake.backup.BackupFolder;
+import datapunk.lake.backup.account.StoreTarget;
+import datapunk.lake.model.Owner;
 import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.objects.originals.OriginalStore;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.Migrations;
 import datapunk.lake.store.schema.Schema;
+import datapunk.lake.store.transfer.AccountReader;
+import datapunk.lake.store.transfer.AccountWriter;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
 import io.vertx.core.json.JsonObject;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -208,13 +217,9 @@ class AccountRestoreIT {
         database.execute("insert into webhook (shard_key, id, url, secret, types, devices, box, mark, due)"
                 + " values (2, gen_random_uuid(), '', '', '{}', '{}', '{}', 0, 'infinity')");
         String backup = backUp();
-        try (var connection = database.connect()) {
-            datapunk.lake.store.transfer.AccountTables.deleteRows(connection, new datapunk.lake.model.Owner(2));
-        }
-        datapunk.lake.backup.DurableFiles.delete(data.resolve("uploads/2"));
-        database.execute(
-                "update account set name = null, token_hash = null, disabled = true, deleted = now() where shard_key = 2");
         start();
+        succeed(program.run("accounts", "delete", "Anna", "--yes"));
+        assertEquals(List.of(), originals(2));
         members.join("anna");
         stop();
         Map<String, String> before = checksums(database, "true");
@@ -290,6 +295,38 @@ class AccountRestoreIT {
         start();
         lake.switchTo(acceptInvitation());
         anna.assertIntact(lake);
+    }
+
+    @Test
+    @Tag("slow")
+    void aRunningLakeServesACopiedAccountAtOnce() throws Exception {
+        Path elsewhere = folder.resolve("elsewhere");
+        try (var other = LakeUnderTest.with(LakeUnderTest.newDatabase(), TestServers.redisUrl(), elsewhere)) {
+            var anna = new RestorableMember(other, "Anna", folder);
+            JsonObject phone = json(
+                    201,
+                    new LakeHttp(other).post("/api/live/devices", JsonObject.of("name", "Phone", "app", "owntracks")));
+
+            copyFrom(other.database(), elsewhere);
+
+            lake.switchTo(anna.member.session());
+            anna.assertIntact(lake);
+            assertEquals(200, usePhone(phone));
+            Await.until("the point is shown", () -> lake.client.summary().getLong("fixes") > RestorableMember.POINTS);
+        }
+    }
+
+    private void copyFrom(TestDatabase from, Path fromData) throws IOException, SQLException {
+        var stream = new ByteArrayOutputStream();
+        var originals = OriginalStore.in(fromData.resolve("uploads"));
+        var store = new StoreTarget(OriginalStore.in(data.resolve("uploads")), folder.resolve("original"));
+        try (var source = Database.at(from.url()).open();
+                var target = Database.at(database.url()).open()) {
+            new AccountWriter(source, new Owner(2))
+                    .write(originals.list().keySet(), key -> Optional.of(originals.open(key)), stream);
+            new AccountReader(target, store, Set.of()).load(new ByteArrayInputStream(stream.toByteArray()));
+            target.commit();
+        }
     }
 
     @Test

@@ -173,6 +173,34 @@ class BucketsIT extends SharedOriginalsIT {
         assertNoSecretsOrScratch("new");
     }
 
+    @Test
+    void aMemberIsRestoredFromABucketIntoABucket() throws IOException {
+        String url = "s3://" + bucket + "/backups";
+        try (var program = program("data", database).withVariable("LAKE_BACKUP_FOLDER", url)) {
+            String token;
+            String id;
+            String backup;
+            try (var lake = host("data")) {
+                token = new MemberLake(lake).join("Anna").token();
+                lake.switchTo(token);
+                id = new LakeHttp(lake).upload(new Upload(records)).getString("id");
+                backup = done(program.run("backup", "--json")).json().getString("folder");
+                lake.client.undo(id);
+                assertEquals(List.of(), stored());
+            }
+            var restored = done(program.run("restore", backup, "--account", "Anna", "--json"));
+            assertTrue(restored.json().getString("previous").startsWith(url), restored::toString);
+            assertEquals(List.of("2/" + hash), stored());
+            try (var lake = host("data")) {
+                lake.switchTo(token);
+                assertEquals(
+                        "done",
+                        lake.awaitEnd(lake.client.reread(id, false, List.of())).getString("status"));
+            }
+        }
+        assertNoSecretsOrScratch("data");
+    }
+
     private void restore(String url, String backup, String id, List<String> before) throws IOException {
         TestDatabase empty = TestServers.database();
         try (var program = program("new", empty)) {

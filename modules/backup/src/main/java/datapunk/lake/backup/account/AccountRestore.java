@@ -114,7 +114,7 @@ public final class AccountRestore {
         long points = rows.countPoints();
         source.commit();
 
-        Map<String, Long> present = filter(store.list(), account.owner());
+        Map<String, Long> present = store.listOf(account.owner());
         Map<String, Long> wanted = filter(backup.manifest().originals(), account.owner());
         wanted.entrySet().removeAll(present.entrySet());
         requireSpace(wanted);

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** Adds copied originals to the lake's store. */
-record StoreTarget(OriginalStore store, Path temporaryFile) implements AccountReader.OriginalTarget {
+public record StoreTarget(OriginalStore store, Path temporaryFile) implements AccountReader.OriginalTarget {
     @Override
     public boolean has(String key) throws IOException {
         return store.size(key).isPresent();
