@@ -24,6 +24,7 @@ final class ArchiveLevel {
     private final Predicate<String> files;
     private final Kind kind;
     private final Map<String, WholeFolder> folders = new LinkedHashMap<>();
+    private final ExportOriginals exportOriginals = new ExportOriginals();
     private long problems;
     private String firstProblem = "";
 
@@ -61,6 +62,11 @@ final class ArchiveLevel {
     /** Whether it was not handed in by itself, so that it may be of any kind. */
     boolean isAmongOthers() {
         return kind != Kind.FILE;
+    }
+
+    /** The reader of the originals on this level, if it is a lake's export. */
+    ExportOriginals exportOriginals() {
+        return exportOriginals;
     }
 
     void addProblem(String path, String why) {

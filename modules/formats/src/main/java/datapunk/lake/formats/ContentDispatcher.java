@@ -41,7 +41,7 @@ final class ContentDispatcher {
     /** Passes on one content, which is at its first byte. @param size size in bytes, or -1 when unknown */
     void dispatch(String path, long size, PeekableInputStream in, ArchiveLevel level) {
         if (ExportOriginals.include(path)) {
-            readWith(ExportOriginals.READER, path, size, in, level);
+            readWith(level.exportOriginals(), path, size, in, level);
             return;
         }
         switch (in.packing()) {
@@ -243,6 +243,7 @@ final class ContentDispatcher {
                     ? new Outcome.Failed(damage.get())
                     : new Outcome.Partial(info.bytes(), damage.get());
         }
+        inside.exportOriginals().findDamage().ifPresent(why -> inside.addProblem(info.path(), why));
         Optional<String> problems = inside.problems();
         return problems.isPresent()
                 ? new Outcome.Partial(info.bytes(), problems.get())

@@ -1,17 +1,25 @@
 package datapunk.lake.formats;
 
 import datapunk.lake.model.export.ExportLayout;
+import datapunk.lake.model.hash.Sha256;
+import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Optional;
 
 /**
  * Passes over the originals in a lake's export. Their records are in the export's own files, as they were after the
- * user's read options and deletions. Reading each to its end lets the archive verify its checksum.
+ * user's read options and deletions. It verifies their checksums, so each archive needs its own instance.
  */
 final class ExportOriginals implements FormatReader {
-    static final ExportOriginals READER = new ExportOriginals();
-
+    private static final int HEX_DIGITS = 16;
     private static final String FOLDER = "/" + ExportLayout.ORIGINALS + "/";
+
+    /** The start of each listed checksum minus that of each file, so that their order does not matter. */
+    private long balance;
 
     /** Whether the file with this path is one of them. */
     static boolean include(String path) {
@@ -40,8 +48,33 @@ final class ExportOriginals implements FormatReader {
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        content.bytes().transferTo(OutputStream.nullOutputStream());
-        sink.count("files");
+        if (("/" + content.path()).endsWith(FOLDER + ExportLayout.CHECKSUMS)) {
+            addListed(new BufferedInputStream(content.bytes()));
+        } else {
+            balance -=
+                    ByteBuffer.wrap(new Sha256().add(content.bytes()).bytes()).getLong();
+            sink.count("files");
+        }
         sink.assumed("These are the originals of an export. They provide its photos and emails, and add no records.");
+    }
+
+    private void addListed(InputStream lines) throws IOException {
+        for (byte[] start = lines.readNBytes(HEX_DIGITS); start.length > 0; start = lines.readNBytes(HEX_DIGITS)) {
+            String hex = new String(start, StandardCharsets.ISO_8859_1);
+            balance += hex.chars().allMatch(HexFormat::isHexDigit) ? HexFormat.fromHexDigitsToLong(hex) : 1;
+            int next = 0;
+            while (next >= 0 && next != '\n') {
+                next = lines.read();
+            }
+        }
+    }
+
+    /** After the end of the archive: a sentence if its originals are not the listed ones. */
+    Optional<String> findDamage() {
+        return balance != 0
+                ? Optional.of(
+                        "Originals were changed, added or removed after the export. To find them, unpack it and run"
+                                + " sha256sum -c " + ExportLayout.CHECKSUMS + " in " + ExportLayout.ORIGINALS + ".")
+                : Optional.empty();
     }
 }

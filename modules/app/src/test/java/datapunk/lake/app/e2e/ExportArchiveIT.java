@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.testkit.TestPhoto;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -264,11 +265,14 @@ class ExportArchiveIT {
     }
 
     @Test
-    void aDamagedOriginalIsReported() throws IOException {
-        byte[] zip = MediaLake.zip(ZipEntry.STORED, Map.of("lake-originals/media/a.jpg", photo));
-        zip[photo.length / 2] ^= 1;
-        String report = importAnew(Files.write(folder.resolve("damaged.zip"), zip));
-        assertTrue(report.contains("a.jpg") && report.contains("damaged"), report);
+    void aReplacedOriginalIsReported() throws IOException {
+        String report = importAnew(withOriginals.rewrite(folder.resolve("replaced.zip"), files -> {
+            files.keySet().removeIf(name -> !name.startsWith("lake-originals/"));
+            files.put("lake-originals/media/Album/a.jpg", Arrays.copyOf(photo, photo.length - 1));
+        }));
+        assertTrue(report.contains("Originals were changed, added or removed"), report);
+        String checksums = new String(withOriginals.entries().get("lake-originals/SHA256SUMS"), UTF_8);
+        assertTrue(checksums.contains(new Sha256().add(photo).hex() + "  media/Album/a.jpg\n"), checksums);
     }
 
     @Test

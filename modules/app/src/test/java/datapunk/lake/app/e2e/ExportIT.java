@@ -9,6 +9,9 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -180,6 +183,27 @@ class ExportIT {
                     assertTrue(response.body().contains(hint), response.body());
                     assertEquals(Optional.empty(), response.headers().firstValue("Content-Disposition"));
                 });
+    }
+
+    /** The socket's buffers are far smaller than these exports, so they wait for their clients. */
+    @Test
+    void stalledExportsAreLimitedAndEndWithTheirClients() throws IOException {
+        URI url = URI.create(lake.url());
+        String request = "GET /api/export?kind=points&format=geojson HTTP/1.1\r\nHost: " + url.getAuthority()
+                + "\r\nAuthorization: Bearer " + lake.token() + "\r\n\r\n";
+        Await.until("no export runs", () -> !http.text("/api/export/progress").contains("running"));
+        try (var first = new Socket();
+                var second = new Socket()) {
+            for (Socket socket : List.of(first, second)) {
+                socket.setReceiveBufferSize(4096);
+                socket.connect(new InetSocketAddress(url.getHost(), url.getPort()));
+                socket.getOutputStream().write(request.getBytes(UTF_8));
+                assertEquals("HTTP/1.1 200", new String(socket.getInputStream().readNBytes(12), UTF_8));
+            }
+            assertEquals("exports-busy", MemberLake.problem(503, http.send(lake.request("/api/export"))));
+        }
+        Await.until(
+                "both are cancelled", () -> http.text("/api/export/progress").split("cancelled").length == 3);
     }
 
     @Test

@@ -113,7 +113,9 @@ class ExportReadersIT {
                     duckDb("select " + sums.formatted("len") + " from '" + export("items", format) + "'"),
                     format);
         }
-        assertEquals(expected.split("\\|")[0], duckDb("select count(*) from '" + export("items", "csv") + "'"));
+        assertEquals(
+                expected.substring(0, expected.indexOf('|')),
+                duckDb("select count(*) from '" + export("items", "csv") + "'"));
         assertEquals("0", duckDb("select count(*) from '" + export("blood_glucose&to=1991-01-01", "parquet") + "'"));
     }
 

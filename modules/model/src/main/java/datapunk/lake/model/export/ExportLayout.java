@@ -14,5 +14,8 @@ public final class ExportLayout {
     /** The folder of the originals, which is also the format of their line in an import report. */
     public static final String ORIGINALS = "lake-originals";
 
+    /** The file in that folder with the checksums of the others, as {@code sha256sum} writes them. */
+    public static final String CHECKSUMS = "SHA256SUMS";
+
     private ExportLayout() {}
 }

@@ -8,6 +8,7 @@ import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.export.ExportApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.export.ExportLayout;
+import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.objects.originals.OriginalStore;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -16,12 +17,15 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -59,6 +63,9 @@ final class ArchiveOriginals {
     private final Set<String> includedUploads = new HashSet<>();
     private final Map<String, Integer> names = new HashMap<>();
     private final List<String> omitted = new ArrayList<>();
+    private final List<String> checksums = new ArrayList<>();
+    private final MessageDigest digest = Sha256.newDigest();
+    private @Nullable String openFile;
     private @Nullable OutputStream mailbox;
 
     ArchiveOriginals(Bus bus, ExportProgress progress, ExportZip zip, OriginalStore store) {
@@ -93,6 +100,11 @@ final class ArchiveOriginals {
         }
         forEachRemaining(file -> !file.inMailbox(), this::writeMedia);
         forEachRemaining(MediaApi.LocatedFile::inMailbox, this::writeMedia);
+        endFile();
+        OutputStream out = zip.begin(ExportLayout.ORIGINALS + "/" + ExportLayout.CHECKSUMS, true);
+        for (String line : checksums) {
+            ExportZip.writeLine(out, line);
+        }
         zip.add("originals-omitted.ndjson", "derived", omitted);
     }
 
@@ -154,7 +166,7 @@ final class ArchiveOriginals {
     }
 
     private void writeEmail(ItemId id, MediaApi.MediaFile file, FileChannel channel) throws IOException {
-        var email = mailbox == null ? zip.begin(ExportLayout.ORIGINALS + "/mail.mbox", true) : mailbox;
+        var email = mailbox == null ? begin("mail.mbox") : mailbox;
         mailbox = email;
         ExportZip.writeLine(email, SEPARATOR.format(Instant.ofEpochMilli(id.hasTime() ? id.time() : 0)));
         if (copy(file, channel, email) != '\n') {
@@ -182,9 +194,23 @@ final class ArchiveOriginals {
     private OutputStream begin(String folder, String path) throws IOException {
         String name = safeName(path);
         int number = names.merge((folder + name).toLowerCase(Locale.ROOT), 1, Integer::sum);
-        return zip.begin(
-                ExportLayout.ORIGINALS + "/" + folder + (number == 1 ? "" : "-" + number) + "/" + name,
-                !COMPRESSED.matcher(name).find());
+        return begin(folder + (number == 1 ? "" : "-" + number) + "/" + name);
+    }
+
+    private OutputStream begin(String name) throws IOException {
+        endFile();
+        openFile = name;
+        return new DigestOutputStream(
+                zip.begin(
+                        ExportLayout.ORIGINALS + "/" + name,
+                        !COMPRESSED.matcher(name).find()),
+                digest);
+    }
+
+    private void endFile() {
+        if (openFile != null) {
+            checksums.add(HexFormat.of().formatHex(digest.digest()) + "  " + openFile);
+        }
     }
 
     /** A relative path that stays within its folder on any system. */

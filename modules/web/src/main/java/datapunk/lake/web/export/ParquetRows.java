@@ -3,6 +3,7 @@ package datapunk.lake.web.export;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.Observation;
 import datapunk.lake.model.Shape;
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,11 +20,6 @@ import org.locationtech.jts.io.WKBWriter;
 
 /** Maps records to Parquet columns. Points and items have a geometry, as in GeoParquet 1.1. */
 final class ParquetRows extends WriteSupport<Observation> {
-    /** Without a {@code crs}, coordinates are longitude and latitude in WGS 84. */
-    private static final String GEO = """
-            {"version":"1.1.0","primary_column":"geometry",\
-            "columns":{"geometry":{"encoding":"WKB","geometry_types":[%s]}}}""";
-
     private final RecordShape shape;
     private final List<RecordColumns.Column> columns;
     private final WKBWriter wkb = new WKBWriter();
@@ -59,9 +55,21 @@ final class ParquetRows extends WriteSupport<Observation> {
                 .collect(Collectors.joining(" ", "message " + shape.code() + " {", "}"));
         return new WriteContext(
                 MessageTypeParser.parseMessageType(schema),
-                shape == RecordShape.MEASUREMENTS
-                        ? Map.of()
-                        : Map.of("geo", GEO.formatted(shape == RecordShape.POINTS ? "\"Point\"" : "")));
+                shape == RecordShape.MEASUREMENTS ? Map.of() : Map.of("geo", geoMetadata()));
+    }
+
+    /** Without a {@code crs}, coordinates are longitude and latitude in WGS 84. */
+    private String geoMetadata() {
+        var geometry = JsonObject.of(
+                "encoding", "WKB", "geometry_types", shape == RecordShape.POINTS ? List.of("Point") : List.of());
+        return JsonObject.of(
+                        "version",
+                        "1.1.0",
+                        "primary_column",
+                        "geometry",
+                        "columns",
+                        JsonObject.of("geometry", geometry))
+                .encode();
     }
 
     private static String declaration(RecordColumns.Type type) {
