@@ -3,6 +3,7 @@ package datapunk.lake.store.transfer;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.pg.Sql;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -208,9 +209,9 @@ public final class AccountReader {
     /** New rows must be numbered after the copied ones. A sequence never goes back, because all accounts share it. */
     private void raiseSequences(String table, Owner owner) throws SQLException {
         for (List<String> column : statements.query("copy_sequences", table)) {
-            String sql = "select setval(?::regclass, max(%1$s)) from %2$s where shard_key = ?"
-                    + " having max(%1$s) >= (select last_value from %3$s)";
-            try (var statement = target.prepareStatement(sql.formatted(column.get(0), table, column.get(1)))) {
+            String sql =
+                    Sql.of(AccountReader.class, "copy_sequence_raise").formatted(column.get(0), table, column.get(1));
+            try (var statement = target.prepareStatement(sql)) {
                 statement.setString(1, column.get(1));
                 statement.setInt(2, owner.shard());
                 statement.execute();
