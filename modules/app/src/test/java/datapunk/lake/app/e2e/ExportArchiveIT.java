@@ -78,7 +78,9 @@ class ExportArchiveIT {
                 Map.of("b.jpg", TestPhoto.at("2018-03-06T12:00:00Z").bytes()));
         source.load(SAMPLES.toAbsolutePath());
         byte[] mails = MediaLake.mailbox(
-                MediaLake.mail("Kept", "Apricot"),
+
+                // This ID has the check digit of a card number, and must not be masked on the way.
+                MediaLake.mail("Kept", "Apricot").replace("<Kept@", "<36200.554535827@"),
                 MediaLake.mail("Hidden", "Bilberry"),
                 MediaLake.mail("Gone", "Damson"));
         upload("mixed.zip", MediaLake.zip(ZipEntry.DEFLATED, Map.of("Album/a.jpg", photo, "all.mbox", mails)));

@@ -75,9 +75,25 @@ final class ItemPage {
                         List.of(row.getArrayOfStrings("people")),
                         List.of(row.getArrayOfStrings("links")),
                         List.of(row.getArrayOfStrings("media"))),
-                row.getString("attributes"),
+                compact(row.getString("attributes")),
                 Optional.ofNullable(row.getUUID("parent")),
                 0);
+    }
+
+    /** Removes the spaces that PostgreSQL adds. With them, an import would mask some IDs as card numbers. */
+    private static String compact(String json) {
+        var out = new StringBuilder(json.length());
+        boolean inString = false;
+        boolean escaped = false;
+        for (int i = 0; i < json.length(); i++) {
+            char c = json.charAt(i);
+            inString ^= c == '"' && !escaped;
+            escaped = c == '\\' && !escaped;
+            if (inString || c != ' ') {
+                out.append(c);
+            }
+        }
+        return out.toString();
     }
 
     private static OptionalLong millis(Row row, String column) {
