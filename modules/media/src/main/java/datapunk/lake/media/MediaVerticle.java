@@ -149,6 +149,7 @@ final class MediaVerticle extends VerticleBase {
         bus.answer(
                 MediaApi.PLAY, asked -> either(asked.item(), asset -> stream(asset, asked.range()), () -> NO_STREAM));
         bus.answer(MediaApi.THUMBNAIL, this::thumbnail);
+        bus.answer(MediaApi.OPEN_WHOLE, item -> run(readers, () -> files.open(item, true)));
         bus.answer(MediaApi.LIST_FILES, asked -> run(readers, () -> files.list(asked)));
         bus.answer(MediaApi.STATUS, account -> run(readers, () -> status(account.owner())));
         bus.answer(MediaApi.LINK_KEY, account -> linkKey(account.owner()));

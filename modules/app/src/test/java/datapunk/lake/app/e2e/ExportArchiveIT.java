@@ -220,6 +220,9 @@ class ExportArchiveIT {
         assertArrayEquals(photo, withOriginals.entries().get("lake-originals/media/Album/a.jpg"));
         assertFalse(withOriginals.entries().containsKey("lake-originals/media/b.jpg"));
         assertEquals(
+                List.of("lake-originals/mail.mbox"),
+                withOriginals.find("From a@example.org Sat Feb  1 10:00:00 2020\nFrom:"));
+        assertEquals(
                 List.of("mixed.zip deleted-data", "points.csv deleted-data", "all.mbox hidden"),
                 withOriginals.lines("originals-omitted.ndjson").stream()
                         .map(JsonObject::new)

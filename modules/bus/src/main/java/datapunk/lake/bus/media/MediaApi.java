@@ -23,6 +23,9 @@ public final class MediaApi {
     /** Returns the bytes of a photo, video or sound, or those of an email without its mbox separator line. */
     public static final Call<Item, MediaFile> OPEN = new Call<>("media.file.open", Duration.ofMinutes(10));
 
+    /** The same for the lake's own files, but an email of a mailbox keeps its separator, which may give its time. */
+    public static final Call<Item, MediaFile> OPEN_WHOLE = new Call<>("media.file.export", Duration.ofMinutes(10));
+
     /** Starts to stream a video that Immich has prepared for browsers. Other files are played from {@link #OPEN}. */
     public static final Call<Play, Playback> PLAY = new Call<>("media.video.play", Duration.ofMinutes(3));
 

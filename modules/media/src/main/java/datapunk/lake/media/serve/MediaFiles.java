@@ -149,11 +149,16 @@ public final class MediaFiles {
 
     /** See {@link MediaApi#OPEN}. */
     public MediaFile open(Item item) throws IOException {
+        return open(item, false);
+    }
+
+    /** The same, optionally with the separator line of an email. */
+    public MediaFile open(Item item, boolean withSeparator) throws IOException {
         Location location = original(locations(item));
         boolean erase = !location.erased() && isRedacted(item.owner(), location);
         Optional<Sources.Range> inPlace = erase ? Optional.empty() : sources.inPlace(location);
         Sources.Range range = inPlace.isPresent() ? inPlace.get() : unpacked(item.owner(), location, erase);
-        if (location.type().equals(Location.MAILBOX)) {
+        if (location.type().equals(Location.MAILBOX) && !withSeparator) {
             range = Sources.withoutSeparator(range);
         }
         return new MediaFile(

@@ -142,7 +142,8 @@ final class ArchiveOriginals {
     private void writeMedia(MediaApi.LocatedFile item) throws IOException {
         MediaApi.MediaFile file;
         try {
-            file = bus.ask(MediaApi.OPEN, new MediaApi.Item(owner, item.id())).await();
+            file = bus.ask(MediaApi.OPEN_WHOLE, new MediaApi.Item(owner, item.id()))
+                    .await();
         } catch (FaultException e) {
             if (!e.fault().code().startsWith("media-")) {
                 throw e;
@@ -168,7 +169,9 @@ final class ArchiveOriginals {
     private void writeEmail(ItemId id, MediaApi.MediaFile file, FileChannel channel) throws IOException {
         var email = mailbox == null ? begin("mail.mbox") : mailbox;
         mailbox = email;
-        ExportZip.writeLine(email, SEPARATOR.format(Instant.ofEpochMilli(id.hasTime() ? id.time() : 0)));
+        if (!file.type().equals("application/mbox")) { // It is also in a file of its own, which the lake prefers.
+            ExportZip.writeLine(email, SEPARATOR.format(Instant.ofEpochMilli(id.hasTime() ? id.time() : 0)));
+        }
         if (copy(file, channel, email) != '\n') {
             ExportZip.writeLine(email, "\n");
         }

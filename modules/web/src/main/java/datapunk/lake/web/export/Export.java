@@ -70,7 +70,7 @@ public final class Export {
 
     private Future<Void> send(HttpServerResponse response, Page first) {
         if (!first.elements().isEmpty() && first.elements().stream().noneMatch(format::accepts)) {
-            throw Fault.user("no-positions", "There are no coordinates in " + name + ". Use format=csv or json.")
+            throw Fault.user("no-positions", "There are no coordinates in " + name + ". Use format=csv or ndjson.")
                     .exception();
         }
         return survey(first).compose(_ -> {

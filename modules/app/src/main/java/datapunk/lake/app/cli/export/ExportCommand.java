@@ -1,6 +1,7 @@
 package datapunk.lake.app.cli.export;
 
 import datapunk.lake.app.cli.options.AccountOption;
+import datapunk.lake.app.cli.options.DateArgument;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.client.ExportClient;
@@ -105,13 +106,17 @@ public final class ExportCommand implements Callable<Integer> {
         Matcher extension = Pattern.compile("(?i)\\.(ndjson|csv|geojson|gpx|kml|parquet|zip)$")
                 .matcher(target);
         Optional.ofNullable(kind).ifPresent(value -> parameters.put("kind", value));
-        Optional.ofNullable(from).ifPresent(value -> parameters.put("from", value));
-        Optional.ofNullable(to).ifPresent(value -> parameters.put("to", value));
+        Optional.ofNullable(from).ifPresent(value -> parameters.put("from", resolve(value)));
+        Optional.ofNullable(to).ifPresent(value -> parameters.put("to", resolve(value)));
         Optional.ofNullable(format)
                 .or(() -> extension.find() ? Optional.of(extension.group(1)) : Optional.empty())
                 .ifPresent(value -> parameters.put("format", value));
         parameters.put("originals", Boolean.toString(originals));
         return parameters;
+    }
+
+    private static String resolve(String time) {
+        return time.matches("today|yesterday") ? DateArgument.parse(time).toString() : time;
     }
 
     private static List<String> describe(JsonObject result) {
