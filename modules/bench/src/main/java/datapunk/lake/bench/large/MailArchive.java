@@ -14,7 +14,7 @@ import java.util.Locale;
  * Writes the mailbox of a Gmail account of any size: newest first but for old conversations, with the headers that servers
  * add, plain text and mostly HTML too, and a file in every twentieth mail.
  */
-final class MailArchive {
+public final class MailArchive {
     /** 2005-01-01 in seconds. */
     private static final long START = 1_104_537_600L;
     /** So that half a million mails end before today. */
@@ -51,7 +51,7 @@ final class MailArchive {
     }
 
     /** Writes this many mails; the stream is left open. */
-    static void write(long count, OutputStream out) throws IOException {
+    public static void write(long count, OutputStream out) throws IOException {
         var archive = new MailArchive();
         for (long i = count - 1; i >= 0; i--) {
             archive.mail(i);
