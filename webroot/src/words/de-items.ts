@@ -3,7 +3,7 @@ import type { items as en } from './en-items'
 
 export const items: typeof en = {
   hide: 'Ausblenden',
-  hideHint: 'Auf allen Seiten, in der Suche und in Exporten ausblenden. In den Einstellungen wiederherstellbar.',
+  hideHint: 'Auf allen Seiten und in der Suche ausblenden. In den Einstellungen wiederherstellbar.',
   hidden: 'Ausgeblendet. In den Einstellungen wiederherstellbar.',
   undo: 'Rückgängig',
   delete: 'Löschen…',

@@ -3,7 +3,7 @@ import { count } from '../logic/format'
 /** Hiding and deleting single items. */
 export const items = {
   hide: 'Hide',
-  hideHint: 'Hide from all pages, searches and exports. You can restore it in Settings.',
+  hideHint: 'Hide from all pages and searches. You can restore it in Settings.',
   hidden: 'Hidden. You can restore it in Settings.',
   undo: 'Undo',
   delete: 'Delete…',

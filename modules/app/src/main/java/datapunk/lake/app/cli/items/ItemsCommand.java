@@ -55,7 +55,7 @@ public final class ItemsCommand implements Callable<Integer> {
         return run(options, client -> client.removed(offset), page -> ItemsText.list(page, offset));
     }
 
-    @Command(name = "hide", description = "Hide items from all pages, searches and exports until you restore them.")
+    @Command(name = "hide", description = "Hide items from all pages and searches until you restore them.")
     int hide(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "ID", arity = "1..*", description = IDS) List<String> ids) {
