@@ -5,13 +5,17 @@ import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.model.MeasurementRecord;
+import datapunk.lake.model.SourceRecord;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
 /** Reads the files of an account export, and the NDJSON export of one kind; see {@code docs/export.md}. */
 public final class LakeExportReader implements FormatReader {
-    private static final Pattern RECORD = Pattern.compile(
-            "\\{\"kind\":\"[a-z_]+\",\"source\":\"[^\"]+\",\"(time\":\"[-0-9T:]{19}\\.\\d{3}Z\",\"(lon|end|value|id)|id)\":");
+    /** The start of an item whose line is longer than the head. */
+    private static final Pattern ITEM =
+            Pattern.compile("\\{\"kind\":.{0,400}\"id\": ?\"[-0-9a-f]{36}\", ?\"version\": ?\"[-0-9a-f]{36}\"");
 
     @Override
     public String format() {
@@ -32,8 +36,28 @@ public final class LakeExportReader implements FormatReader {
         if (!head.startsWith('{')) {
             return 0;
         }
-        String start = head.latin1(400);
-        return start.startsWith(ExportFile.FRAME) || RECORD.matcher(start).lookingAt() ? CERTAIN : 0;
+        String text = head.text();
+        boolean isFramed = text.startsWith(ExportFile.FRAME) || text.contains("\n" + ExportFile.FRAME);
+        return isFramed
+                        || ITEM.matcher(text).lookingAt()
+                        || isRecord(text.lines().findFirst().orElse(""))
+                ? CERTAIN
+                : 0;
+    }
+
+    /** A script that filters an export may change its spacing and the order of its fields. */
+    private static boolean isRecord(String line) {
+        if (!line.contains("\"kind\"") || !line.contains("\"source\"")) {
+            return false;
+        }
+        try {
+            var fields = LineFields.parse(line.getBytes(StandardCharsets.UTF_8));
+            boolean hasUnit = fields.remaining().contains("unit");
+            SourceRecord record = ExportedRecords.read(fields, 0);
+            return fields.remaining().isEmpty() && (hasUnit || !(record instanceof MeasurementRecord));
+        } catch (LineFields.InvalidField _) {
+            return false;
+        }
     }
 
     @Override

@@ -134,7 +134,7 @@ final class LineFields {
 
     private static long millis(String text) {
         var parser = new TimestampParser();
-        return parser.parse(text) && parser.hasZone() && text.endsWith("Z")
+        return parser.parse(text) && parser.hasZone()
                 ? parser.millis()
                 : Instant.parse(text).toEpochMilli();
     }

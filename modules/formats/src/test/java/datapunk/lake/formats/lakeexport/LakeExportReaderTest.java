@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.formats.CollectingSink;
 import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.FormatReaders;
 import datapunk.lake.formats.SampleFiles;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.MeasurementRecord;
@@ -63,6 +64,19 @@ class LakeExportReaderTest {
             assertFalse(read(changed).partial.isEmpty(), "changed at " + at);
         }
         assertTrue(read(TEXT + "\n").partial.getFirst().contains("continues after its last line"));
+    }
+
+    @Test
+    void aRewrittenLineIsNotTakenForAnotherFormat() {
+        for (String text : List.of(
+                "{\"lat\": 1, \"lon\": 2, \"time\": \"2019-04-02T12:00:00+0200\", \"source\": \"gpx\", \"kind\": \"fix\"}",
+                "{\"type\": \"correction\"}\n" + TEXT.lines().toList().getLast())) {
+            var head = new ContentHead(text.getBytes(UTF_8));
+            assertEquals(
+                    "lake-export",
+                    FormatReaders.standard().find(head).orElseThrow().format(),
+                    text);
+        }
     }
 
     @Test
