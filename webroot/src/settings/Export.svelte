@@ -77,11 +77,11 @@
     <button class="button plain icon tool" aria-label={w.close} onclick={close}><X size={20} strokeWidth={1.75} /></button>
   </header>
   <form onsubmit={save}>
-    <fieldset disabled={!!work}>
+    <fieldset hidden={!!work}>
       <legend>{s.exportWhat}</legend>
       {#each Object.keys(EXPORTS) as Export[] as e (e)}<label><input type="radio" name="what" value={e} bind:group={what} />{s.exports[e]}</label>{/each}
     </fieldset>
-    <fieldset disabled={!!work}>
+    <fieldset hidden={!!work}>
       <legend>{s.exportAs}</legend>
       {#each formats as f (f)}<label><input type="radio" name="format" value={f} checked={f === chosen} onchange={() => (format = f)} />{s.formats[f]}</label>{/each}
       {#if what === 'everything'}

@@ -105,7 +105,8 @@ class QuestionVerticleTest {
                 exports++;
             } else {
                 assertEquals(400, reply.status(), route::path);
-                assertTrue(reply.json().getString("detail").contains("format is not supported"), route::path);
+                String reason = list.equals("export") ? "kind is needed" : "format is not supported";
+                assertTrue(reply.json().getString("detail").contains(reason), route::path);
             }
         }
         assertEquals(LifePart.values().length, exports);

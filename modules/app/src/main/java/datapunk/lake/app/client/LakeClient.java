@@ -286,33 +286,35 @@ public final class LakeClient implements AutoCloseable {
     }
 
     byte[] download(String method, String path, @Nullable JsonObject body) {
-        return exchange(method, path, body, BodyHandlers.ofByteArray(), bytes -> bytes)
+        return exchange(
+                        request(method, path, body).timeout(Duration.ofMinutes(15)),
+                        BodyHandlers.ofByteArray(),
+                        bytes -> bytes)
                 .body();
     }
 
     /** Starts a download of any size. The caller closes the body. */
     HttpResponse<InputStream> open(String path) {
-        return exchange("GET", path, null, BodyHandlers.ofInputStream(), InputStream::readAllBytes);
+        return exchange(request("GET", path, null), BodyHandlers.ofInputStream(), InputStream::readAllBytes);
     }
 
     private interface ProblemReader<T> {
         byte[] read(T body) throws IOException;
     }
 
-    private <T> HttpResponse<T> exchange(
-            String method,
-            String path,
-            @Nullable JsonObject body,
-            HttpResponse.BodyHandler<T> handler,
-            ProblemReader<T> problem) {
+    private HttpRequest.Builder request(String method, String path, @Nullable JsonObject body) {
         HttpRequest.Builder request = HttpRequest.newBuilder(base.resolve(path))
-                .timeout(Duration.ofMinutes(15))
                 .header("Accept", "application/json")
                 .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body.encode()));
         credentials.forEach(request::header);
         if (body != null) {
             request.header("Content-Type", "application/json");
         }
+        return request;
+    }
+
+    private <T> HttpResponse<T> exchange(
+            HttpRequest.Builder request, HttpResponse.BodyHandler<T> handler, ProblemReader<T> problem) {
         try {
             HttpResponse<T> response = http.send(request.build(), handler);
             if (response.statusCode() >= 400) {

@@ -25,7 +25,7 @@ class CommandRunnerTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "export | Unknown command \"export\".",
+                "upload | Unknown command \"upload\".",
                 "statuss | Did you mean status",
                 "help nope | Unknown command \"nope\".",
                 "service nope | ./lake service --help",

@@ -174,7 +174,6 @@ public final class ExportRoutes {
                     try {
                         content.write(progress, out);
                         out.end();
-                        progress.end("done", null);
                     } catch (ClosedChannelException _) {
                         progress.end("cancelled", null);
                         context.runOnContext(_ -> response.reset());

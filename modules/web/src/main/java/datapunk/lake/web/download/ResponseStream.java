@@ -50,7 +50,10 @@ final class ResponseStream extends OutputStream {
 
     /** Sends the rest, and tells the client that the body is complete. */
     void end() throws IOException {
-        send(response::end);
+        send(last -> {
+            progress.end("done", null); // The client may start its next export as soon as it has this one.
+            return response.end(last);
+        });
         awaitSent();
     }
 
