@@ -81,8 +81,12 @@ class ClusterDemoIT {
         assertEquals(0, program.run("cluster", "demo", "start").code());
         sendUntil(cluster -> cluster.getString("state").equals("healthy"));
         for (RunningProcess lake : lakes) {
-            JsonArray rows =
-                    new JsonObject(get(lake, "/api/points?from=2020-01-01&to=2020-01-02")).getJsonArray("rows");
+            // A process sees a point that the other one acknowledged only after that has compacted it.
+            JsonArray rows = Await.value(
+                    "every acknowledged point is visible",
+                    () -> Optional.of(new JsonObject(get(lake, "/api/points?from=2020-01-01&to=2020-01-02"))
+                                    .getJsonArray("rows"))
+                            .filter(found -> found.size() >= acknowledged));
             assertEquals(
                     IntStream.range(0, acknowledged).mapToObj(DAY::plusSeconds).toList(),
                     rows.stream()
