@@ -201,6 +201,29 @@ class ExportArchiveIT {
         assertSameAsSource();
     }
 
+    /** The file must never change. A new format version gets a file of its own. */
+    @Test
+    void formatOneStillGivesWhatItSays() throws Exception {
+        var stored = ExportedZip.read(Path.of("src/test/resources/exports/format-1.zip"));
+        assertEquals("", importAnew(stored.file()));
+        var again = ExportedZip.download(target, "", folder.resolve("again.zip"));
+        for (String name : List.of("edits-0001", "points", "measurements", "items", "items-hidden")) {
+            assertEquals(stored.lines(name + ".ndjson"), again.lines(name + ".ndjson"), name);
+        }
+    }
+
+    @Test
+    void itHoldsNothingOfAnotherAccount() throws Exception {
+        assertEquals("", importAnew(Path.of("src/test/resources/exports/format-1.zip")));
+        new MediaLake(target).settle();
+        target.switchToNewAccount();
+        var empty = ExportedZip.download(target, "?originals=true", folder.resolve("empty.zip"));
+        assertEquals(0, empty.entries().remove("lake-originals/SHA256SUMS").length);
+        empty.entries().remove("manifest.ndjson");
+        assertEquals(11, empty.entries().size());
+        empty.entries().keySet().forEach(name -> assertEquals(List.of(), empty.lines(name), name));
+    }
+
     @Test
     void itHoldsNoCredentialsAndNothingDeleted() {
         for (String text : List.of("Damson", "48.7654321", deviceKey, source.token(), "key_hash", "token_hash")) {

@@ -22,7 +22,10 @@ record ExportedZip(Path file, Map<String, byte[]> entries) {
         assertEquals(200, response.statusCode(), () -> new String(response.body(), UTF_8));
         assertEquals(
                 "application/zip", response.headers().firstValue("Content-Type").orElseThrow());
-        Files.write(file, response.body());
+        return read(Files.write(file, response.body()));
+    }
+
+    static ExportedZip read(Path file) throws IOException {
         Map<String, byte[]> entries = new LinkedHashMap<>();
         try (var zip = new ZipFile(file.toFile())) {
             for (ZipEntry entry : zip.stream().toList()) {
