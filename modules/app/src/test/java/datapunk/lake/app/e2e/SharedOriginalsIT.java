@@ -107,6 +107,20 @@ class SharedOriginalsIT {
     }
 
     @Test
+    void anotherHostExportsAnUpload() throws Exception {
+        try (var one = host("one");
+                var two = host("two")) {
+            new LakeHttp(one).upload(new LakeHttp.Upload(records));
+            var export = ExportedZip.download(two, "?originals=true", folder.resolve("export.zip"));
+            assertEquals(
+                    hash,
+                    new Sha256()
+                            .add(export.entries().get("lake-originals/uploads/Records.json"))
+                            .hex());
+        }
+    }
+
+    @Test
     void anotherHostShowsThePhotosOfAnUpload() throws Exception {
         byte[] zipped = TestPhoto.at("2020-03-01T12:00:00Z").bytes();
         byte[] packed = TestPhoto.at("2020-03-02T12:00:00Z").bytes();
