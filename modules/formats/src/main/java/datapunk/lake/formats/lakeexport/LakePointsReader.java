@@ -13,6 +13,7 @@ import datapunk.lake.formats.xml.StatedPosition;
 import datapunk.lake.model.ActivitySamples;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.PositionRecord;
+import datapunk.lake.model.export.ExportLayout;
 import datapunk.lake.model.hash.KnownDevice;
 import java.io.IOException;
 import java.util.HexFormat;
@@ -29,20 +30,8 @@ import org.jspecify.annotations.Nullable;
  * table names, so a point that the lake still has is not added a second time.
  */
 public final class LakePointsReader implements FormatReader {
-    private static final List<String> COLUMNS =
-            List.of("time", "lon", "lat", "accuracy", "altitude", "speed", "course", "method", "device", "source");
-    private static final List<String> WITH_NAMES = List.of(
-            "time",
-            "lon",
-            "lat",
-            "accuracy",
-            "altitude",
-            "speed",
-            "course",
-            "method",
-            "device",
-            "source",
-            "device_name");
+    private static final List<String> WITH_NAMES = ExportLayout.POINT_COLUMNS;
+    private static final List<String> COLUMNS = WITH_NAMES.subList(0, WITH_NAMES.indexOf("device_name"));
     private static final List<String> WITH_DETAILS = Stream.concat(
                     WITH_NAMES.stream(), Stream.of("kind", "vertical_accuracy", "activities", "attributes", "flags"))
             .toList();

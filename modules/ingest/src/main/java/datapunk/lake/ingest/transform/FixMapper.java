@@ -4,6 +4,7 @@ import datapunk.lake.model.Fix;
 import datapunk.lake.model.Fix.ScaledMeasurements;
 import datapunk.lake.model.PositionRecord;
 import datapunk.lake.model.PositioningMethod;
+import datapunk.lake.model.table.CoordinateCodec;
 import org.jspecify.annotations.Nullable;
 
 /**

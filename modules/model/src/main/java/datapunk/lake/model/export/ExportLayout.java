@@ -1,6 +1,8 @@
 package datapunk.lake.model.export;
 
-/** The names in an account export; see {@code docs/export.md}. Every later release must read every earlier version. */
+import java.util.List;
+
+/** The names in exports; see {@code docs/export.md}. Every later release must read every earlier version. */
 public final class ExportLayout {
     /** The format version. Raise it for any change that an earlier reader would misread. */
     public static final int VERSION = 1;
@@ -16,6 +18,20 @@ public final class ExportLayout {
 
     /** The file in that folder with the checksums of the others, as {@code sha256sum} writes them. */
     public static final String CHECKSUMS = "SHA256SUMS";
+
+    /** The first columns in the CSV of points, whose positions programs rely on. */
+    public static final List<String> POINT_COLUMNS = List.of(
+            "time",
+            "lon",
+            "lat",
+            "accuracy",
+            "altitude",
+            "speed",
+            "course",
+            "method",
+            "device",
+            "source",
+            "device_name");
 
     private ExportLayout() {}
 }

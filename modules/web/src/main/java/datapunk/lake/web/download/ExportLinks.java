@@ -1,9 +1,7 @@
 package datapunk.lake.web.download;
 
-import datapunk.lake.bus.Body;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
-import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.Owner;
@@ -35,7 +33,8 @@ final class ExportLinks {
     Future<String> seal(Permit permit) {
         var link = new MediaLink(permit.owner(), Instant.now().plus(VALIDITY), permit.secretHash());
         var id = new ItemId(EXPORT, permit.id());
-        return key(permit.owner()).map(key -> id.text() + "." + link.seal(key, id));
+        return bus.ask(MediaApi.LINK_KEY, new MediaApi.Account(permit.owner()))
+                .map(key -> id.text() + "." + link.seal(key.bytes(), id));
     }
 
     Future<Permit> open(String text) {
@@ -44,19 +43,7 @@ final class ExportLinks {
         ItemId id = ItemId.parse(text.substring(0, Math.max(dot, 0)))
                 .filter(found -> found.time() == EXPORT)
                 .orElseThrow(INVALID::exception);
-        Owner owner = MediaLink.ownerOf(token).orElseThrow(INVALID::exception);
-        return key(owner)
-                .recover(error -> Future.failedFuture(
-                        error instanceof FaultException known && known.fault().category() == Fault.Category.MISSING
-                                ? INVALID.exception()
-                                : error))
-                .map(key -> MediaLink.open(token, key, id)
-                        .filter(link -> link.isValidAt(Instant.now()))
-                        .map(link -> new Permit(owner, link.secretHash(), id.item()))
-                        .orElseThrow(INVALID::exception));
-    }
-
-    private Future<Body> key(Owner owner) {
-        return bus.ask(MediaApi.LINK_KEY, new MediaApi.Account(owner)).map(MediaApi.LinkKey::bytes);
+        return MediaLink.verify(bus, token, id, Instant.now(), INVALID)
+                .map(link -> new Permit(link.owner(), link.secretHash(), id.item()));
     }
 }

@@ -1,6 +1,7 @@
 package datapunk.lake.web.export;
 
 import datapunk.lake.model.Observation;
+import datapunk.lake.model.export.ExportLayout;
 import io.vertx.core.json.JsonArray;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -16,26 +17,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes one row for each record (RFC 4180). A geometry is well-known text. */
 final class CsvRecordWriter implements RecordWriter {
-    /** The first columns of points, whose positions programs rely on. */
-    private static final List<String> POINT_COLUMNS = List.of(
-            "time",
-            "lon",
-            "lat",
-            "accuracy",
-            "altitude",
-            "speed",
-            "course",
-            "method",
-            "device",
-            "source",
-            "device_name");
-
     private final Writer out;
     private final List<RecordColumns.Column> columns;
 
     CsvRecordWriter(OutputStream target, RecordShape shape, RecordColumns all) throws IOException {
         this.out = new BufferedWriter(new OutputStreamWriter(target, StandardCharsets.UTF_8));
-        List<String> first = shape == RecordShape.POINTS ? POINT_COLUMNS : List.of();
+        List<String> first = shape == RecordShape.POINTS ? ExportLayout.POINT_COLUMNS : List.of();
         this.columns = all.of(shape).stream()
                 .sorted(Comparator.comparingInt(
                         column -> first.contains(column.name()) ? first.indexOf(column.name()) : first.size()))

@@ -8,6 +8,7 @@ import datapunk.lake.model.Measurement;
 import datapunk.lake.model.Observation;
 import datapunk.lake.model.PositioningMethod;
 import datapunk.lake.model.Shape;
+import datapunk.lake.model.table.CoordinateCodec;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -29,7 +30,6 @@ import org.jspecify.annotations.Nullable;
 public final class RecordColumns {
     private static final DateTimeFormatter TIME =
             new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
-    private static final int FRACTION_BASE = 128;
     private static final Map<Integer, String> METHODS = Stream.of(PositioningMethod.values())
             .filter(method -> method != PositioningMethod.UNSTATED)
             .collect(Collectors.toUnmodifiableMap(
@@ -140,16 +140,12 @@ public final class RecordColumns {
 
     /** The longitude with all decimals that the source stated; see {@link Fix#fraction}. */
     static BigDecimal lon(Fix fix) {
-        return decimal(fix.lon() * 100L + lonFraction(fix), 9);
+        return decimal(CoordinateCodec.lonE9(fix.lon(), fix.fraction()), 9);
     }
 
     /** The same for the latitude. */
     static BigDecimal lat(Fix fix) {
-        return decimal(fix.lat() * 100L + fix.fraction() - (long) FRACTION_BASE * lonFraction(fix), 9);
-    }
-
-    private static int lonFraction(Fix fix) {
-        return Math.floorDiv(fix.fraction() + FRACTION_BASE / 2, FRACTION_BASE);
+        return decimal(CoordinateCodec.latE9(fix.lat(), fix.fraction()), 9);
     }
 
     static @Nullable BigDecimal scaled(int value, int decimals) {

@@ -1,8 +1,13 @@
 package datapunk.lake.web.media;
 
 import datapunk.lake.bus.Body;
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.Owner;
+import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -29,8 +34,7 @@ public record MediaLink(Owner owner, Instant expires, Optional<String> secretHas
     private static final Pattern TOKEN = Pattern.compile("(?:[A-Za-z0-9_-]{4}){10,40}(?:[A-Za-z0-9_-]{2,3})?");
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /** Whether it has not expired yet. */
-    public boolean isValidAt(Instant time) {
+    boolean isValidAt(Instant time) {
         return time.isBefore(expires);
     }
 
@@ -59,8 +63,21 @@ public record MediaLink(Owner owner, Instant expires, Optional<String> secretHas
         }
     }
 
+    /** Opens a token with its account's key. Fails with {@code invalid} unless it is for this item and valid now. */
+    public static Future<MediaLink> verify(Bus bus, String token, ItemId item, Instant now, Fault invalid) {
+        Owner owner = ownerOf(token).orElseThrow(invalid::exception);
+        return bus.ask(MediaApi.LINK_KEY, new MediaApi.Account(owner))
+                .recover(error -> Future.failedFuture(
+                        error instanceof FaultException known && known.fault().category() == Fault.Category.MISSING
+                                ? invalid.exception()
+                                : error))
+                .map(key -> open(token, key.bytes(), item)
+                        .filter(link -> link.isValidAt(now))
+                        .orElseThrow(invalid::exception));
+    }
+
     /** The account whose key opens a token, if it is well-formed. */
-    public static Optional<Owner> ownerOf(String token) {
+    static Optional<Owner> ownerOf(String token) {
         return Optional.of(token)
                 .filter(TOKEN.asMatchPredicate())
                 .map(text ->
@@ -70,7 +87,7 @@ public record MediaLink(Owner owner, Instant expires, Optional<String> secretHas
     }
 
     /** Opens a well-formed token; empty unless it was sealed with this key for this item. */
-    public static Optional<MediaLink> open(String token, Body key, ItemId item) {
+    static Optional<MediaLink> open(String token, Body key, ItemId item) {
         byte[] whole = Base64.getUrlDecoder().decode(token);
         try {
             byte[] plain = cipher(Cipher.DECRYPT_MODE, key, Arrays.copyOf(whole, HEADER_BYTES), item)

@@ -90,15 +90,12 @@ public final class MediaRoutes {
     }
 
     private Future<Owner> linkOwner(String token, ItemId id) {
-        Owner owner = MediaLink.ownerOf(token).orElseThrow(LINK_INVALID::exception);
-        return bus.ask(MediaApi.LINK_KEY, new MediaApi.Account(owner))
-                .recover(error -> Future.failedFuture(isMissing(error) ? LINK_INVALID.exception() : error))
-                .map(key -> MediaLink.open(token, key.bytes(), id)
-                        .filter(link -> link.isValidAt(clock.instant()))
-                        .orElseThrow(LINK_INVALID::exception))
-                .compose(link -> authenticator.isSignedIn(link.secretHash()))
-                .compose(
-                        valid -> valid ? Future.succeededFuture(owner) : Future.failedFuture(LINK_INVALID.exception()));
+        return MediaLink.verify(bus, token, id, clock.instant(), LINK_INVALID)
+                .compose(link -> authenticator
+                        .isSignedIn(link.secretHash())
+                        .compose(valid -> valid
+                                ? Future.succeededFuture(link.owner())
+                                : Future.failedFuture(LINK_INVALID.exception())));
     }
 
     private Future<Void> original(RoutingContext ctx, Item item) {

@@ -114,14 +114,13 @@ public final class BlockScan {
                 "block_all",
                 IntStream.of(contested).mapToObj(parts::get).toList());
         for (int i = 0; i < contested.length; i++) {
-            StoredPart part = parts.get(contested[i]);
-            shown.set(
-                    contested[i],
-                    preferences.select(
-                            whole.get(i),
-                            () -> new Exports(snapshot, List.of(part.key()), Long.MAX_VALUE).newest(part)));
+            shown.set(contested[i], select(snapshot, preferences, parts.get(contested[i]), whole.get(i)));
         }
         return shown;
+    }
+
+    private static DayFixes select(LakeSnapshot snapshot, Preferences preferences, StoredPart part, DayFixes whole) {
+        return preferences.select(whole, () -> new Exports(snapshot, List.of(part.key()), Long.MAX_VALUE).newest(part));
     }
 
     /** The fixes of each of these blocks with all their columns: every version, or only those that are shown. */
@@ -130,12 +129,7 @@ public final class BlockScan {
         if (!allVersions) {
             var preferences = new Preferences(snapshot);
             for (int i = 0; i < parts.size(); i++) {
-                StoredPart part = parts.get(i);
-                whole.set(
-                        i,
-                        preferences.select(
-                                whole.get(i),
-                                () -> new Exports(snapshot, List.of(part.key()), Long.MAX_VALUE).newest(part)));
+                whole.set(i, select(snapshot, preferences, parts.get(i), whole.get(i)));
             }
         }
         return whole;

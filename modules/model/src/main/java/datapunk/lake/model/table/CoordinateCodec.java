@@ -1,4 +1,4 @@
-package datapunk.lake.ingest.transform;
+package datapunk.lake.model.table;
 
 /**
  * Converts degrees with nine decimals to the columns of the lake and back: the nearest 1e-7 degree, and the remainder
