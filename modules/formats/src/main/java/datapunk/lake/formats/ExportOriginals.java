@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Passes over the originals in a lake's export. Their records are in the export's own files, as they were after the
@@ -17,13 +18,15 @@ import java.util.Optional;
 final class ExportOriginals implements FormatReader {
     private static final int HEX_DIGITS = 16;
     private static final String FOLDER = "/" + ExportLayout.ORIGINALS + "/";
+    private static final Pattern FILE =
+            Pattern.compile(FOLDER + "((uploads|media)(-\\d+)?/|(mail\\.mbox|" + ExportLayout.CHECKSUMS + ")$)");
 
     /** The start of each listed checksum minus that of each file, so that their order does not matter. */
     private long balance;
 
-    /** Whether the file with this path is one of them. */
+    /** Whether the file with this path is one of them. A user's own folder may have the same name. */
     static boolean include(String path) {
-        return path.contains(FOLDER);
+        return path.contains(FOLDER) && FILE.matcher(path).find();
     }
 
     @Override

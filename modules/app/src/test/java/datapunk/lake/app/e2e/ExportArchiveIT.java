@@ -213,6 +213,32 @@ class ExportArchiveIT {
     }
 
     @Test
+    void rereadingKeepsAnEditUndoneAndRepeatingTheImportAddsIt() throws Exception {
+        target.switchToNewAccount();
+        Path file = Path.of("src/test/resources/exports/format-1.zip");
+        String id = send(file).getString("id");
+        var imported = new LakeHttp(target);
+        String note = "/api/corrections/00f8ae2a-17e0-45d9-a251-a39ec1719817";
+        assertEquals(2, imported.send(target.request(note).DELETE()).statusCode() / 100);
+        // As if an older version of the lake had read it.
+        target.database().queryText("with old as (update reading set due = now()) select 'done'");
+        JsonObject again = target.awaitEnd(target.client.reread(id, false, List.of()));
+        assertTrue(again.encode().contains("Re-reading does not add the edits"), again::encode);
+        assertFalse(imported.text("/api/notes").contains("Moved in."));
+
+        target.client.undo(again.getString("id"));
+        send(file);
+        assertTrue(imported.text("/api/notes").contains("Moved in."));
+    }
+
+    @Test
+    void anotherFolderWithTheNameOfTheOriginalsIsRead() throws IOException {
+        target.switchToNewAccount();
+        Path zip = Takeout.zip(folder.resolve("own.zip"), "lake-originals/2018/points.csv", points());
+        assertEquals(200, send(zip).getLong("stored"));
+    }
+
+    @Test
     void itHoldsNothingOfAnotherAccount() throws Exception {
         assertEquals("", importAnew(Path.of("src/test/resources/exports/format-1.zip")));
         new MediaLake(target).settle();

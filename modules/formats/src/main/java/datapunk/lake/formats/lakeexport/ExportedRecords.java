@@ -50,6 +50,9 @@ final class ExportedRecords {
             return point(line, feed, position);
         }
         var span = new Span(line.time("time"), line.time("end"));
+        if (span.start().isEmpty() && span.end().isPresent()) {
+            throw new LineFields.InvalidField("time");
+        }
         if (!kind.isMeasured()) {
             return item(line, feed, kind, span, position);
         }

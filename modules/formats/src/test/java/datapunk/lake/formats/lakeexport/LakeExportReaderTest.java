@@ -80,6 +80,14 @@ class LakeExportReaderTest {
     }
 
     @Test
+    void anEndWithoutAStartIsRejected() {
+        CollectingSink sink =
+                read(TEXT.lines().toList().get(3).replace("\"title\"", "\"end\":\"2020-01-01T00:00:00Z\",\"title\""));
+        assertEquals(List.of(), sink.records);
+        assertEquals(1, sink.rejects.size());
+    }
+
+    @Test
     void aNewerFormatIsNotGuessed() {
         CollectingSink sink = read(TEXT.replace("\"version\":1,", "\"version\":2,"));
         assertEquals(List.of(), sink.records);

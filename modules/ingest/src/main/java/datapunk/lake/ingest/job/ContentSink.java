@@ -50,6 +50,7 @@ final class ContentSink implements Sink {
     private final ImportLimits limits;
     private final BatchOrigin origin;
     private final Set<ObservationKind> without;
+    private final boolean isReread;
     private final long latest;
     private final List<SourceRecord> records;
     private final List<RejectedRecord> rejects = new ArrayList<>();
@@ -63,20 +64,20 @@ final class ContentSink implements Sink {
     private long weight;
     private Optional<String> partial = Optional.empty();
 
-    /** @param without kinds that the import leaves out */
     ContentSink(
             PipelineInput pipelineInput,
             Retrier retrier,
             ImportContext context,
             BatchOrigin origin,
-            Set<ObservationKind> without) {
+            StoreWriteApi.OpenImport request) {
         this.retrier = retrier;
         this.bus = context.bus();
         this.skippedSecrets = new SecretFilter(context.maskSecrets());
         this.pipelineInput = pipelineInput;
         this.limits = context.limits();
         this.origin = origin;
-        this.without = without;
+        this.without = request.without();
+        this.isReread = request.reread().isPresent();
         this.latest = context.validator().latestAccepted();
         this.batchFrom = origin.firstOrdinal();
         this.records = new ArrayList<>(limits.recordsPerBatch());
@@ -166,6 +167,11 @@ final class ContentSink implements Sink {
     /** Edits have no checkpoint, because importing them again changes nothing. */
     @Override
     public void edits(List<String> lines) {
+        if (isReread) { // The user may have undone some since.
+            assumed(
+                    "Re-reading does not add the edits of an export again. To add them, undo the import and repeat it.");
+            return;
+        }
         ExportedEdits edits;
         try {
             edits = ExportedEdits.parse(origin.owner(), lines);

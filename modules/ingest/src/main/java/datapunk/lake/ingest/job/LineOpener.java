@@ -128,7 +128,7 @@ final class LineOpener implements ImportVisitor.LedgerLines {
         var pipelineInput = new PipelineInput(
                 committer, sorter, new InFlightWindow(context.limits().batchesInFlight()), cancellation);
         var origin = new BatchOrigin(request.owner(), request.id(), content, info.sorted() ? checkpoint : 0);
-        return new ContentSink(pipelineInput, retrier, context, origin, request.without());
+        return new ContentSink(pipelineInput, retrier, context, origin, request);
     }
 
     @Override
