@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.app.client.LakeClient;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
@@ -204,6 +205,31 @@ class ExportIT {
         }
         Await.until(
                 "both are cancelled", () -> http.text("/api/export/progress").split("cancelled").length == 3);
+    }
+
+    @Test
+    void theExportOfAMemberWhoIsDeletedMeanwhileDoesNotEndAsComplete() throws IOException {
+        int id = members.join("Ben").id();
+        URI url = URI.create(lake.url());
+        String localKey =
+                lake.request("/").build().headers().firstValue("Authorization").orElseThrow();
+        try (var ben = new LakeClient(url, localKey.substring("Bearer ".length()), Optional.of("Ben"));
+                var socket = new Socket()) {
+            LakeUnderTest.awaitEnd(ben, ben.startImport(List.of(folder.resolve("Records.json"))));
+            socket.setReceiveBufferSize(4096);
+            socket.connect(new InetSocketAddress(url.getHost(), url.getPort()));
+            socket.getOutputStream()
+                    .write(("GET /api/export?kind=points&format=geojson HTTP/1.1\r\nConnection: close\r\nHost: "
+                                    + url.getAuthority() + "\r\nLake-Account: Ben\r\nAuthorization: " + localKey
+                                    + "\r\n\r\n")
+                            .getBytes(UTF_8));
+            assertEquals("HTTP/1.1 200", new String(socket.getInputStream().readNBytes(12), UTF_8));
+            assertEquals(
+                    202,
+                    members.post("/api/accounts/" + id + "/delete", "{\"name\": \"Ben\"}")
+                            .statusCode());
+            assertFalse(new String(socket.getInputStream().readAllBytes(), UTF_8).endsWith("\r\n0\r\n\r\n"));
+        }
     }
 
     @Test

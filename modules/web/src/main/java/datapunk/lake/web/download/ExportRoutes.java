@@ -5,6 +5,7 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.export.ExportApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.objects.originals.OriginalStore;
@@ -173,6 +174,7 @@ public final class ExportRoutes {
                 .start(() -> {
                     try {
                         content.write(progress, out);
+                        requireAccount(permit.owner());
                         out.end();
                     } catch (ClosedChannelException _) {
                         progress.end("cancelled", null);
@@ -181,6 +183,15 @@ public final class ExportRoutes {
                         throw new UncheckedIOException(e);
                     }
                 });
+    }
+
+    /** The local key stays valid while a member is deleted, and the rest of the export would just be empty. */
+    private void requireAccount(Owner owner) {
+        if (bus.ask(AccountApi.LIST, new StoreApi.ListAccounts()).await().accounts().stream()
+                .noneMatch(one -> one.account().owner().equals(owner) && one.state() != AccountApi.State.DELETING)) {
+            throw Fault.missing("account-unknown", "The account was deleted during the export.")
+                    .exception();
+        }
     }
 
     private static String explain(Throwable error) {
