@@ -32,6 +32,7 @@
     <module>modules/media</module>
     <module>modules/mail</module>
     <module>modules/mcp</module>
+    <module>modules/shards</module>
     <module>modules/web</module>
     <module>modules/mqtt</module>
     <module>modules/pubsub</module>
@@ -460,6 +461,11 @@
       <dependency>
         <groupId>datapunk.lake</groupId>
         <artifactId>lake-web</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>datapunk.lake</groupId>
+        <artifactId>lake-shards</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -59,6 +59,7 @@ class ArchitectureTest {
             Map.entry("media", Set.of("objects", "formats", "pg", "geo", "bus", "model")),
             Map.entry("immich", Set.of("objects", "formats", "pg", "geo", "bus", "model")),
             Map.entry("mail", Set.of("formats", "timeline", "pg", "geo", "bus", "model")),
+            Map.entry("shards", Set.of("geo", "bus", "model")),
             Map.entry("mcp", Set.of("bus", "model")),
             Map.entry("web", Set.of("objects", "mcp", "edge", "bus", "model")),
             Map.entry("mqtt", Set.of("edge", "bus", "model")),
@@ -95,6 +96,7 @@ class ArchitectureTest {
                             "media",
                             "mail",
                             "immich",
+                            "shards",
                             "search",
                             "embedding")),
             Map.entry("testkit", Set.of("servers")),
@@ -112,14 +114,15 @@ class ArchitectureTest {
                             "search",
                             "embedding",
                             "cluster",
+                            "shards",
                             "recovery",
                             "pg",
                             "testkit")));
 
     /** The modules that answer calls, from the highest to the lowest layer. Calls only go down. */
     private static final List<String> LAYERS = List.of(
-            "web", "alerts", "cluster", "indexes", "mail", "media", "immich", "search", "ingest", "cache", "store",
-            "monitor");
+            "web", "shards", "alerts", "cluster", "indexes", "mail", "media", "immich", "search", "ingest", "cache",
+            "store", "monitor");
 
     private static final Pattern ADDRESS = Pattern.compile("[a-z]+\\.[a-z]+\\.[a-z]+");
 

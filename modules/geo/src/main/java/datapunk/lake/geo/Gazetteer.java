@@ -118,6 +118,16 @@ public final class Gazetteer {
         return region == 0 ? "" : regions.get(region - 1).countryCode;
     }
 
+    /** Whether this is the ISO 3166-1 alpha-2 code of a country on the map. */
+    public boolean isCountry(String code) {
+        return countries.containsKey(code);
+    }
+
+    /** Whether no border lies between two level-16 cells in Z-order. */
+    public boolean isUniform(long first, long last) {
+        return regionCells.runAt(first) == regionCells.runAt(last) && zoneCells.runAt(first) == zoneCells.runAt(last);
+    }
+
     private int regionOf(long cell) {
         int region = regionCells.idAt(cell);
         int zone = zoneCells.idAt(cell);

@@ -88,6 +88,11 @@ final class RangeTable {
 
     /** The id of the cell around a level-16 cell. */
     int idAt(long level16Cell) {
+        return ids[runAt(level16Cell)] & 0xFFFF;
+    }
+
+    /** The number of the run that contains a level-16 cell. */
+    int runAt(long level16Cell) {
         int cell = (int) (level16Cell >>> 2 * (Gazetteer.LEVEL - level));
         int block = blockOf(cell);
         int run = block * BLOCK;
@@ -107,7 +112,7 @@ final class RangeTable {
             }
             run++;
         }
-        return ids[run] & 0xFFFF;
+        return run;
     }
 
     private int blockOf(int cell) {

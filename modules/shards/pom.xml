@@ -1,0 +1,23 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>datapunk.lake</groupId>
+    <artifactId>lake-parent</artifactId>
+    <version>0.1.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>lake-shards</artifactId>
+  <description>Places accounts on shards, keeps their directory and watches the other shards.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
+      <artifactId>lake-bus</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
+      <artifactId>lake-geo</artifactId>
+    </dependency>
+  </dependencies>
+</project>
