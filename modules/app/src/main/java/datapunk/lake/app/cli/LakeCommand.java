@@ -21,6 +21,7 @@ import datapunk.lake.app.cli.media.MediaCommand;
 import datapunk.lake.app.cli.search.KeysCommand;
 import datapunk.lake.app.cli.search.SearchCommand;
 import datapunk.lake.app.cli.service.ServiceCommand;
+import datapunk.lake.app.cli.shard.ShardCommand;
 import datapunk.lake.app.run.Version;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ScopeType;
@@ -62,6 +63,7 @@ import picocli.CommandLine.ScopeType;
             BackupCommand.class,
             RestoreCommand.class,
             ClusterCommand.class,
+            ShardCommand.class,
             CacheCommand.class,
             MediaCommand.class,
             IndexCommand.class,

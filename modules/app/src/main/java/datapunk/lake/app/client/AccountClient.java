@@ -25,7 +25,14 @@ public final class AccountClient {
 
     /** Adds a member, and returns the account and its invitation. */
     public JsonObject add(String name, Duration validity) {
-        return lake.send("POST", PATH, JsonObject.of("name", name, "seconds", validity.toSeconds()));
+        return add(name, validity, Optional.empty());
+    }
+
+    /** The same with a home, which has a {@code country}, or {@code lat} and {@code lon}. */
+    public JsonObject add(String name, Duration validity, Optional<JsonObject> home) {
+        JsonObject member = JsonObject.of("name", name, "seconds", validity.toSeconds());
+        home.ifPresent(place -> member.put("home", place));
+        return lake.send("POST", PATH, member);
     }
 
     /** Returns the account and a new invitation. */

@@ -44,6 +44,20 @@ class MalformedArgumentsTest {
             keys add Assistant                                       | --kinds
             keys add Assistant --kinds email                         | Unknown kind of data "email"
             reread                                                   | Specify either an import ID or --all.
+            accounts add Anna --home Germany                         | Invalid --home "Germany"
+            accounts add Anna --home -122.4,37.8                     | latitude first
+            shard strategy random                                    | Unknown strategy "random"
+            shard strategy hash main=1                               | takes no rules
+            shard strategy hash --fallback main                      | --fallback applies only
+            shard strategy --fallback main                           | --fallback applies only
+            shard strategy range                                     | Specify at least one rule
+            shard strategy range main=500                            | Invalid range "main=500"
+            shard strategy range main=1-99999999999                  | Invalid range
+            shard strategy region eu=                                | Invalid region "eu="
+            shard strategy region eu=DE,                             | Invalid region "eu=DE,"
+            shard strategy region us=americas.geojson                | us=@americas.geojson
+            shard strategy region us=@missing.geojson                | missing.geojson does not exist
+            shard strategy region us=@pom.xml                        | pom.xml is not GeoJSON
             """)
     void aMalformedArgumentExitsWithTwo(String words, String message) {
         var errors = new StringWriter();

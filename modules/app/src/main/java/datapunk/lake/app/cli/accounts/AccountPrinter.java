@@ -10,6 +10,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 
 /** Prints the responses of {@code /api/accounts} for people. */
 final class AccountPrinter {
@@ -27,14 +28,21 @@ final class AccountPrinter {
         int width = accounts.stream()
                 .mapToInt(one -> one.getString("name").length())
                 .reduce(4, Math::max);
-        String row = "%3s  %-" + width + "s  %-13s  %s";
-        out.say(row.formatted("ID", "Name", "Role", "State"));
+        int shardWidth = accounts.stream()
+                .map(one -> one.getString("shard"))
+                .filter(Objects::nonNull)
+                .mapToInt(shard -> Math.max(shard.length(), "Shard".length()))
+                .reduce(0, Math::max);
+        String shardColumn = shardWidth == 0 ? "" : "%5$-" + shardWidth + "s  ";
+        String row = "%3s  %-" + width + "s  %-13s  " + shardColumn + "%s";
+        out.say(row.formatted("ID", "Name", "Role", "State", "Shard"));
         for (JsonObject account : accounts) {
             out.say(row.formatted(
                     account.getInteger("id"),
                     account.getString("name"),
                     account.getString("role"),
-                    describeState(account)));
+                    describeState(account),
+                    account.getString("shard")));
         }
         if (accounts.size() == 1) {
             out.say("");
@@ -46,6 +54,9 @@ final class AccountPrinter {
         if (account.getString("state").equals("deleting")) {
             String problem = account.getString("problem");
             return problem == null ? "being deleted" : "being deleted, but stuck: " + problem;
+        }
+        if (List.of("pending", "unreachable").contains(account.getString("state"))) {
+            return account.getString("state") + ": " + account.getString("problem");
         }
         var text = new StringBuilder(account.getString("state"));
         Instant used = account.getInstant("lastUsed");
@@ -62,8 +73,10 @@ final class AccountPrinter {
     }
 
     void printAdded(JsonObject response) {
-        out.say("Added " + name(response) + " as account "
-                + response.getJsonObject("account").getInteger("id") + ".");
+        JsonObject account = response.getJsonObject("account");
+        String shard = account.getString("shard");
+        out.say("Added " + name(response) + " as account " + account.getInteger("id")
+                + (shard == null ? "" : " on the shard " + shard) + ".");
         printInvitation(response);
     }
 

@@ -2,13 +2,17 @@ package datapunk.lake.app.cli.accounts;
 
 import datapunk.lake.app.cli.options.DurationArgument;
 import datapunk.lake.app.cli.options.GlobalOptions;
+import datapunk.lake.app.cli.options.PositionArgument;
 import datapunk.lake.app.cli.options.UsageException;
 import datapunk.lake.app.client.AccountClient;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -62,9 +66,28 @@ public final class AccountsCommand implements Runnable {
     void add(
             @Mixin GlobalOptions options,
             @Mixin Validity validity,
+            @Option(
+                            names = "--home",
+                            paramLabel = "PLACE",
+                            description = "Where the member lives, if shards are chosen by region: a country code such"
+                                    + " as DE, or LAT,LON (latitude first) such as 52.52,13.40.")
+                    @Nullable
+                    String home,
             @Parameters(paramLabel = "NAME", description = "The new member's name.") String name) {
         Duration duration = validity.parse();
-        request(options, client -> client.add(name, duration), AccountPrinter::printAdded);
+        Optional<JsonObject> place = Optional.ofNullable(home).map(AccountsCommand::parseHome);
+        request(options, client -> client.add(name, duration, place), AccountPrinter::printAdded);
+    }
+
+    private static JsonObject parseHome(String home) {
+        if (home.matches("[A-Za-z]{2}")) {
+            return JsonObject.of("country", home.toUpperCase(Locale.ROOT));
+        }
+        return PositionArgument.parse(home)
+                .filter(position ->
+                        Math.abs(position.getDouble("lat")) <= 90 && Math.abs(position.getDouble("lon")) <= 180)
+                .orElseThrow(() -> new UsageException("Invalid --home \"" + home + "\". Use a two-letter country code"
+                        + " such as DE, or LAT,LON (latitude first) such as 52.52,13.40."));
     }
 
     @Command(name = "invite", description = "Print a new invitation link for a member. Earlier links stop working.")

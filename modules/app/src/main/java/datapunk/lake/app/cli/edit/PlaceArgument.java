@@ -1,32 +1,27 @@
 package datapunk.lake.app.cli.edit;
 
 import datapunk.lake.app.cli.options.CommandException;
+import datapunk.lake.app.cli.options.PositionArgument;
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Resolves a place given by its name, its id or coordinates. */
 final class PlaceArgument {
     static final String HELP = "Place name or ID, or LAT,LON such as 55.6867,12.4921.";
 
-    private static final Pattern COORDINATES = Pattern.compile("(-?\\d+(?:\\.\\d+)?), ?(-?\\d+(?:\\.\\d+)?)");
     private static final int MOST_LISTED = 10;
 
     private PlaceArgument() {}
 
     /** An object with {@code lon} and {@code lat}. */
     static JsonObject position(EditClient client, String argument) {
-        Matcher coordinates = COORDINATES.matcher(argument);
-        if (coordinates.matches()) {
-            return JsonObject.of(
-                    "lon", Double.parseDouble(coordinates.group(2)), "lat", Double.parseDouble(coordinates.group(1)));
-        }
-        JsonObject place = place(client, argument);
-        return JsonObject.of("lon", place.getDouble("lon"), "lat", place.getDouble("lat"));
+        return PositionArgument.parse(argument).orElseGet(() -> {
+            JsonObject place = place(client, argument);
+            return JsonObject.of("lon", place.getDouble("lon"), "lat", place.getDouble("lat"));
+        });
     }
 
     /** The place with this name or id, as {@code /api/places} lists it. */
