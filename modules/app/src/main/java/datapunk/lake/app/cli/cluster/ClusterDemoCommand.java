@@ -1,12 +1,13 @@
 package datapunk.lake.app.cli.cluster;
 
+import datapunk.lake.app.cli.demo.DemoRegistry;
+import datapunk.lake.app.cli.demo.DemoRun;
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.client.LakeClientException;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.app.run.RunningProcess;
-import datapunk.lake.app.run.ShutdownHook;
 import datapunk.lake.bus.cluster.ClusterStatus;
 import datapunk.lake.cluster.client.ClusterClient;
 import datapunk.lake.cluster.local.LocalCluster;
@@ -17,7 +18,6 @@ import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -25,7 +25,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,7 +37,7 @@ import picocli.CommandLine.Parameters;
         description = "Run three database hosts and two lake processes on this machine, to try a failover.",
         synopsisSubcommandLabel = "[COMMAND]",
         footer = "The demo does not touch your lake. Its data is deleted when you stop it with Ctrl-C.")
-final class ClusterDemoCommand implements Callable<Integer> {
+final class ClusterDemoCommand implements Callable<Integer>, DemoRun.Demo {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
 
     /** The first write of a lake can time out while five hosts share this machine. */
@@ -48,42 +47,23 @@ final class ClusterDemoCommand implements Callable<Integer> {
     private GlobalOptions options = new GlobalOptions();
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         Programs.require();
-        var registry = new DemoRegistry(options.config().data());
-        Thread worker = Thread.currentThread();
-        var removed = new CountDownLatch(1);
-        try (var _ = registry.lock();
-                var _ = new ShutdownHook(() -> interrupt(worker, removed))) {
-            Optional<Path> killed = registry.registered();
-            if (killed.isPresent()) {
-                new DemoCluster(killed.get()).remove();
-            }
-            var demo = new DemoCluster(Files.createTempDirectory(Path.of("/tmp"), "lake-cluster-"));
-            registry.register(demo.folder());
-            try {
-                demo.init();
-                return ClusterOptions.run(demo.local().file(), client -> run(demo, client));
-            } catch (InterruptedException _) {
-                return 0;
-            } finally {
-                Thread.interrupted();
-                demo.remove();
-                registry.clear();
-                options.terminal().say("Stopped the demo and deleted its data.");
-            }
-        } finally {
-            removed.countDown();
-        }
+        new DemoRun(new DemoRegistry(options.config().data(), "cluster"), options.terminal())
+                .run(this, CommandName.with("cluster status"));
+        return 0;
     }
 
-    private static void interrupt(Thread worker, CountDownLatch removed) {
-        worker.interrupt();
-        try {
-            removed.await();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+    @Override
+    public void run(Path folder) throws IOException, InterruptedException {
+        var demo = new DemoCluster(folder);
+        demo.init();
+        ClusterOptions.run(demo.local().file(), client -> run(demo, client));
+    }
+
+    @Override
+    public void stop(Path folder) throws IOException {
+        new DemoCluster(folder).stop();
     }
 
     private int run(DemoCluster demo, ClusterClient client) throws IOException, InterruptedException {
@@ -182,7 +162,7 @@ final class ClusterDemoCommand implements Callable<Integer> {
     }
 
     private static LocalCluster running(GlobalOptions options) throws IOException {
-        return new DemoRegistry(options.config().data())
+        return new DemoRegistry(options.config().data(), "cluster")
                 .running()
                 .map(folder -> new DemoCluster(folder).local())
                 .orElseThrow(() -> new CommandException(

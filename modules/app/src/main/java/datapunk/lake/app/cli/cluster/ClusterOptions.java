@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli.cluster;
 
+import datapunk.lake.app.cli.demo.DemoRegistry;
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.config.LakeConfig;
@@ -39,7 +40,7 @@ final class ClusterOptions {
             return file;
         }
         LakeConfig config = global.config();
-        Optional<Path> demo = new DemoRegistry(config.data()).running();
+        Optional<Path> demo = new DemoRegistry(config.data(), "cluster").running();
         return config.storage()
                 .cluster()
                 .or(() -> demo)

@@ -1,6 +1,6 @@
 package datapunk.lake.app.cli.cluster;
 
-import datapunk.lake.app.cli.options.Installation;
+import datapunk.lake.app.cli.demo.DemoRun;
 import datapunk.lake.app.run.RunningProcess;
 import datapunk.lake.cluster.client.ClusterClient;
 import datapunk.lake.cluster.local.LocalCluster;
@@ -10,33 +10,18 @@ import datapunk.lake.cluster.setup.Service;
 import datapunk.lake.cluster.spec.Role;
 import datapunk.lake.cluster.spec.Software;
 import datapunk.lake.cluster.status.Waiting;
-import datapunk.lake.model.program.CommandName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** The demo's hosts: three with a database, and two with a lake, so that its pages survive every failover. */
 record DemoCluster(Path folder) {
     LocalCluster local() {
-        List<String> lake = List.of(
-                Installation.current().java().toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Xmx256m",
-                "--enable-native-access=ALL-UNNAMED",
-                "-Dlake.command=" + CommandName.typed(),
-                "-cp",
-                Installation.current()
-                        .standaloneJar()
-                        .map(jar -> jar.toAbsolutePath().toString())
-                        .orElse(System.getProperty("java.class.path")),
-                "datapunk.lake.app.Main");
-        return new LocalCluster(folder, lake, _ -> List.of());
+        return new LocalCluster(folder, DemoRun.buildLakeCommand(), _ -> List.of());
     }
 
     /** Writes the configuration, on loopback addresses that another demo is unlikely to have. */
@@ -85,15 +70,10 @@ record DemoCluster(Path folder) {
         return lakes;
     }
 
-    /** Kills the hosts and deletes the folder. */
-    void remove() throws IOException {
+    /** Kills the hosts. */
+    void stop() throws IOException {
         if (Files.exists(folder.resolve("hosts"))) {
             local().close();
-        }
-        try (var files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
         }
     }
 }

@@ -1,5 +1,6 @@
 package datapunk.lake.app.cli.cluster;
 
+import datapunk.lake.app.cli.demo.DemoRegistry;
 import datapunk.lake.app.cli.options.CommandException;
 import datapunk.lake.app.cli.options.GlobalOptions;
 import datapunk.lake.app.cli.options.Installation;
@@ -118,7 +119,7 @@ final class SetupCommands {
 
     private static ClusterSetup setup(ClusterOptions options) throws IOException {
         Path file = options.file();
-        if (new DemoRegistry(options.global.config().data())
+        if (new DemoRegistry(options.global.config().data(), "cluster")
                 .running()
                 .filter(file::startsWith)
                 .isPresent()) {

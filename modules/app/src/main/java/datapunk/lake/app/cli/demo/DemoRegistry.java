@@ -1,7 +1,5 @@
-package datapunk.lake.app.cli.cluster;
+package datapunk.lake.app.cli.demo;
 
-import datapunk.lake.app.cli.options.CommandException;
-import datapunk.lake.model.program.CommandName;
 import datapunk.lake.servers.FolderLock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,19 +8,20 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Lets other commands find the demo. Its files are in a temporary folder, because their paths must be short, and the
+ * Lets other commands find a demo. Its files are in a temporary folder, because their paths must be short, and the
  * data folder holds a link to it.
+ *
+ * @param data the user's data folder
+ * @param command the command that the demo belongs to, such as {@code cluster}
  */
-record DemoRegistry(Path data) {
+public record DemoRegistry(Path data, String command) {
     /** Held for as long as the demo runs. */
-    FolderLock lock() {
-        return FolderLock.tryAcquire(home())
-                .orElseThrow(() -> new CommandException(
-                        "The demo is running already. Show it with: " + CommandName.with("cluster status")));
+    Optional<FolderLock> lock() {
+        return FolderLock.tryAcquire(home());
     }
 
     /** The folder of the demo that is running. */
-    Optional<Path> running() throws IOException {
+    public Optional<Path> running() throws IOException {
         return Files.isDirectory(home()) && FolderLock.isHeld(home()) ? registered() : Optional.empty();
     }
 
@@ -48,10 +47,11 @@ record DemoRegistry(Path data) {
     }
 
     private Path home() {
-        return data.resolve("cluster-demo");
+        return data.resolve(command + "-demo");
     }
 
-    private Path link() {
+    /** The link to the demo's folder. */
+    public Path link() {
         return home().resolve("folder");
     }
 }
