@@ -97,6 +97,7 @@ export const purposes = {
   series_pkey: 'Findet die Messwerte eines Tages.',
   session_pkey: 'Listet und beendet Browser-Sitzungen.',
   session_secret_hash_key: 'Findet die Browser-Sitzung einer Anfrage.',
+  shard_account_pkey: 'Findet den Shard eines Kontos.',
   sign_in_code_pkey: 'Findet den Code eines Anmeldelinks.',
   stated_pkey: 'Findet die von Quellen gemeldeten Aufenthalte und Wege.',
   stay_pkey: 'Findet die Aufenthalte eines Zeitraums.',

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import datapunk.lake.alerts.notify.Authorities;
 import datapunk.lake.alerts.notify.EmailReceiver;
 import datapunk.lake.alerts.notify.EmailReceiver.Login;
 import datapunk.lake.alerts.notify.Outbox;
 import datapunk.lake.alerts.notify.Receiver;
+import datapunk.lake.edge.outbound.Authorities;
 import datapunk.lake.servers.Shell;
 import datapunk.lake.testkit.FreePorts;
 import datapunk.lake.testkit.SelfSigned;
@@ -58,7 +58,7 @@ class EmailIT {
     void start(@TempDir Path folder) throws IOException {
         assumeTrue(Shell.run("sh", "-c", PYTHON + " -c 'import aiosmtpd'").ok(), "python3-aiosmtpd is not installed");
         SelfSigned certificate = SelfSigned.write(folder, "mail.test");
-        trust = Optional.of(Authorities.withFile(certificate.certificate()));
+        trust = Optional.of(Authorities.withFile("lake.alerts.ca", certificate.certificate()));
         var command = new ArrayList<>(List.of(
                 PYTHON,
                 "src/test/resources/datapunk/lake/alerts/smtp_server.py",

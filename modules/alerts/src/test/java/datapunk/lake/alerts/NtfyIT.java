@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import datapunk.lake.alerts.notify.Authorities;
 import datapunk.lake.alerts.notify.NtfyReceiver;
+import datapunk.lake.edge.outbound.Authorities;
 import datapunk.lake.servers.Shell;
 import datapunk.lake.testkit.FreePorts;
 import datapunk.lake.testkit.SelfSigned;
@@ -62,7 +62,7 @@ class NtfyIT {
                     "ntfy answers",
                     () -> !server.isAlive() || curl(tls, "v1/health").ok());
             assertTrue(server.isAlive(), Files.readString(folder.resolve("log")));
-            Optional<TrustOptions> trust = Optional.of(Authorities.withFile(tls.certificate()));
+            Optional<TrustOptions> trust = Optional.of(Authorities.withFile("lake.alerts.ca", tls.certificate()));
             assertEquals("delivered 200", send("", Optional.of(TOKEN), trust));
             assertEquals("delivered 200", send("ann:secret@", Optional.empty(), trust));
             assertEquals("refused 403", send("", Optional.empty(), trust));

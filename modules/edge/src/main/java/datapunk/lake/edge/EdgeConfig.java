@@ -1,5 +1,6 @@
 package datapunk.lake.edge;
 
+import io.vertx.core.net.TrustOptions;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -13,11 +14,18 @@ import java.util.Optional;
  * @param url the address by which phones and browsers reach the lake: scheme, host and perhaps port, without a slash
  * @param proxies whose forwarded headers are believed
  * @param limits how much senders may ask
+ * @param shardTrust the certificate authorities for other shards; empty for those that Java trusts
  */
-public record EdgeConfig(Optional<Tls> tls, Optional<URI> url, Proxies proxies, Limits limits) {
+public record EdgeConfig(
+        Optional<Tls> tls, Optional<URI> url, Proxies proxies, Limits limits, Optional<TrustOptions> shardTrust) {
     /** Plain HTTP without a proxy, and the usual limits. */
     public static final EdgeConfig DIRECT =
             new EdgeConfig(Optional.empty(), Optional.empty(), Proxies.NONE, Limits.USUAL);
+
+    /** A configuration that trusts only the usual certificate authorities. */
+    public EdgeConfig(Optional<Tls> tls, Optional<URI> url, Proxies proxies, Limits limits) {
+        this(tls, url, proxies, limits, Optional.empty());
+    }
 
     /** PEM files. @param certificate that of the lake, then those of its issuers @param key without a password */
     public record Tls(Path certificate, Path key) {}

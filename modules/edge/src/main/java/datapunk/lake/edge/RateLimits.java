@@ -2,6 +2,7 @@ package datapunk.lake.edge;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.bus.store.live.DeviceApi;
@@ -36,6 +37,7 @@ public final class RateLimits {
     private final Optional<Buckets> addresses;
     private final Optional<Buckets> wrong;
     private final Buckets line;
+    private final Buckets lookups;
     private final Cache<String, Boolean> proven = Caffeine.newBuilder()
             .maximumSize(Buckets.MAX_SENDERS)
             .executor(Runnable::run)
@@ -47,6 +49,26 @@ public final class RateLimits {
         this.addresses = limits.address().map(rate -> new Buckets("address", rate, time));
         this.wrong = limits.wrong().map(rate -> new Buckets(WRONG, rate, time));
         this.line = new Buckets("line", SLOWLY, time);
+        this.lookups = new Buckets("lookups", SLOWLY, time);
+    }
+
+    /**
+     * Starts a search on other servers when it is the address's turn, so that wrong keys cannot flood them.
+     *
+     * @return what the search gives, or the fault {@code lookups-busy}, after which apps try again
+     */
+    public <T> Future<T> pace(String address, Supplier<Future<T>> search) {
+        long wait = wrong.isEmpty() ? 0 : lookups.of(network(address)).reserve(PATIENCE);
+        if (wait < 0) {
+            return Future.failedFuture(new Fault(
+                            Fault.Category.CAPACITY,
+                            "lookups-busy",
+                            "Too many unknown tokens or keys from this address. Try again.")
+                    .exception());
+        }
+        return wait == 0
+                ? search.get()
+                : vertx.timer(wait, TimeUnit.NANOSECONDS).compose(_ -> search.get());
     }
 
     /**

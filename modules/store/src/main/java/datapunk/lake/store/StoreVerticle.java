@@ -24,6 +24,7 @@ import datapunk.lake.store.account.Ledgers;
 import datapunk.lake.store.query.DatabaseLoadMeter;
 import datapunk.lake.store.query.FixTables;
 import datapunk.lake.store.query.QuestionHandler;
+import datapunk.lake.store.shard.ShardTables;
 import datapunk.lake.store.throttle.BackgroundThrottle;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -90,6 +91,7 @@ final class StoreVerticle extends VerticleBase {
         bus.answer(StoreApi.READ_IMPORT, ledgers::read);
         bus.answer(StoreApi.READ_REJECTS, ledgers::rejects);
         answerAccounts(new Accounts(pool, writes));
+        new ShardTables(pool, writes).answer(bus);
         var sessions = new BrowserSessions(pool, writes);
         bus.answer(SessionApi.OPEN, sessions::open);
         bus.answer(SessionApi.LIST, sessions::list);

@@ -1,11 +1,11 @@
 package datapunk.lake.app.config;
 
 import datapunk.lake.alerts.AlertsConfig;
-import datapunk.lake.alerts.notify.Authorities;
 import datapunk.lake.alerts.notify.EmailReceiver;
 import datapunk.lake.alerts.notify.NtfyReceiver;
 import datapunk.lake.alerts.notify.Receiver;
 import datapunk.lake.alerts.notify.WebhookReceiver;
+import datapunk.lake.edge.outbound.Authorities;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +35,9 @@ final class AlertSettings {
             s.text(Setting.ALERTS_WEBHOOK_URL)
                     .ifPresent(url ->
                             receivers.add(WebhookReceiver.Config.parse(url, s.text(Setting.ALERTS_WEBHOOK_SECRET))));
-            return new AlertsConfig(receivers, s.path(Setting.ALERTS_CA, data).map(Authorities::withFile));
+            return new AlertsConfig(
+                    receivers,
+                    s.path(Setting.ALERTS_CA, data).map(file -> Authorities.withFile("lake.alerts.ca", file)));
         } catch (IllegalArgumentException e) {
             throw new ConfigException(String.valueOf(e.getMessage()));
         }

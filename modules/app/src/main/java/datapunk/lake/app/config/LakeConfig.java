@@ -4,6 +4,7 @@ import datapunk.lake.backup.BackupFolder;
 import datapunk.lake.backup.BackupTarget;
 import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.edge.Proxies;
+import datapunk.lake.edge.outbound.Authorities;
 import datapunk.lake.objects.bucket.BucketUrl;
 import datapunk.lake.search.SearchConfig;
 import java.nio.file.Files;
@@ -134,7 +135,8 @@ public record LakeConfig(
                     EdgeConfig.Limits.parse(
                             s.text(Setting.LIMIT_KEY).orElse(""),
                             s.text(Setting.LIMIT_ADDRESS).orElse(""),
-                            s.text(Setting.LIMIT_WRONG).orElse("")));
+                            s.text(Setting.LIMIT_WRONG).orElse("")),
+                    s.path(Setting.SHARDS_CA, data).map(file -> Authorities.withFile("lake.shards.ca", file)));
         } catch (IllegalArgumentException e) {
             throw new ConfigException(String.valueOf(e.getMessage()));
         }

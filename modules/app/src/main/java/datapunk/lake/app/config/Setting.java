@@ -143,7 +143,9 @@ public enum Setting {
     /** Sender of alerts; empty for the first recipient. */
     ALERTS_EMAIL_FROM("lake.alerts.email.from", ""),
     /** PEM file of an additional certificate authority for the receivers of alerts. */
-    ALERTS_CA("lake.alerts.ca", "");
+    ALERTS_CA("lake.alerts.ca", ""),
+    /** PEM file of an additional certificate authority for other shards. */
+    SHARDS_CA("lake.shards.ca", "");
 
     private final String key;
     private final String defaultValue;

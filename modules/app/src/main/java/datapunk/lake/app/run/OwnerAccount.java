@@ -3,6 +3,7 @@ package datapunk.lake.app.run;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.shards.ShardsApi;
 import datapunk.lake.bus.store.SessionApi;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.model.Owner;
@@ -45,8 +46,15 @@ final class OwnerAccount {
         }
     }
 
-    /** Fails if the lake has members, any of whom could act as the owner of an open lake. */
+    /** Fails if the lake has members, here or on other shards, who could act as the owner of an open lake. */
     static void requireNoMembers(Bus bus) {
+        if (retry(() -> bus.ask(ShardsApi.PEERS, new ShardsApi.ReadPeers(false)))
+                .isSharded()) {
+            throw Fault.user(
+                            "lake-has-members",
+                            "This lake is a shard, so it cannot be open. Start it without --open, lake.open and LAKE_OPEN.")
+                    .exception();
+        }
         if (retry(() -> bus.ask(StoreApi.LIST_ACCOUNTS, new StoreApi.ListAccounts()))
                         .accounts()
                         .size()

@@ -31,6 +31,7 @@ import datapunk.lake.objects.originals.OriginalStore;
 import datapunk.lake.pubsub.PubSubModule;
 import datapunk.lake.search.SearchModule;
 import datapunk.lake.servers.FolderLock;
+import datapunk.lake.shards.ShardsModule;
 import datapunk.lake.store.StoreConfig;
 import datapunk.lake.store.StoreModule;
 import datapunk.lake.web.WebConfig;
@@ -121,7 +122,8 @@ public final class RunningLake implements AutoCloseable {
             var modules = new ArrayList<>(modules(config, backends, cache, vertx, bus, web));
             var monitors = new MonitoringModules(vertx, bus, config, backends.databaseUrl());
             modules.addFirst(monitors.monitor(telemetry));
-            modules.add(modules.indexOf(web), edge);
+            var shards = new ShardsModule(vertx, bus, config.edge().shardTrust(), version);
+            modules.addAll(modules.indexOf(web), List.of(edge, shards));
             modules.addAll(live(config, vertx, bus, edge));
             modules.add(backups(vertx, bus, backedUp, config));
             modules.addAll(backends.modules(vertx, bus));

@@ -54,7 +54,8 @@ public final class Schema {
             "V039_immich_sync",
             "V040_member_accounts",
             "V041_deleted_accounts",
-            "V042_export_originals");
+            "V042_export_originals",
+            "V043_shards");
 
     private Schema() {}
 

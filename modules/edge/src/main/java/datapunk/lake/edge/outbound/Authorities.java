@@ -1,4 +1,4 @@
-package datapunk.lake.alerts.notify;
+package datapunk.lake.edge.outbound;
 
 import io.vertx.core.net.TrustOptions;
 import java.io.IOException;
@@ -14,16 +14,16 @@ import java.util.List;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
-/** The certificate authorities that receivers are checked against. */
+/** The certificate authorities that other servers are checked against. */
 public final class Authorities {
     private Authorities() {}
 
     /**
-     * Those that Java trusts and those in a PEM file, because one receiver may be public and another private.
+     * Those that Java trusts and those in a PEM file, because one server may be public and another private.
      *
      * @throws IllegalArgumentException if the file has no certificate
      */
-    public static TrustOptions withFile(Path file) {
+    public static TrustOptions withFile(String setting, Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             List<Certificate> all =
                     new ArrayList<>(CertificateFactory.getInstance("X.509").generateCertificates(in));
@@ -42,7 +42,7 @@ public final class Authorities {
             return TrustOptions.wrap(factory);
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalArgumentException(
-                    "lake.alerts.ca points to " + file + ", which is not a readable PEM file with a certificate.", e);
+                    setting + " points to " + file + ", which is not a readable PEM file with a certificate.", e);
         }
     }
 }

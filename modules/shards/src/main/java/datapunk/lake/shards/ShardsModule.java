@@ -1,0 +1,72 @@
+package datapunk.lake.shards;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.LakeModule;
+import datapunk.lake.edge.outbound.ShardConnections;
+import datapunk.lake.shards.directory.DirectoryVerticle;
+import datapunk.lake.shards.peer.PeerClient;
+import datapunk.lake.shards.peer.PeerVerticle;
+import datapunk.lake.shards.peer.ShardChecks;
+import datapunk.lake.shards.state.StateStore;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.ThreadingModel;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.TrustOptions;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Makes a lake one of several shards. A standalone lake only polls one row, and contacts nothing. */
+public final class ShardsModule implements LakeModule {
+    /** All modules open their first connections at once, so the first read can time out on a busy machine. */
+    private static final int ATTEMPTS = 6;
+
+    private final Vertx vertx;
+    private final Bus bus;
+    private final Optional<TrustOptions> trust;
+    private final String version;
+    private final List<String> deployments = new CopyOnWriteArrayList<>();
+
+    /**
+     * The module on this bus.
+     *
+     * @param trust the certificate authorities for other shards; empty for those that Java trusts
+     * @param version of the program, as shown to people
+     */
+    public ShardsModule(Vertx vertx, Bus bus, Optional<TrustOptions> trust, String version) {
+        this.vertx = vertx;
+        this.bus = bus;
+        this.trust = trust;
+        this.version = version;
+    }
+
+    @Override
+    public String name() {
+        return "shards";
+    }
+
+    @Override
+    public Future<?> start() {
+        var states = new StateStore(bus);
+        var client = new PeerClient(new ShardConnections(vertx, trust));
+        var checks = new ShardChecks(bus, states, client, version);
+        var virtualThreads = new DeploymentOptions().setThreadingModel(ThreadingModel.VIRTUAL_THREAD);
+        return load(states, ATTEMPTS)
+                .compose(_ -> vertx.deployVerticle(new PeerVerticle(bus, states, client, checks)))
+                .onSuccess(deployments::add)
+                .compose(_ -> vertx.deployVerticle(new DirectoryVerticle(bus, states, client, checks), virtualThreads))
+                .onSuccess(deployments::add);
+    }
+
+    private static Future<Void> load(StateStore states, int attempts) {
+        return states.refresh()
+                .<Void>mapEmpty()
+                .recover(error -> attempts > 1 ? load(states, attempts - 1) : Future.failedFuture(error));
+    }
+
+    @Override
+    public Future<?> stop() {
+        return Future.join(deployments.stream().map(vertx::undeploy).toList());
+    }
+}

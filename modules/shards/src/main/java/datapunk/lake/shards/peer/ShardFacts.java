@@ -1,0 +1,46 @@
+package datapunk.lake.shards.peer;
+
+import datapunk.lake.bus.store.shard.ShardStoreApi.Facts;
+import io.vertx.core.json.JsonObject;
+
+/**
+ * What a lake tells other shards about itself.
+ *
+ * @param listId see {@code ShardList#id}; empty on a standalone lake
+ * @param version of the program
+ * @param status {@code up}, {@code degraded} or {@code down}
+ * @param ailing the names of the parts that are not up, separated by commas
+ */
+public record ShardFacts(String listId, long listVersion, String version, String status, String ailing, Facts store) {
+    static ShardFacts parse(JsonObject json) {
+        return new ShardFacts(
+                json.getString("listId"),
+                json.getLong("listVersion"),
+                json.getString("version"),
+                json.getString("status"),
+                json.getString("ailing"),
+                new Facts(
+                        json.getInteger("schema"),
+                        json.getInteger("members"),
+                        json.getInteger("lastAccount"),
+                        json.getLong("bytes")));
+    }
+
+    JsonObject toJson() {
+        return JsonObject.of(
+                        "listId",
+                        listId,
+                        "listVersion",
+                        listVersion,
+                        "version",
+                        version,
+                        "status",
+                        status,
+                        "ailing",
+                        ailing)
+                .put("schema", store.schema())
+                .put("members", store.members())
+                .put("lastAccount", store.lastAccount())
+                .put("bytes", store.bytes());
+    }
+}

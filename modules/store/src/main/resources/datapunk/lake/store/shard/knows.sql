@@ -1,0 +1,6 @@
+select exists (select from account where token_hash = $1)
+    or exists (select from session where secret_hash = $1)
+    or exists (select from sign_in_code where code_hash = $1)
+    or exists (select from api_key where key_hash = $1)
+    or exists (select from live_device where key_hash = $1)
+    or exists (select from account where shard_key = $2 and name is not null)

@@ -1,0 +1,1 @@
+select revision, case when revision <> $1 then document::text end as document from shard_state
