@@ -32,6 +32,7 @@ public final class WebModule implements LakeModule {
     private volatile Optional<WebRoutes> routes = Optional.empty();
     private long cleaning = -1;
     private Runnable unsubscribe = () -> {};
+    private volatile Runnable unfollowShards = () -> {};
     private volatile Optional<String> webhooks = Optional.empty();
     private volatile Optional<String> deletions = Optional.empty();
     private volatile WebVerticle.Ports ports = new WebVerticle.Ports(0, 0);
@@ -69,9 +70,13 @@ public final class WebModule implements LakeModule {
         var guard = new ConnectionGuard(InstantSource.system(), edge);
         var webRoutes = new WebRoutes(vertx, bus, config, uploads, guard);
         routes = Optional.of(webRoutes);
-        return vertx.deployVerticle(
+        return webRoutes
+                .shards()
+                .follow()
+                .onSuccess(following -> unfollowShards = following)
+                .compose(_ -> vertx.deployVerticle(
                         () -> new WebVerticle(bus, config, webRoutes, guard, bound -> ports = bound),
-                        new DeploymentOptions().setInstances(loops()))
+                        new DeploymentOptions().setInstances(loops())))
                 .compose(id -> deliverWebhooks().map(id))
                 .compose(id -> vertx.deployVerticle(webRoutes.deletions())
                         .onSuccess(started -> deletions = Optional.of(started))
@@ -115,6 +120,7 @@ public final class WebModule implements LakeModule {
     public Future<?> stop() {
         vertx.cancelTimer(cleaning);
         unsubscribe.run();
+        unfollowShards.run();
         return Future.join(Stream.of(deployment, webhooks, deletions)
                 .flatMap(Optional::stream)
                 .map(vertx::undeploy)

@@ -1,9 +1,11 @@
 package datapunk.lake.web;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.edge.outbound.ShardConnections;
 import datapunk.lake.mcp.McpEndpoint;
 import datapunk.lake.web.account.AccountRoutes;
 import datapunk.lake.web.account.DeletionVerticle;
+import datapunk.lake.web.account.LocalMembers;
 import datapunk.lake.web.alerts.AlertRoutes;
 import datapunk.lake.web.api.AnswerSender;
 import datapunk.lake.web.api.CorrectionRoutes;
@@ -32,6 +34,9 @@ import datapunk.lake.web.events.EventRoute;
 import datapunk.lake.web.events.WebhookClient;
 import datapunk.lake.web.events.WebhookRoutes;
 import datapunk.lake.web.export.FormatCheck;
+import datapunk.lake.web.forward.HomeShards;
+import datapunk.lake.web.forward.ShardProxy;
+import datapunk.lake.web.forward.ShardRouter;
 import datapunk.lake.web.gallery.GalleryRoutes;
 import datapunk.lake.web.indexes.IndexRoutes;
 import datapunk.lake.web.live.LiveRoute;
@@ -51,6 +56,10 @@ import datapunk.lake.web.receive.ReceiveHandler;
 import datapunk.lake.web.receive.Senders;
 import datapunk.lake.web.search.McpRoute;
 import datapunk.lake.web.search.SearchRoutes;
+import datapunk.lake.web.shards.KnownShards;
+import datapunk.lake.web.shards.PeerRoutes;
+import datapunk.lake.web.shards.ShardGate;
+import datapunk.lake.web.shards.ShardRoutes;
 import datapunk.lake.web.streets.StreetMapRoutes;
 import datapunk.lake.web.streets.TileServerRoutes;
 import datapunk.lake.web.upload.UploadRoutes;
@@ -82,6 +91,8 @@ final class WebRoutes {
     private final TileServerRoutes tileServer;
     private final McpEndpoint mcp;
     private final DeletionVerticle deletions;
+    private final KnownShards shards;
+    private final HomeShards homes;
     private final BodyMemory bodies = new BodyMemory();
     private final RecentExports recentExports = new RecentExports();
     /** New at every start. */
@@ -97,6 +108,8 @@ final class WebRoutes {
         this.connections = connections;
         this.tileServer = new TileServerRoutes(vertx, config.maps(), WebConfig.OWNER, TILE_PATIENCE);
         this.deletions = new DeletionVerticle(bus, uploads::filesOf);
+        this.shards = new KnownShards(bus);
+        this.homes = new HomeShards(bus, shards, connections.edge().limits());
         this.mcp = new McpEndpoint(bus, config.version());
         this.phoneAddress = () -> PhoneAddress.onlyHere(config.port());
         this.startId = UUID.randomUUID().toString().substring(0, 8);
@@ -107,6 +120,11 @@ final class WebRoutes {
         return deletions;
     }
 
+    /** The shards, which must be known before the first request. */
+    KnownShards shards() {
+        return shards;
+    }
+
     Router router(LiveRoute live) {
         ROUTER_LOG.setFilter(event -> event.getLevel().intValue() >= Level.FINE.intValue());
         Router router = Router.router(vertx);
@@ -114,12 +132,16 @@ final class WebRoutes {
         new FailureHandler().guard(router);
         router.route().handler(new RequestTracing(bus.tracing()));
         router.route().handler(Client.behind(config.edge().proxies()));
+        router.route().handler(new ShardGate(shards, connections::known));
         router.route().handler(connections::asked);
         router.route().handler(new UrlLimit());
         var authenticator = new Authenticator(bus, WebConfig.OWNER, config.localKey(), InstantSource.system());
+        var proxy = new ShardProxy(
+                bus, shards, new ShardConnections(vertx, config.edge().shardTrust()));
+        var shardRouter = new ShardRouter(shards, homes, proxy, config.localKey(), connections::known);
         var receivers = new ReceiveHandler(
                 bus,
-                new Senders(bus, authenticator, connections.edge().limits()),
+                new Senders(bus, authenticator, connections.edge().limits(), shardRouter),
                 bodies,
                 connections::known,
                 ReceiveHandler.PATIENCE);
@@ -134,7 +156,12 @@ final class WebRoutes {
         devices.addPublic(router);
         var signInHandler = new SignInHandler(authenticator, access, WebConfig.OWNER);
         health.addPublic(router, signInHandler::caller);
-        session.addPublic(router);
+        session.addPublic(router, shardRouter::routeSignIn);
+        var members = new LocalMembers(bus, shards, () -> phoneAddress.get(), deletions);
+        var accounts = new AccountRoutes(bus, WebConfig.OWNER, config.open(), shards, members);
+        new PeerRoutes(bus).add(router);
+        accounts.addForCoordinator(router);
+        forward(router, shardRouter);
         var media = new MediaRoutes(bus, authenticator, InstantSource.system());
         media.addPublic(router);
         var exports = new ExportRoutes(bus, authenticator, recentExports, uploads.originals(), config.version());
@@ -146,6 +173,7 @@ final class WebRoutes {
         session.add(router);
         health.add(router);
         devices.add(router);
+        accounts.add(router);
         receivers.addProtected(router);
         addProtected(router);
         live.add(router, authenticator);
@@ -153,6 +181,16 @@ final class WebRoutes {
         router.route("/api/*").handler(ctx -> ctx.fail(404));
         new PageRoutes(PageRoutes.ROOT).add(router);
         return router;
+    }
+
+    /** Health checks and metrics are not forwarded, because they are about the lake at this address. */
+    private static void forward(Router router, ShardRouter shardRouter) {
+        for (String path : List.of("/api/media/*", "/api/export")) {
+            router.route(path).handler(shardRouter::routeLink);
+        }
+        for (String path : List.of("/api/*", "/ws", McpRoute.PATH)) {
+            router.route(path).handler(shardRouter::routeSignedIn);
+        }
     }
 
     private void guard(Router router, SignInHandler signInHandler) {
@@ -173,7 +211,7 @@ final class WebRoutes {
         MailRoutes.add(router, bus);
         new ImmichRoutes(bus, WebConfig.OWNER).add(router);
         new KeyRoutes(bus).add(router);
-        new AccountRoutes(bus, WebConfig.OWNER, config.open(), () -> phoneAddress.get(), deletions).add(router);
+        new ShardRoutes(bus, WebConfig.OWNER, config.open(), () -> phoneAddress.get()).add(router);
         new SearchRoutes(bus).add(router);
         new McpRoute(mcp).add(router);
         new CorrectionRoutes(bus).add(router);

@@ -16,6 +16,10 @@ info:
     - `member`: any account. The operation sees only that account's data.
     - `owner`: only the administrator, which is account 1. Members get 403.
     - `local`: only commands on the server's own machine, with the local key.
+    - `shard`: only another shard, with its key. These operations are not meant for other programs.
+
+    On a sharded lake, a request with another shard's token or key is forwarded there. If that shard is down, the
+    response is 503 with `Retry-After`.
 
     With the local key, the header `Lake-Account` selects an account by ID or percent-encoded name. With any other
     credential, that header is refused.
@@ -36,6 +40,8 @@ tags:
     description: |
       Endpoints for phones, trackers and programs. A success response means that the data is committed. After 429 or
       503, retry as `Retry-After` specifies.
+  - name: shards
+    description: Several lakes that share their accounts' numbers and forward requests to each other.
   - name: devices
     description: Phones and trackers that send live data, their keys and their daily logs.
   - name: imports
@@ -229,6 +235,162 @@ paths:
         '204':
           description: The session has ended.
         default: {$ref: '#/components/responses/Problem'}
+  /api/shards:
+    get:
+      tags: [shards]
+      operationId: listShards
+      x-access: owner
+      summary: Check all shards, and list them with the strategy.
+      responses:
+        '200': {$ref: '#/components/responses/Shards'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      tags: [shards]
+      operationId: addShard
+      x-access: owner
+      summary: Add a shard to this lake, which becomes the coordinator.
+      description: Repeating the request with the same name and key is safe, and changes the addresses.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [name, url, key]
+              additionalProperties: false
+              properties:
+                name: {type: string, pattern: '^[a-z][a-z0-9-]{0,31}$'}
+                url: {type: string, description: 'The address for shards, browsers and devices. It needs HTTPS unless it is on loopback.'}
+                key: {type: string, description: From `POST /api/shards/key` on the new lake.}
+                coordinatorName: {type: string, default: main, description: Only with the first shard.}
+                coordinatorUrl: {type: string, description: 'By default the address that the coordinator already has, or `lake.url`.'}
+      responses:
+        '201': {$ref: '#/components/responses/Shards'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/shards/key:
+    post:
+      tags: [shards]
+      operationId: createShardKey
+      x-access: local
+      summary: Create the key with which a coordinator can add this lake.
+      description: It replaces an unused key. A lake that has joined returns its key again.
+      responses:
+        '200': {$ref: '#/components/responses/ShardKey'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/shards/strategy:
+    put:
+      tags: [shards]
+      operationId: setShardStrategy
+      x-access: owner
+      summary: Set the strategy that places new accounts.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ShardStrategy'}
+      responses:
+        '200': {$ref: '#/components/responses/Shards'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/shards/{name}:
+    delete:
+      tags: [shards]
+      operationId: removeShard
+      x-access: owner
+      summary: Remove a shard that has no members.
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string}}
+      responses:
+        '200': {$ref: '#/components/responses/Shards'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/shards/peer/status:
+    get:
+      tags: [shards]
+      operationId: describeShard
+      x-access: shard
+      summary: Get the version, size and health of this shard.
+      security: [{shardKey: []}]
+      responses:
+        '200': {$ref: '#/components/responses/ShardInternal'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/shards/peer/lookup:
+    post:
+      tags: [shards]
+      operationId: lookUpOnShard
+      x-access: shard
+      summary: Ask whether this shard has a credential's hash or a member.
+      security: [{shardKey: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object}
+      responses:
+        '200': {$ref: '#/components/responses/ShardInternal'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/shards/peer/list:
+    put:
+      tags: [shards]
+      operationId: sendShardList
+      x-access: shard
+      summary: Store the list of shards. Only for the coordinator.
+      security: [{shardKey: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object}
+      responses:
+        '200': {$ref: '#/components/responses/ShardInternal'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [shards]
+      operationId: releaseShard
+      x-access: shard
+      summary: Make this shard a standalone lake. Only for the coordinator.
+      security: [{shardKey: []}]
+      responses:
+        '200': {$ref: '#/components/responses/ShardInternal'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/shards/peer/accounts:
+    get:
+      tags: [shards]
+      operationId: listShardAccounts
+      x-access: shard
+      summary: List this shard's accounts. Only for the coordinator.
+      security: [{shardKey: []}]
+      responses:
+        '200': {$ref: '#/components/responses/ShardInternal'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/shards/peer/accounts/{id}:
+    put:
+      tags: [shards]
+      operationId: createShardAccount
+      x-access: shard
+      summary: Create a member with this ID, unless it exists. Only for the coordinator.
+      security: [{shardKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/AccountId'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object}
+      responses:
+        '200': {$ref: '#/components/responses/ShardInternal'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/shards/peer/accounts/{id}/{action}:
+    post:
+      tags: [shards]
+      operationId: manageShardAccount
+      x-access: shard
+      summary: Do what `/api/accounts/{id}/{action}` does. Only for the coordinator.
+      security: [{shardKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/AccountId'
+        - {name: action, in: path, required: true, schema: {type: string, enum: [invitation, reset, disable, enable, contents, delete]}}
+      responses:
+        '200': {$ref: '#/components/responses/ShardInternal'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/accounts:
     get:
       tags: [accounts]
@@ -257,6 +419,14 @@ paths:
               additionalProperties: false
               properties:
                 name: {type: string, maxLength: 64, description: 'Starts with a letter, and is unique regardless of case.'}
+                home:
+                  description: Where the member lives, as a country or a position. Only for a sharded lake; the region strategy needs it.
+                  type: object
+                  additionalProperties: false
+                  properties:
+                    country: {type: string, description: An ISO 3166-1 alpha-2 code.}
+                    lat: {type: number}
+                    lon: {type: number}
                 seconds: {$ref: '#/components/schemas/InvitationSeconds'}
       responses:
         '201': {$ref: '#/components/responses/Invited'}
@@ -3753,6 +3923,11 @@ components:
       type: http
       scheme: bearer
       description: A read-only API key from `/api/keys`. Responses contain only the kinds of data that it may read.
+    shardKey:
+      type: apiKey
+      in: header
+      name: Lake-Shard-Key
+      description: The key between two shards. It opens no other route.
     bearer:
       type: http
       scheme: bearer
@@ -3858,6 +4033,21 @@ components:
       description: Number of bytes written to disk.
       schema: {type: integer, minimum: 0}
   responses:
+    Shards:
+      description: The shards after the request.
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/Shards'}
+    ShardKey:
+      description: The key.
+      content:
+        application/json:
+          schema: {type: object, required: [key], properties: {key: {type: string}}}
+    ShardInternal:
+      description: A document that only shards read.
+      content:
+        application/json:
+          schema: {type: object}
     AccountChanged:
       description: The account.
       content:
@@ -4253,13 +4443,66 @@ components:
         name: {type: string}
         role: {type: string, enum: [administrator, member]}
         state:
-          description: An account is `invited` until the first sign-in after it was added or reset.
+          description: |
+            An account is `invited` until the first sign-in after it was added or reset. On a coordinator, it is
+            `pending` if its creation was interrupted, and `unreachable` while its shard is down.
           type: string
-          enum: [invited, active, disabled, deleting]
+          enum: [invited, active, disabled, deleting, pending, unreachable]
         created: {type: string, format: date-time}
         lastUsed: {type: [string, 'null'], format: date-time, description: 'The last use of a signed-in browser, exact to the hour.'}
         invitationExpires: {type: [string, 'null'], format: date-time, description: Null if no invitation is valid.}
-        problem: {type: [string, 'null'], description: Why the deletion of the account cannot finish. It is retried.}
+        problem: {type: [string, 'null'], description: 'Why the account is pending or unreachable, or why its deletion cannot finish.'}
+        shard: {type: [string, 'null'], description: The name of the account's shard; null on a standalone lake.}
+    Shards:
+      type: object
+      required: [role, name, shards, strategy]
+      properties:
+        role: {type: string, enum: [standalone, coordinator, shard]}
+        name: {type: [string, 'null'], description: The name of the shard that answers.}
+        shards:
+          type: array
+          items:
+            type: object
+            required: [name, url, coordinator, status, problem, version, schema, accounts, bytes]
+            properties:
+              name: {type: string}
+              url: {type: string}
+              coordinator: {type: boolean}
+              status: {type: string, enum: [up, degraded, down, unreachable]}
+              problem: {type: [string, 'null']}
+              version: {type: [string, 'null']}
+              schema: {type: [integer, 'null']}
+              accounts: {type: [integer, 'null'], description: The number of members.}
+              bytes: {type: [integer, 'null'], description: The size of the database.}
+        strategy: {type: [object, 'null'], description: A `ShardStrategy`. Only the coordinator has one.}
+    ShardStrategy:
+      type: object
+      required: [kind]
+      additionalProperties: false
+      properties:
+        kind: {type: string, enum: [hash, range, region]}
+        buckets: {type: object, readOnly: true, description: 'For `hash`: the number of buckets of each shard.'}
+        ranges:
+          description: For `range`.
+          type: array
+          items:
+            type: object
+            required: [shard, from]
+            properties:
+              shard: {type: string}
+              from: {type: integer, minimum: 1}
+              to: {type: [integer, 'null'], description: The last account number; null for no end.}
+        regions:
+          description: For `region`.
+          type: array
+          items:
+            type: object
+            required: [shard]
+            properties:
+              shard: {type: string}
+              countries: {type: array, items: {type: string}, description: ISO 3166-1 alpha-2 codes.}
+              area: {type: [object, 'null'], description: 'GeoJSON that consists of polygons. Responses have one MultiPolygon.'}
+        fallback: {type: [string, 'null'], description: 'For `region`: the shard for homes outside all regions.'}
     AccountContents:
       type: object
       required: [account, contents]

@@ -3,6 +3,8 @@ package datapunk.lake.web;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.bus.shards.Peers;
+import datapunk.lake.bus.shards.ShardsApi;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.StoreApi.Account;
 import datapunk.lake.bus.store.account.AccountApi;
@@ -20,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The router enforces the {@code x-access} value of every operation in the OpenAPI document. */
 class AccessVerticleTest {
-    private static final Set<String> VALUES = Set.of("public", "device", "key", "member", "owner", "local");
+    private static final Set<String> VALUES = Set.of("public", "device", "key", "member", "owner", "local", "shard");
     private static final Map<String, String> MEMBER =
             Map.of("Authorization", "Bearer " + WebRig.TOKEN, "Content-Type", "application/json");
     private static final Buffer FOLDER = Buffer.buffer("{\"paths\": [\"/photos\"]}");
@@ -66,6 +68,7 @@ class AccessVerticleTest {
     @Test
     void aMemberIsRefusedTheOperationsThatNeedTheLocalKey() {
         try (var rig = new WebRig(folder, false, 1000)) {
+            rig.bus.answer(ShardsApi.CREATE_KEY, _ -> Future.succeededFuture(new ShardsApi.Document("{}")));
             for (Route route : marked("local")) {
                 assertEquals(
                         "local-key-needed",
@@ -73,6 +76,22 @@ class AccessVerticleTest {
                         route.toString());
                 assertEquals(
                         200, rig.local(route.method(), route.filledIn(), FOLDER).status(), route.toString());
+            }
+        }
+    }
+
+    @Test
+    void noAccountCanCallTheOperationsOfShards() {
+        try (var rig = new WebRig(folder, false, 1000)) {
+            for (Route route : marked("shard")) {
+                Map<String, String> asShard = Map.of(Peers.KEY_HEADER, WebRig.TOKEN);
+                for (Reply reply : List.of(
+                        rig.send(route.method(), route.filledIn(), MEMBER, EMPTY),
+                        rig.send(route.method(), route.filledIn(), asShard, EMPTY),
+                        rig.local(route.method(), route.filledIn(), EMPTY))) {
+                    assertEquals(401, reply.status(), route.toString());
+                    assertEquals("shard-key-unknown", reply.json().getString("code"), route.toString());
+                }
             }
         }
     }

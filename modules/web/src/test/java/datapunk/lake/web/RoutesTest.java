@@ -48,6 +48,7 @@ class RoutesTest {
                     .replace("{id}", WebRig.IMPORT.toString())
                     .replace("{day}", "2020-01-02")
                     .replace("{name}", "tiles")
+                    .replace("{action}", "reset")
                     .replaceAll("\\{[zxy]}", "0");
         }
     }

@@ -2,14 +2,18 @@ package datapunk.lake.web.account;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.model.account.AccountName;
+import datapunk.lake.model.account.Home;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 
 /** Reads the fields of requests about accounts. */
 final class AccountRequest {
     static final String NAME = "name";
     static final String SECONDS = "seconds";
+    static final String HOME = "home";
 
     private static final Duration DEFAULT_VALIDITY = Duration.ofDays(7);
     private static final Duration MAX_VALIDITY = Duration.ofDays(30);
@@ -45,6 +49,29 @@ final class AccountRequest {
                             "Nothing was deleted. To confirm, give the account's name in \"name\".")
                     .exception();
         }
+    }
+
+    /** Where a new member lives, if the body says so. */
+    Optional<Home> home() {
+        if (body.getValue(HOME) == null) {
+            return Optional.empty();
+        }
+        JsonObject home = body.getValue(HOME) instanceof JsonObject object ? object : new JsonObject();
+        if (home.size() == 1 && home.getValue("country") instanceof String code && code.matches("[A-Za-z]{2}")) {
+            return Optional.of(new Home.Country(code.toUpperCase(Locale.ROOT)));
+        }
+        if (home.size() == 2
+                && home.getValue("lat") instanceof Number lat
+                && home.getValue("lon") instanceof Number lon
+                && Math.abs(lat.doubleValue()) <= 90
+                && Math.abs(lon.doubleValue()) <= 180) {
+            return Optional.of(new Home.Position(lat.doubleValue(), lon.doubleValue()));
+        }
+        throw Fault.user(
+                        "home-invalid",
+                        "A home is a country, such as {\"country\": \"DE\"}, or a position in degrees, such as"
+                                + " {\"lat\": 52.5, \"lon\": 13.4}.")
+                .exception();
     }
 
     /** How long the invitation is valid. */

@@ -29,6 +29,12 @@ public record Client(String address, boolean secure, String host) {
         return known == null ? read(ctx.request(), Proxies.NONE) : known;
     }
 
+    /** Attributes a request to the client for whom another shard has forwarded it. */
+    public static void replaceAddress(RoutingContext ctx, String address) {
+        Client shard = of(ctx);
+        ctx.put(KEY, new Client(address, shard.secure(), shard.host()));
+    }
+
     /** The address of the lake as the client knows it, such as {@code https://lake.example.org}. */
     public String origin() {
         return (secure ? "https://" : "http://") + host;

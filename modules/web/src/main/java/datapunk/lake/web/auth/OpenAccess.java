@@ -1,6 +1,7 @@
 package datapunk.lake.web.auth;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.shards.ShardsApi;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.idle.PollTimer;
 import io.vertx.core.Vertx;
@@ -8,7 +9,7 @@ import java.util.logging.Logger;
 
 /**
  * Whether requests need no token. An open lake has no members when it starts, but a process that is not open can add
- * one later; this process then requires sign-in too. For one event loop.
+ * a member or a shard later; this process then requires sign-in too. For one event loop.
  */
 public final class OpenAccess {
     private static final Logger LOG = Logger.getLogger(OpenAccess.class.getName());
@@ -25,6 +26,7 @@ public final class OpenAccess {
         var access = new OpenAccess(configured);
         if (configured) {
             PollTimer.start(vertx, bus, CHECK_MILLIS, () -> access.check(bus));
+            bus.subscribe(ShardsApi.CHANGED, peers -> access.open &= !peers.isSharded());
         }
         return access;
     }

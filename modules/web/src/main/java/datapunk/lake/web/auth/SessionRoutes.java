@@ -11,6 +11,7 @@ import datapunk.lake.bus.store.SessionApi.Session;
 import datapunk.lake.bus.store.SessionApi.Sessions;
 import datapunk.lake.model.program.CommandName;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
@@ -39,10 +40,11 @@ public final class SessionRoutes {
         this.version = version;
     }
 
-    /** Adds the route that needs no sign-in. */
-    public void addPublic(Router router) {
+    /** Adds the route that needs no sign-in. @param before gets each request once its body has been read */
+    public void addPublic(Router router, Handler<RoutingContext> before) {
         router.post("/api/session")
                 .handler(BodyHandler.create(false).setBodyLimit(BODY_LIMIT))
+                .handler(before)
                 .handler(this::signIn);
     }
 
@@ -152,7 +154,8 @@ public final class SessionRoutes {
                 .onFailure(ctx::fail);
     }
 
-    private static String token(RoutingContext ctx) {
+    /** The token or code in the body of a sign-in; fault {@code body-malformed}. */
+    public static String token(RoutingContext ctx) {
         try {
             @Nullable JsonObject body = ctx.body().asJsonObject();
             if (body != null && body.getValue("token") instanceof String token && token.matches("[!-~]{1,512}")) {

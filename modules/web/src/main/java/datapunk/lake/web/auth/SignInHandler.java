@@ -82,7 +82,8 @@ public final class SignInHandler implements Handler<RoutingContext> {
         return check.andThen(_ -> waiting--);
     }
 
-    private static boolean mayBeLarge(HttpServerRequest request) {
+    /** Whether a request has, or may have, a body of more than a few kilobytes. */
+    public static boolean mayBeLarge(HttpServerRequest request) {
         String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
         return request.headers().contains(HttpHeaders.TRANSFER_ENCODING)
                 || (length != null && !length.matches("\\d{1,4}"));
@@ -131,7 +132,8 @@ public final class SignInHandler implements Handler<RoutingContext> {
         }
     }
 
-    private static Optional<String> shownToken(RoutingContext ctx) {
+    /** The bearer token of a request, or the secret in its subprotocols. */
+    public static Optional<String> shownToken(RoutingContext ctx) {
         String header = ctx.request().getHeader(HttpHeaders.AUTHORIZATION);
         if (header != null && header.regionMatches(true, 0, "Bearer ", 0, 7)) {
             return plausible(header.substring(7).strip());

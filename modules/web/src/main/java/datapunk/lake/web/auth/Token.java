@@ -39,7 +39,7 @@ public final class Token {
     }
 
     /** Whether both are the same token; takes the same time in either case. */
-    boolean same(Token other) {
+    public boolean same(Token other) {
         return MessageDigest.isEqual(hash, other.hash);
     }
 }

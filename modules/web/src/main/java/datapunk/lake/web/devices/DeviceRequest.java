@@ -102,6 +102,11 @@ final class DeviceRequest {
         return key;
     }
 
+    /** Whether the request names a key instead of asking for a random one. */
+    boolean choosesKey() {
+        return text("key").isPresent();
+    }
+
     private static String newKey() {
         byte[] bytes = new byte[KEY_BYTES];
         RANDOM.nextBytes(bytes);

@@ -3,10 +3,12 @@ package datapunk.lake.web.devices;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.ingest.LiveApi;
+import datapunk.lake.bus.shards.ShardsApi;
 import datapunk.lake.bus.store.live.DeviceApi;
 import datapunk.lake.bus.store.live.DeviceKeys;
 import datapunk.lake.bus.store.live.DeviceStatus;
 import datapunk.lake.bus.store.live.JournalApi;
+import datapunk.lake.bus.store.shard.ShardStoreApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.Caller;
@@ -93,7 +95,9 @@ public final class DeviceRoutes {
     private Future<JsonObject> create(RoutingContext ctx) {
         var request = new DeviceRequest(ctx.body().buffer(), DeviceRequest.OF_BOTH);
         String key = request.key();
-        return bus.ask(DeviceApi.ADD, new DeviceApi.AddDevice(owner(ctx), request.profile(), hashed(key, request)))
+        var add = new DeviceApi.AddDevice(owner(ctx), request.profile(), hashed(key, request));
+        return requireFreeOnOtherShards(request, key)
+                .compose(_ -> bus.ask(DeviceApi.ADD, add))
                 .compose(device -> withKey(ctx, device.id(), key));
     }
 
@@ -117,7 +121,9 @@ public final class DeviceRoutes {
     private Future<JsonObject> replaceKey(RoutingContext ctx) {
         var request = new DeviceRequest(ctx.body().buffer(), DeviceRequest.OF_KEY);
         String key = request.key();
-        return bus.ask(DeviceApi.SET_KEY, new DeviceApi.SetKey(owner(ctx), id(ctx), Optional.of(hashed(key, request))))
+        var change = new DeviceApi.SetKey(owner(ctx), id(ctx), Optional.of(hashed(key, request)));
+        return requireFreeOnOtherShards(request, key)
+                .compose(_ -> bus.ask(DeviceApi.SET_KEY, change))
                 .compose(_ -> withKey(ctx, id(ctx), key));
     }
 
@@ -161,6 +167,22 @@ public final class DeviceRoutes {
         return status(ctx, id(ctx))
                 .compose(_ -> bus.ask(LiveApi.REREAD, new LiveApi.RereadMessages(owner(ctx), id(ctx))))
                 .map(recovered -> JsonObject.of("recovered", recovered.messages()));
+    }
+
+    /** A key on two shards would send one person's positions to another. A shard that is down is not waited for. */
+    private Future<?> requireFreeOnOtherShards(DeviceRequest request, String key) {
+        if (!request.choosesKey()) {
+            return Future.succeededFuture();
+        }
+        return bus.ask(ShardsApi.LOCATE, new ShardStoreApi.Lookup(DeviceKeys.hash(key), 0))
+                .map(location -> location.shard().isPresent())
+                .otherwise(false)
+                .compose(taken -> taken
+                        ? Future.failedFuture(Fault.user(
+                                        "key-taken",
+                                        "This key is already in use. Choose another, or omit it to generate one.")
+                                .exception())
+                        : Future.succeededFuture());
     }
 
     private DeviceApi.Key hashed(String key, DeviceRequest request) {

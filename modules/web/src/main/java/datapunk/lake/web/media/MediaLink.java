@@ -77,7 +77,7 @@ public record MediaLink(Owner owner, Instant expires, Optional<String> secretHas
     }
 
     /** The account whose key opens a token, if it is well-formed. */
-    static Optional<Owner> ownerOf(String token) {
+    public static Optional<Owner> ownerOf(String token) {
         return Optional.of(token)
                 .filter(TOKEN.asMatchPredicate())
                 .map(text ->

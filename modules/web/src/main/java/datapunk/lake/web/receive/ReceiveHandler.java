@@ -15,6 +15,7 @@ import datapunk.lake.web.problem.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -68,7 +69,10 @@ public final class ReceiveHandler implements Handler<RoutingContext> {
 
     @Override
     public void handle(RoutingContext ctx) {
-        envelope(ctx.request()).ifPresentOrElse(envelope -> receive(ctx, envelope), ctx::next);
+        envelope(ctx.request())
+                .ifPresentOrElse(
+                        envelope -> senders.route(ctx, envelope, Optional.empty(), () -> receive(ctx, envelope)),
+                        ctx::next);
     }
 
     /** Adds the push API behind the sign-in, where it gets the requests without a token that an open lake allows. */
@@ -115,7 +119,11 @@ public final class ReceiveHandler implements Handler<RoutingContext> {
                     .onComplete(
                             small -> {
                                 envelope.searchIn(small);
-                                keep(ctx, envelope, identify(ctx, envelope), Optional.of(small));
+                                senders.route(
+                                        ctx,
+                                        envelope,
+                                        Optional.of(Buffer.buffer(small)),
+                                        () -> keep(ctx, envelope, identify(ctx, envelope), Optional.of(small)));
                             },
                             ctx::fail);
         }

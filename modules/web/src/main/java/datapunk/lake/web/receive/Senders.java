@@ -10,8 +10,10 @@ import datapunk.lake.model.live.App;
 import datapunk.lake.model.live.MessageSettings;
 import datapunk.lake.web.auth.Authenticator;
 import datapunk.lake.web.auth.Client;
+import datapunk.lake.web.forward.ShardRouter;
 import datapunk.lake.web.problem.LimitHeaders;
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 
@@ -24,13 +26,20 @@ public final class Senders {
     private final DeviceKeys keys;
     private final Authenticator accounts;
     private final RateLimits limits;
+    private final ShardRouter shards;
 
     /** Asks on this bus. @param accounts knows the access tokens, which only the push API takes */
-    public Senders(Bus bus, Authenticator accounts, RateLimits limits) {
+    public Senders(Bus bus, Authenticator accounts, RateLimits limits, ShardRouter shards) {
         this.bus = bus;
         this.keys = new DeviceKeys(bus);
         this.accounts = accounts;
         this.limits = limits;
+        this.shards = shards;
+    }
+
+    /** Forwards a request whose key another shard has, and otherwise runs {@code here}. */
+    void route(RoutingContext ctx, Envelope envelope, Optional<Buffer> read, Runnable here) {
+        envelope.key().ifPresentOrElse(key -> shards.route(ctx, key, read, here), here);
     }
 
     /** The device of a key, if the limits let its request in; fails like {@link DeviceKeys#find} too. */

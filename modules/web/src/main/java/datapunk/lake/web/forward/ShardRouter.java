@@ -1,0 +1,175 @@
+package datapunk.lake.web.forward;
+
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.shards.Peers.Peer;
+import datapunk.lake.bus.store.shard.ShardStoreApi.Lookup;
+import datapunk.lake.model.Owner;
+import datapunk.lake.web.auth.Authenticator;
+import datapunk.lake.web.auth.Client;
+import datapunk.lake.web.auth.SessionRoutes;
+import datapunk.lake.web.auth.SignInHandler;
+import datapunk.lake.web.auth.Token;
+import datapunk.lake.web.media.MediaLink;
+import datapunk.lake.web.problem.Problem;
+import datapunk.lake.web.shards.KnownShards;
+import datapunk.lake.web.shards.ShardGate;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Decides which shard answers a request. A credential that no other shard has stays here, where it is checked as on
+ * any lake. So does a request that was forwarded before. For one event loop.
+ */
+public final class ShardRouter {
+    private static final int UNAUTHORIZED = 401;
+    private static final int MISDIRECTED = 421;
+
+    /** Requests with a large body that wait for their shard; Vert.x holds a megabyte of each. */
+    private static final int MOST_WAITING = 16;
+
+    private static final Fault BUSY = new Fault(
+            Fault.Category.CAPACITY, "shards-busy", "Too many uploads are waiting for their server. Try again.");
+
+    private final KnownShards shards;
+    private final HomeShards homes;
+    private final ShardProxy proxy;
+    private final Token localKey;
+    private final Consumer<HttpConnection> onKnown;
+    private int waiting;
+
+    /** A router for these shards. @param onKnown receives the connection of each request whose credential another shard has */
+    public ShardRouter(
+            KnownShards shards, HomeShards homes, ShardProxy proxy, String localKey, Consumer<HttpConnection> onKnown) {
+        this.shards = shards;
+        this.homes = homes;
+        this.proxy = proxy;
+        this.localKey = Token.of(localKey);
+        this.onKnown = onKnown;
+    }
+
+    /**
+     * Routes a request by a token or key.
+     *
+     * @param read the body, if it has been read
+     * @param here answers the request on this shard
+     */
+    public void route(RoutingContext ctx, String secret, Optional<Buffer> read, Runnable here) {
+        toLookup(ctx, secret).ifPresentOrElse(lookup -> route(ctx, lookup, read, here, ctx::fail), here);
+    }
+
+    /**
+     * Routes a request that needs a sign-in. The page's session is always from this shard, so if it has ended, the
+     * page gets its 401 even while another shard is down.
+     */
+    public void routeSignedIn(RoutingContext ctx) {
+        boolean fromPage = "same-origin".equals(ctx.request().getHeader("Sec-Fetch-Site"));
+        Optional<Lookup> lookup = mayForward(ctx)
+                ? SignInHandler.shownToken(ctx).flatMap(secret -> toLookup(ctx, secret))
+                : Optional.empty();
+        lookup.ifPresentOrElse(
+                found -> route(
+                        ctx, found, Optional.empty(), ctx::next, fromPage ? _ -> resume(ctx, ctx::next) : ctx::fail),
+                ctx::next);
+    }
+
+    /** Routes a request with the link to a file or an export, which names its account. Every shard has an account 1. */
+    public void routeLink(RoutingContext ctx) {
+        Optional.of(ctx)
+                .filter(this::mayForward)
+                .map(_ -> ctx.queryParams().get("link"))
+                .flatMap(link -> MediaLink.ownerOf(link.substring(link.indexOf('.') + 1)))
+                .filter(owner -> !owner.equals(Owner.ADMINISTRATOR))
+                .ifPresentOrElse(
+                        owner -> route(ctx, new Lookup("", owner.shard()), Optional.empty(), ctx::next, ctx::fail),
+                        ctx::next);
+    }
+
+    /** Routes a sign-in whose body has been read. A browser is told the address of its shard instead. */
+    public void routeSignIn(RoutingContext ctx) {
+        String secret = SessionRoutes.token(ctx);
+        if (!ctx.request().headers().contains(HttpHeaders.ORIGIN)) {
+            route(ctx, secret, Optional.ofNullable(ctx.body().buffer()), ctx::next);
+            return;
+        }
+        toLookup(ctx, secret)
+                .map(lookup -> homes.find(lookup, Client.of(ctx).address()))
+                .orElseGet(() -> Future.succeededFuture(Optional.empty()))
+                .onComplete(home -> home.ifPresentOrElse(shard -> sendAddress(ctx, shard), ctx::next), ctx::fail);
+    }
+
+    private static void sendAddress(RoutingContext ctx, Peer shard) {
+        var problem = new Problem(
+                MISDIRECTED, "shard-elsewhere", "This account is on another server. Sign in at " + shard.url() + ".");
+        ctx.response()
+                .setStatusCode(MISDIRECTED)
+                .putHeader(HttpHeaders.CONTENT_TYPE, Problem.MEDIA_TYPE)
+                .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
+                .end(problem.json().put("url", shard.url()).toBuffer());
+    }
+
+    private boolean mayForward(RoutingContext ctx) {
+        return shards.current().isSharded()
+                && !ShardGate.isFromShard(ctx)
+                && !ctx.request().headers().contains(Authenticator.ACCOUNT_HEADER);
+    }
+
+    private Optional<Lookup> toLookup(RoutingContext ctx, String secret) {
+        return Optional.of(secret)
+                .filter(_ -> mayForward(ctx))
+                .map(Token::of)
+                .filter(token -> !token.same(localKey))
+                .map(token -> new Lookup(token.hex(), 0));
+    }
+
+    private void route(
+            RoutingContext ctx, Lookup lookup, Optional<Buffer> read, Runnable here, Handler<Throwable> undecided) {
+        Future<Optional<Peer>> home = homes.find(lookup, Client.of(ctx).address());
+        if (home.succeeded() && home.result().isEmpty()) {
+            here.run();
+            return;
+        }
+        if (!ctx.request().isEnded()) {
+            ctx.request().pause();
+        }
+        limit(ctx, home)
+                .onComplete(
+                        found -> found.ifPresentOrElse(
+                                shard -> forward(ctx, lookup, shard, read), () -> resume(ctx, here)),
+                        undecided::handle);
+    }
+
+    private <T> Future<T> limit(RoutingContext ctx, Future<T> wait) {
+        if (wait.isComplete() || !SignInHandler.mayBeLarge(ctx.request())) {
+            return wait;
+        }
+        if (waiting == MOST_WAITING) {
+            return Future.failedFuture(BUSY.exception());
+        }
+        waiting++;
+        return wait.andThen(_ -> waiting--);
+    }
+
+    private static void resume(RoutingContext ctx, Runnable here) {
+        if (!ctx.request().isEnded()) {
+            ctx.request().resume();
+        }
+        Future.future(_ -> here.run()).onFailure(ctx::fail);
+    }
+
+    private void forward(RoutingContext ctx, Lookup lookup, Peer shard, Optional<Buffer> read) {
+        if (!lookup.hash().isEmpty()) {
+            onKnown.accept(ctx.request().connection());
+        }
+        proxy.forward(ctx, shard, read).onSuccess(status -> {
+            if (status == UNAUTHORIZED) {
+                homes.forget(lookup);
+            }
+        });
+    }
+}

@@ -1,0 +1,62 @@
+package datapunk.lake.web.shards;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Done;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.shards.Peers;
+import datapunk.lake.bus.shards.ShardsApi;
+import datapunk.lake.bus.shards.ShardsApi.Document;
+import datapunk.lake.bus.store.shard.ShardStoreApi;
+import datapunk.lake.web.problem.JsonBody;
+import datapunk.lake.web.shards.ShardGate.Sender;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Route;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.util.function.Function;
+
+/** The routes that shards call on each other. None of them returns a member's records. */
+public final class PeerRoutes {
+    private static final Document EMPTY = new Document("{}");
+
+    private final Bus bus;
+
+    /** Routes that ask {@code shards} over this bus. */
+    public PeerRoutes(Bus bus) {
+        this.bus = bus;
+    }
+
+    /** Adds the routes, which must come before the sign-in. Those under {@code /accounts} are only guarded here. */
+    public void add(Router router) {
+        router.route(Peers.PATH + "/*").handler(ShardGate.require(Sender.SHARD));
+        router.route(Peers.PATH + "/list").handler(ShardGate.require(Sender.FUTURE_COORDINATOR));
+        router.route(Peers.PATH + "/accounts/*").handler(ShardGate.require(Sender.COORDINATOR));
+        serve(router.get(Peers.PATH + "/status"), _ -> bus.ask(ShardsApi.DESCRIBE, Done.DONE));
+        serve(router.post(Peers.PATH + "/lookup").handler(JsonBody.receiver()), this::lookUp);
+        serve(
+                router.put(Peers.PATH + "/list").handler(JsonBody.receiver()),
+                ctx -> bus.ask(
+                                ShardsApi.ACCEPT_LIST,
+                                new Document(JsonBody.of(ctx).encode()))
+                        .map(EMPTY));
+        serve(
+                router.delete(Peers.PATH + "/list"),
+                _ -> bus.ask(ShardsApi.LEAVE, Done.DONE).map(EMPTY));
+    }
+
+    private static void serve(Route route, Function<RoutingContext, Future<Document>> action) {
+        route.handler(ctx -> ShardRoutes.send(ctx, action.apply(ctx)));
+    }
+
+    private Future<Document> lookUp(RoutingContext ctx) {
+        JsonObject body = JsonBody.of(ctx);
+        if (body.getValue("hash") instanceof String hash
+                && hash.matches("([0-9a-f]{64})?")
+                && body.getValue("member") instanceof Integer member) {
+            return bus.ask(ShardsApi.ANSWER_LOOKUP, new ShardStoreApi.Lookup(hash, member));
+        }
+        throw Fault.user("body-malformed", "Send hash, a SHA-256 in hex or an empty string, and member, a number.")
+                .exception();
+    }
+}

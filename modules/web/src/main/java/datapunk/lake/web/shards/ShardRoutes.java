@@ -1,0 +1,125 @@
+package datapunk.lake.web.shards;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Done;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.shards.ShardsApi;
+import datapunk.lake.bus.shards.ShardsApi.Document;
+import datapunk.lake.model.Owner;
+import datapunk.lake.model.program.CommandName;
+import datapunk.lake.web.api.Params;
+import datapunk.lake.web.auth.Caller;
+import datapunk.lake.web.auth.OwnerOnly;
+import datapunk.lake.web.devices.PhoneAddress;
+import datapunk.lake.web.problem.JsonBody;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Lets the administrator list, add and remove shards, and set the strategy. */
+public final class ShardRoutes {
+    private static final String PATH = "/api/shards";
+    private static final List<String> FIELDS = List.of("name", "url", "key", "coordinatorName", "coordinatorUrl");
+    private static final int CREATED = 201;
+
+    private final Bus bus;
+    private final Owner administrator;
+    private final boolean open;
+    private final Supplier<PhoneAddress> address;
+
+    /**
+     * Routes that ask {@code shards} over this bus.
+     *
+     * @param open whether the lake needs no token, and so cannot have shards
+     * @param address where others find the lake
+     */
+    public ShardRoutes(Bus bus, Owner administrator, boolean open, Supplier<PhoneAddress> address) {
+        this.bus = bus;
+        this.administrator = administrator;
+        this.open = open;
+        this.address = address;
+    }
+
+    /** Adds the routes. */
+    public void add(Router router) {
+        var ownerOnly = new OwnerOnly(administrator);
+        router.get(PATH).handler(ownerOnly).handler(ctx -> sendStatus(ctx, Future.succeededFuture()));
+        router.post(PATH)
+                .handler(JsonBody.receiver())
+                .handler(ownerOnly)
+                .handler(ctx -> sendStatus(ctx, addShard(ctx)));
+        router.post(PATH + "/key").handler(this::createKey);
+        router.put(PATH + "/strategy")
+                .handler(JsonBody.receiver())
+                .handler(ownerOnly)
+                .handler(ctx -> sendStatus(
+                        ctx,
+                        bus.ask(
+                                ShardsApi.SET_STRATEGY,
+                                new Document(JsonBody.of(ctx).encode()))));
+        router.delete(PATH + "/:name")
+                .handler(ownerOnly)
+                .handler(ctx -> sendStatus(
+                        ctx, bus.ask(ShardsApi.REMOVE, new ShardsApi.RemoveShard(Params.path(ctx, "name")))));
+    }
+
+    private void createKey(RoutingContext ctx) {
+        if (!Caller.of(ctx).local()) {
+            throw Fault.user(
+                            "local-key-needed",
+                            "A shard's key can only be created on its server. Run: " + CommandName.withoutDirectories()
+                                    + " shard key")
+                    .exception();
+        }
+        requireSignIn();
+        send(ctx, bus.ask(ShardsApi.CREATE_KEY, Done.DONE));
+    }
+
+    private Future<?> addShard(RoutingContext ctx) {
+        requireSignIn();
+        JsonObject body = JsonBody.of(ctx);
+        if (!FIELDS.containsAll(body.fieldNames())
+                || !body.stream().allMatch(field -> field.getValue() instanceof String)
+                || !body.fieldNames().containsAll(FIELDS.subList(0, 3))) {
+            throw Fault.user(
+                            "body-malformed",
+                            "Send name, url and key, and optionally coordinatorName and coordinatorUrl, all as strings.")
+                    .exception();
+        }
+        var request = new ShardsApi.AddShard(
+                body.getString("name"),
+                body.getString("url"),
+                body.getString("key"),
+                Optional.ofNullable(body.getString("coordinatorName")),
+                Optional.ofNullable(body.getString("coordinatorUrl")),
+                address.get().url().toString());
+        return bus.ask(ShardsApi.ADD, request).onSuccess(_ -> ctx.response().setStatusCode(CREATED));
+    }
+
+    private void requireSignIn() {
+        if (open) {
+            throw Fault.user(
+                            "lake-open",
+                            "An open lake (lake.open, --open or the demo) treats everyone as the administrator, so it cannot be a shard. Restart it without that setting.")
+                    .exception();
+        }
+    }
+
+    /** Checking the shards also sends them a changed list. */
+    private void sendStatus(RoutingContext ctx, Future<?> change) {
+        send(ctx, change.compose(_ -> bus.ask(ShardsApi.STATUS, Done.DONE)));
+    }
+
+    static void send(RoutingContext ctx, Future<Document> document) {
+        document.compose(found -> ctx.response()
+                        .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
+                        .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
+                        .end(found.json()))
+                .onFailure(ctx::fail);
+    }
+}
