@@ -69,6 +69,13 @@ groups:
         annotations:
           summary: "The standby {{ $labels.node }} is more than 256 MiB behind."
           description: Check its disk and its network.
+      - alert: LakeShardUnreachable
+        expr: min by (job, shard) (lake_shard_up) == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The shard {{ $labels.shard }} is unreachable from another shard."
+          description: Run ./lake shard status, which says why.
       - alert: LakeCertificateExpiring
         expr: lake_tls_seconds_left < 2 * 86400
         for: 1h

@@ -15,7 +15,7 @@
   /** Where the cause is shown, if not on the System page. */
   const PAGES: Partial<Record<RuleName, Page>> = {
     'import-failed': 'add', 'import-stuck': 'add', 'import-rejects': 'add', 'device-silent': 'devices', 'live-rejects': 'devices',
-    'quorum-lost': 'cluster', 'replica-lagging': 'cluster', 'replica-down': 'cluster',
+    'quorum-lost': 'cluster', 'replica-lagging': 'cluster', 'replica-down': 'cluster', 'shard-unreachable': 'cluster',
   }
   const SILENCES = { hour: 60, day: 1440, week: 10_080 } as const
   const s = w.settings.alerts

@@ -2,7 +2,7 @@ import { getJson, patchJson, send } from './http'
 
 export type RuleName =
   | 'database-down' | 'quorum-lost' | 'disk-filling' | 'backup-overdue' | 'archive-failing' | 'certificate-expiring' | 'device-silent' | 'live-rejects'
-  | 'import-failed' | 'import-stuck' | 'import-rejects' | 'consumer-lagging' | 'replica-lagging' | 'replica-down'
+  | 'import-failed' | 'import-stuck' | 'import-rejects' | 'consumer-lagging' | 'replica-lagging' | 'replica-down' | 'shard-unreachable'
 
 /** The facts of an alert. Which are present depends on its rule; see docs/alerts.md. */
 export interface AlertFacts {
@@ -21,6 +21,7 @@ export interface AlertFacts {
   consumer: string
   standby: string
   lag_mb: number
+  shard: string
 }
 
 export interface Alert {

@@ -130,6 +130,13 @@ export const alerts: typeof english = {
       detail: () => 'Der Cluster hat eine Kopie der Daten weniger.',
       advice: 'Starte den Host oder verbinde ihn wieder.',
     },
+    'shard-unreachable': {
+      name: 'Shard nicht erreichbar',
+      when: 'Ein anderer Shard ist so lange nicht erreichbar.',
+      title: (f) => `Shard ${f.shard} ist nicht erreichbar`,
+      detail: () => 'Seine Konten lassen sich von diesem Shard aus weder nutzen noch verwalten.',
+      advice: 'Starte diesen Lake oder prüfe das Netzwerk und sein Zertifikat.',
+    },
   },
   units: { minutes: 'Minuten', hours: 'Stunden', days: 'Tage', percent: 'Prozent', MB: 'Megabyte' },
   singularUnits: { minutes: 'Minute', hours: 'Stunde', days: 'Tag', percent: 'Prozent', MB: 'Megabyte' },

@@ -113,6 +113,13 @@ const rules: Record<RuleName, RuleWords> = {
     detail: () => 'The cluster has one copy of the data fewer.',
     advice: 'Start or reconnect the host.',
   },
+  'shard-unreachable': {
+    name: 'Shard unreachable',
+    when: 'Another shard has been unreachable for this long.',
+    title: (f) => `Shard ${f.shard} is unreachable`,
+    detail: () => 'Its accounts cannot be used or managed from this shard.',
+    advice: 'Start that lake, or check the network and its certificate.',
+  },
 }
 
 /** The Alerts page. */

@@ -65,6 +65,7 @@ public final class Checks {
             case CONSUMER_LAGGING -> consumers.lagging(Duration.ofMinutes(threshold));
             case REPLICA_LAGGING -> replicas.lagging(reports, threshold);
             case REPLICA_DOWN -> replicas.down(reports, Duration.ofMinutes(threshold));
+            case SHARD_UNREACHABLE -> ShardCheck.unreachable(reports, Duration.ofMinutes(threshold));
         };
     }
 }

@@ -113,11 +113,22 @@ public final class AlertText {
                         "Derived data is out of date: {consumer}",
                         "Recent data is stored, but has not been processed.",
                         "Look for event=consumer-failed in the log, and restart the lake. For details, run: {lake} status");
+            default -> peerTemplate(rule);
+        };
+    }
+
+    private static Text peerTemplate(Rule rule) {
+        return switch (rule) {
             case REPLICA_LAGGING ->
                 new Text(
                         "Standby {standby} is lagging",
                         "It is {lag_mb} MB behind the primary.",
                         "Check its disk, load and network.");
+            case SHARD_UNREACHABLE ->
+                new Text(
+                        "Shard {shard} is unreachable",
+                        "Its accounts cannot be used or managed from this shard.",
+                        "Start that lake, or check the network and its certificate. For the cause, run: {lake} shard status");
             default ->
                 new Text(
                         "Host {standby} is not replicating",

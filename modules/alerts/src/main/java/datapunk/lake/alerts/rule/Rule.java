@@ -22,7 +22,8 @@ public enum Rule {
     IMPORT_REJECTS("percent", 20, 1, 100, "At least %s of an import's records were rejected."),
     CONSUMER_LAGGING("minutes", 60, 1, 10_080, "The map, timeline or charts are %s behind the data."),
     REPLICA_LAGGING("MB", 256, 1, 1_000_000, "A standby has been at least %s behind for 5 minutes."),
-    REPLICA_DOWN("minutes", 5, 0, 1440, "A cluster host has not been replicating for %s.");
+    REPLICA_DOWN("minutes", 5, 0, 1440, "A cluster host has not been replicating for %s."),
+    SHARD_UNREACHABLE("minutes", 2, 0, 1440, "Another shard has been unreachable for %s.");
 
     private final String unit;
     private final long standard;

@@ -39,8 +39,8 @@ class PrometheusIT {
     private static final Path RULES = CONFIG.resolve("prometheus-rules.yaml");
     private static final Pattern METRIC = Pattern.compile("\\b((?:lake|vertx|jvm)_\\w+?)(?:_bucket|_count|_max)?\\b");
 
-    /** These need a cluster or a backup. */
-    private static final Pattern WITHOUT_DATA = Pattern.compile("lake_cluster_|lake_backup_");
+    /** These need a cluster, a backup or shards. */
+    private static final Pattern WITHOUT_DATA = Pattern.compile("lake_cluster_|lake_backup_|lake_shard_");
 
     @TempDir
     private Path folder;
