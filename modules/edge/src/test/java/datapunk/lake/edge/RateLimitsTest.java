@@ -17,6 +17,7 @@ import io.github.bucket4j.TimeMeter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -62,6 +63,19 @@ class RateLimitsTest {
         return IntStream.range(0, requests)
                 .filter(_ -> limits.take(address, device).orElseThrow().granted())
                 .count();
+    }
+
+    @Test
+    void lookupsOnOtherServersWaitInLineAndAreRefusedWhenItIsLong() {
+        RateLimits limits = limits("off", "off", "30/1m");
+        List<Future<Integer>> lookups = IntStream.range(0, 100)
+                .mapToObj(number -> limits.pace(HOME, () -> Future.succeededFuture(number)))
+                .toList();
+        assertEquals(20, lookups.stream().limit(20).filter(Future::succeeded).count());
+        assertEquals(20, lookups.stream().skip(80).filter(Future::failed).count());
+        assertEquals(20, lookups.get(20).await());
+        assertEquals(
+                7, limits.pace("203.0.113.10", () -> Future.succeededFuture(7)).result());
     }
 
     private Future<Device> show(RateLimits limits, String address, String key) {
