@@ -8,7 +8,7 @@
   const s = w.settings.cluster
 </script>
 
-<table class="facts" data-testid="hosts">
+<table class="facts stacking" data-testid="hosts">
   <thead class="small dim">
     <tr>{#each Object.values(s.columns) as title (title)}<th scope="col">{title}</th>{/each}</tr>
   </thead>
@@ -27,52 +27,11 @@
 </table>
 
 <style>
-  thead th:last-child {
-    text-align: end;
-  }
-
-  tbody th {
-    overflow-wrap: anywhere;
-  }
-
   [data-role='primary'] td:first-of-type {
     font-weight: 600;
   }
 
   .fault {
     color: var(--bad);
-  }
-
-  @media (max-width: 700px) {
-    thead {
-      display: none;
-    }
-
-    tbody tr {
-      display: block;
-      padding: var(--s8) 0;
-    }
-
-    tbody tr + tr {
-      border-top: 1px solid var(--line);
-    }
-
-    tbody tr > th,
-    tbody tr > td {
-      display: flex;
-      justify-content: space-between;
-      padding: 2px 0;
-      border-top: 0;
-    }
-
-    tbody tr > td.unset {
-      display: none;
-    }
-
-    td::before {
-      content: attr(data-label);
-      color: var(--dim);
-      font-weight: 400;
-    }
   }
 </style>

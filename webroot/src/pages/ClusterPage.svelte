@@ -2,28 +2,32 @@
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert'
   import { clusterStatus } from '../api/cluster'
   import { command } from '../api/command'
+  import { shardStatus } from '../api/shards'
   import ClusterFacts from '../cluster/ClusterFacts.svelte'
+  import ShardsSection from '../cluster/ShardsSection.svelte'
   import { clock } from '../logic/format'
   import CopyValue from '../parts/CopyValue.svelte'
   import Rich from '../parts/Rich.svelte'
   import { Polled } from '../state/polled.svelte'
   import { w } from '../words'
 
-  /** Shows the cluster. Changes are made with the command line, which works without a lake process. */
+  /** Shows the cluster and the shards. Changes are made with the command line, which works without a lake process. */
   const s = w.settings.cluster
   const cluster = new Polled(clusterStatus)
   const status = $derived(cluster.latest)
+  const shards = new Polled(shardStatus, 5000)
 
   $effect(() => cluster.poll())
+  $effect(() => shards.poll())
 </script>
 
-<div class="page" data-idle={Boolean(status ?? cluster.error)}>
+<div class="page" data-idle={Boolean(status ?? cluster.error) && Boolean(shards.latest ?? shards.error)}>
   <p><a class="link" href="#/status">{w.settings.system}</a></p>
   {#if !status}
     <h1>{s.title}</h1>
     <p class="lead dim" role="status">{cluster.error ? s.retrying(cluster.error) : s.loading}</p>
   {:else if !status.clustered}
-    <h1 class="large"><Rich text={s.single} /></h1>
+    <h1 class="large"><Rich text={shards.latest?.name ? w.shards.single : s.single} /></h1>
     <p class="lead dim">{s.singleText}</p>
     <dl>
       <CopyValue label={s.tryIt} value={command('cluster demo')} />
@@ -43,6 +47,7 @@
     {/if}
     <ClusterFacts {status} />
   {/if}
+  <ShardsSection {shards} />
 </div>
 
 <style>

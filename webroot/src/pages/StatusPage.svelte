@@ -67,7 +67,7 @@
           {#each health.latest?.parts ?? [] as p (p.name)}
             <li class="part {p.status}">
               {#if p.status === 'up'}<Check size={18} aria-label={s.status['up']} />{:else}<TriangleAlert size={18} aria-label={s.status[p.status]} />{/if}
-              <b>{#if p.name === 'cluster'}<a class="link" href="#/cluster">{name(p.name)}</a>{:else}{name(p.name)}{/if}</b>
+              <b>{#if p.name === 'cluster' || p.name === 'shards'}<a class="link" href="#/cluster">{name(p.name)}</a>{:else}{name(p.name)}{/if}</b>
               <span class="dim" lang="en">{p.detail}</span>
               <span class="num">{figures[p.name] ?? ''}</span>
             </li>

@@ -11,7 +11,7 @@ export const system: typeof import('./en-system').system = {
     version: (version) => `Version ${version}.`,
     parts: {
       alerts: ['Warnungen', 'Warnungen'], backups: ['Sicherungen', 'Sicherungen'], cache: ['Cache', 'Cache'], cluster: ['Cluster', 'Cluster'], archive: ['Archiv', 'Archiv'], derived: ['Orte und Reisen', 'Orte und Reisen'], ingest: ['Importe', 'Importe'],
-      postgres: ['Datenbank', 'Datenbank'], redis: ['Redis', 'Redis'], monitor: ['Überwachung', 'Überwachung'], search: ['Suche', 'Suche'],
+      postgres: ['Datenbank', 'Datenbank'], redis: ['Redis', 'Redis'], monitor: ['Überwachung', 'Überwachung'], search: ['Suche', 'Suche'], shards: ['Shards', 'Shards'],
       immich: ['Immich', 'Immich'], indexes: ['Indizes', 'Indizes'], mail: ['E-Mail', 'E-Mail'], media: ['Mediendateien', 'Mediendateien'],
       limits: ['Ratenbegrenzung', 'Ratenbegrenzung'], live: ['Live-Tracking', 'Live-Tracking'], mqtt: ['MQTT-Broker', 'MQTT-Broker'], 'mqtt-link': ['MQTT-Client', 'MQTT-Client'], pubsub: ['Pub/Sub', 'Pub/Sub'], tls: ['TLS-Zertifikat', 'TLS-Zertifikat'],
     },

@@ -14,6 +14,7 @@ import { accounts } from './de-accounts'
 import { apiKeys } from './de-keys'
 import { search } from './de-search'
 import { settings } from './de-settings'
+import { shards } from './de-shards'
 import { add } from './de-add'
 import type { Words } from './en'
 
@@ -374,6 +375,7 @@ export const de: Words = {
   vitals,
   apiKeys,
   accounts,
+  shards,
   settings,
   add,
 }

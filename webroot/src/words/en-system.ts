@@ -12,7 +12,7 @@ export const system = {
     version: (version: string) => `Version ${version}.`,
     parts: {
       alerts: ['Alerts', 'alerts'], backups: ['Backups', 'backups'], cache: ['Cache', 'cache'], cluster: ['Cluster', 'cluster'], archive: ['Archive', 'archive'], derived: ['Places and trips', 'places and trips'], ingest: ['Imports', 'imports'],
-      postgres: ['Database', 'database'], redis: ['Redis', 'Redis'], monitor: ['Monitoring', 'monitoring'], search: ['Search', 'search'],
+      postgres: ['Database', 'database'], redis: ['Redis', 'Redis'], monitor: ['Monitoring', 'monitoring'], search: ['Search', 'search'], shards: ['Shards', 'shards'],
       immich: ['Immich', 'Immich'], indexes: ['Indexes', 'indexes'], mail: ['Email', 'email'], media: ['Media files', 'media files'],
       limits: ['Rate limits', 'rate limits'], live: ['Live tracking', 'live tracking'], mqtt: ['MQTT broker', 'MQTT broker'], 'mqtt-link': ['MQTT client', 'MQTT client'], pubsub: ['Pub/Sub', 'Pub/Sub'], tls: ['TLS certificate', 'TLS certificate'],
     } as Record<string, [name: string, inSentence: string]>,

@@ -14,6 +14,7 @@ import { accounts } from './en-accounts'
 import { apiKeys } from './en-keys'
 import { search } from './en-search'
 import { settings } from './en-settings'
+import { shards } from './en-shards'
 import { add } from './en-add'
 
 const many = (n: number, one: string, more = `${one}s`): string => `${count(n)} ${n === 1 ? one : more}`
@@ -371,6 +372,7 @@ export const en = {
   vitals,
   apiKeys,
   accounts,
+  shards,
   settings,
   add,
 }

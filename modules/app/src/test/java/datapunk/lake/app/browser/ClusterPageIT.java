@@ -70,6 +70,9 @@ class ClusterPageIT extends BrowserTestCase {
         try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go("#/cluster").awaitText("This lake runs on one machine");
             session.awaitText("cluster demo");
+            session.awaitText("All accounts are in this lake.");
+            session.awaitText("shard demo");
+            session.screenshot("cluster-standalone");
             session.assertAccessible();
         }
     }
@@ -87,6 +90,7 @@ class ClusterPageIT extends BrowserTestCase {
             assertEquals(
                     0, session.number("() => (p => p.scrollWidth - p.clientWidth)(document.querySelector('.page'))"));
             session.assertAccessible();
+            session.screenshot("cluster-phone");
             session.page.route(API, route -> route.fulfill(new Route.FulfillOptions().setStatus(503)));
             session.awaitText("Last updated at");
             assertTrue(session.byTestId("hosts").isVisible());
