@@ -4,12 +4,17 @@ export interface Account {
   id: number
   name: string
   role: 'administrator' | 'member'
-  state: 'invited' | 'active' | 'disabled' | 'deleting'
+  state: 'invited' | 'active' | 'disabled' | 'deleting' | 'pending' | 'unreachable'
+  /** Null unless the lake has shards. */
+  shard: string | null
   lastUsed: string | null
   invitationExpires: string | null
-  /** Why the deletion of the account cannot finish. */
+  /** Why the account is pending or unreachable, or why its deletion cannot finish. */
   problem: string | null
 }
+
+/** Where a member lives. The region strategy chooses the shard by it. */
+export type Home = { country: string } | { lat: number; lon: number }
 
 /** What deleting an account would remove. */
 export interface AccountContents {
@@ -34,7 +39,7 @@ const invited = async (path: string, body: object = {}): Promise<InvitedAccount>
 
 export const listAccounts = async (): Promise<Account[]> => (await getJson<{ accounts: Account[] }>(PATH)).accounts
 
-export const addMember = (name: string): Promise<InvitedAccount> => invited(PATH, { name })
+export const addMember = (name: string, home?: Home): Promise<InvitedAccount> => invited(PATH, { name, home })
 
 export const inviteMember = (id: number): Promise<InvitedAccount> => invited(`${PATH}/${id}/invitation`)
 

@@ -10,3 +10,8 @@ test.each([
 ] as const)('a %s address on the page %s gives %s', (reach, page, url, isLocal) => {
   expect(invitationLink({ code: 'c', url: 'https://server/#invitation=c', reach, expires: '' }, new URL(page))).toEqual({ url, isLocal })
 })
+
+test('an account on another shard keeps the address of that shard', () => {
+  const url = 'http://localhost:8081/#invitation=c'
+  expect(invitationLink({ code: 'c', url, reach: 'machine', expires: '' }, new URL('http://localhost:8080'), true)).toEqual({ url, isLocal: true })
+})

@@ -1,11 +1,14 @@
 <script lang="ts">
-  import { type Account, addMember, deleteMember, type InvitedAccount, inviteMember, listAccounts, resetMember, setDisabled } from '../api/accounts'
+  import { type Account, addMember, deleteMember, type Home, type InvitedAccount, inviteMember, listAccounts, resetMember, setDisabled } from '../api/accounts'
   import { ApiError, errorText } from '../api/http'
+  import { shardStatus } from '../api/shards'
   import { clock, recentDay } from '../logic/format'
   import { invitationLink } from '../logic/invitation-link'
+  import { shardOrigin } from '../logic/shard-link'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
   import CopyValue from '../parts/CopyValue.svelte'
   import DeleteAccountDialog from '../parts/DeleteAccountDialog.svelte'
+  import HomeFields from '../settings/HomeFields.svelte'
   import { lake } from '../state/lake.svelte'
   import { Polled } from '../state/polled.svelte'
   import { toasts } from '../state/toasts.svelte'
@@ -14,6 +17,13 @@
   /** The administrator adds, invites, disables, resets and deletes members. */
   const s = w.accounts
   const accounts = new Polled(listAccounts, 5000)
+  const shards = new Polled(shardStatus, 15_000)
+  const ownShard = $derived(accounts.latest?.find(({ role }) => role === 'administrator')?.shard)
+  const isSharded = $derived(!!ownShard)
+  const isElsewhere = ({ shard }: Account): boolean => isSharded && shard !== ownShard
+  /** The coordinator, if this is another shard. */
+  const coordinator = $derived(isSharded && shards.latest?.role === 'shard' ? shards.latest.shards.find((shard) => shard.coordinator) : undefined)
+  let homeFields = $state<{ value: () => Home | undefined; clear: () => void }>()
   let invited = $state.raw<InvitedAccount | undefined>()
   let resetting = $state.raw<Account | undefined>()
   let confirming = $state(false)
@@ -21,21 +31,24 @@
   let deleting = $state.raw<Account | undefined>()
   let name = $state('')
   let problem = $state('')
+  let toastText = ''
   let busy = $state(false)
   let nameInput = $state<HTMLInputElement>()
 
   $effect(() => accounts.poll())
+  $effect(() => (isSharded ? shards.poll() : undefined))
 
   async function change(action: () => Promise<unknown>) {
     if (busy) return
     busy = true
     problem = ''
+    toasts.withdraw(toastText)
     try {
       await action()
     } catch (e) {
       const known = e instanceof ApiError ? s.errors[e.code ?? ''] : undefined
       if (known) problem = known
-      else toasts.error(errorText(e))
+      else toasts.error((toastText = errorText(e)))
     }
     busy = false
     await accounts.load()
@@ -44,8 +57,9 @@
   function add(e: SubmitEvent) {
     e.preventDefault()
     void change(async () => {
-      invited = await addMember(name)
+      invited = await addMember(name, homeFields?.value())
       name = ''
+      homeFields?.clear()
     })
   }
 
@@ -67,10 +81,11 @@
     nameInput?.focus()
   }
 
-  function describe({ role, state, lastUsed, invitationExpires: expires }: Account): string {
-    if (role === 'administrator') return s.you
+  function describe({ role, state, shard, lastUsed, invitationExpires: expires }: Account): string {
+    const place = shard && s.onShard(shard)
+    if (role === 'administrator') return [s.you, place].filter(Boolean).join(' · ')
     const link = expires ? s.validUntil(recentDay(expires), clock(expires)) : state === 'invited' && s.expired
-    return [s.states[state], lastUsed && s.used(recentDay(lastUsed)), link].filter(Boolean).join(' · ')
+    return [s.states[state], place, lastUsed && s.used(recentDay(lastUsed)), link].filter(Boolean).join(' · ')
   }
 </script>
 
@@ -78,22 +93,25 @@
   <button class="link" aria-label="{label}: {account.name}" {onclick}>{label}</button>
 {/snippet}
 
-<div class="page" data-idle={!!accounts.latest}>
+<div class="page" data-idle={!!accounts.latest && (!isSharded || !!(shards.latest ?? shards.error))}>
   <p><a class="link" href="#/settings">{w.bar.settings}</a></p>
   <h1>{w.pages.accounts}</h1>
   <p class="lead dim">{lake.session?.open ? s.open : s.lead}</p>
   <div class="columns">
     <div>
-      {#if !lake.session?.open}
+      {#if coordinator}
+        <p data-testid="coordinator">{s.addOnCoordinator} <a class="link" href="{shardOrigin(coordinator.url)}/#/accounts">{coordinator.url}</a></p>
+      {:else if !lake.session?.open}
         <form onsubmit={add}>
           <input class="input" aria-label={s.name} placeholder={s.name} bind:value={name} bind:this={nameInput} autocomplete="off" required aria-invalid={!!problem} aria-describedby={problem ? 'name-error' : undefined} />
+          {#if isSharded}<HomeFields required={shards.latest?.strategy?.kind === 'region'} bind:this={homeFields} />{/if}
           <button class="button primary">{s.add}</button>
         </form>
         {#if problem}<p class="wrong" id="name-error" role="alert">{problem}</p>{/if}
       {/if}
       {#key invited}
         {#if invited}
-          {@const link = invitationLink(invited.invitation, location)}
+          {@const link = invitationLink(invited.invitation, location, isElsewhere(invited.account))}
           <div class="card" role="group" aria-label={s.link} tabindex="-1" {@attach (card) => card.focus()} data-testid="invitation">
             <p><b>{s.send(invited.account.name)}</b> {s.once}</p>
             <dl><CopyValue label={s.link} value={link.url} /></dl>
@@ -110,20 +128,25 @@
             <p><b><bdi>{account.name}</bdi></b><br /><span class="dim">{describe(account)}</span></p>
             {#if account.state === 'deleting'}
               {#if account.problem}<p class="wrong" role="status">{s.deletion.stuck(account.problem)}</p>{/if}
-            {:else if account.role === 'member'}
+            {:else if account.role === 'member' && account.state !== 'unreachable'}
               <p class="member-actions">
-                {#if !isDisabled}{@render action(account, s.invite, () => invite(account, inviteMember))}{/if}
-                {@render action(account, s.reset, () => ([resetting, confirming] = [account, true]))}
-                {@render action(account, isDisabled ? s.enable : s.disable, () => toggle(account, !isDisabled))}
+                {#if account.state === 'pending'}
+                  {@render action(account, s.finish, () => invite(account, inviteMember))}
+                {:else}
+                  {#if !isDisabled}{@render action(account, s.invite, () => invite(account, inviteMember))}{/if}
+                  {@render action(account, s.reset, () => ([resetting, confirming] = [account, true]))}
+                  {@render action(account, isDisabled ? s.enable : s.disable, () => toggle(account, !isDisabled))}
+                {/if}
                 {@render action(account, s.delete, () => ([deleting, confirmingDeletion] = [{ ...account }, true]))}
               </p>
             {/if}
+            {#if account.problem && account.state !== 'deleting'}<p class="wrong cause" lang="en">{account.problem}</p>{/if}
           </li>
         {:else}
           {#if !accounts.error}<li><div class="skeleton"></div></li>{/if}
         {/each}
       </ul>
-      {#if accounts.latest?.length === 1 && !lake.session?.open}<p class="dim">{s.none}</p>{/if}
+      {#if accounts.latest?.length === 1 && !lake.session?.open && !coordinator}<p class="dim">{s.none}</p>{/if}
     </div>
     <aside>
       <h2>{s.seesTitle}</h2>
@@ -135,12 +158,13 @@
 </div>
 {#if resetting}<ConfirmDialog bind:open={confirming} title={s.resetTitle} confirm={s.reset} onconfirm={() => resetting && invite(resetting, resetMember)}>{s.resetText(resetting.name)}</ConfirmDialog>{/if}
 {#key deleting}
-  {#if deleting}<DeleteAccountDialog bind:open={confirmingDeletion} account={deleting} onconfirm={() => deleting && remove(deleting)} />{/if}
+  {#if deleting}<DeleteAccountDialog bind:open={confirmingDeletion} account={deleting} isElsewhere={isElsewhere(deleting)} onconfirm={() => deleting && remove(deleting)} />{/if}
 {/key}
 
 <style>
   form {
     display: flex;
+    flex-wrap: wrap;
     gap: var(--s8);
     max-width: 480px;
     margin-bottom: var(--s8);
@@ -176,6 +200,10 @@
   li {
     padding: var(--s12) 0;
     overflow-wrap: anywhere;
+  }
+
+  .cause {
+    width: 100%;
   }
 
   .skeleton {

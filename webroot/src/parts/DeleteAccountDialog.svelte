@@ -7,10 +7,12 @@
   interface Props {
     open: boolean
     account: Account
+    /** Whether the account is on another shard. */
+    isElsewhere: boolean
     onconfirm: () => void
   }
   /** Names what deleting a member removes, and asks for the member's name. */
-  let { open = $bindable(), account, onconfirm }: Props = $props()
+  let { open = $bindable(), account, isElsewhere, onconfirm }: Props = $props()
   const s = w.accounts.deletion
   const plain = (name: string): string => name.trim().normalize().toLowerCase()
   const contents = $derived(countContents(account.id))
@@ -35,7 +37,7 @@
       {#each s.contents(counted) as line (line)}<li>{line}</li>{/each}
     </ul>
     <p class="dim">{s.stays}</p>
-    <p class="dim">{account.state === 'disabled' ? s.exportDisabled : s.export} <code>{command}</code></p>
+    <p class="dim">{account.state === 'disabled' ? s.exportDisabled : s.export} <code>{command}</code>{#if isElsewhere && account.shard}<br />{s.exportOnShard(account.shard)}{/if}</p>
     <form onsubmit={submit}>
       <label>
         {s.typeName}
