@@ -11,6 +11,8 @@ export class ApiError extends Error {
     message: string,
     /** The `code` of the problem document. */
     readonly code?: string,
+    /** With the code `shard-elsewhere`, the address of the account's shard. */
+    readonly url?: string,
   ) {
     super(message)
   }
@@ -53,8 +55,8 @@ export function noteHeaders(answer: Response): Response {
 async function errorOf(answer: Response): Promise<ApiError> {
   const text = await answer.text().catch(() => '')
   try {
-    const body = JSON.parse(text) as { title?: string; detail?: string; code?: string }
-    return new ApiError(answer.status, body.detail || body.title || w.answered(answer.status), body.code)
+    const body = JSON.parse(text) as { title?: string; detail?: string; code?: string; url?: string }
+    return new ApiError(answer.status, body.detail || body.title || w.answered(answer.status), body.code, body.url)
   } catch {
     return new ApiError(answer.status, w.answered(answer.status))
   }

@@ -22,8 +22,8 @@
     if (busy) return
     busy = true
     try {
-      await invitation.signIn(invitation.code ?? '')
-      if (!invitation.token) await invitation.finish()
+      const isSignedIn = await invitation.signIn(invitation.code ?? '', location.hash)
+      if (isSignedIn && !invitation.token) await invitation.finish()
     } catch (e) {
       const code = e instanceof ApiError ? e.code : undefined
       isInvalid = code === 'token-unknown'
@@ -42,6 +42,7 @@
   {:else}
     <h1 class="large"><Rich text={s.title} /></h1>
     <p class="lead dim">{s.text} {w.accounts.privacy}</p>
+    {#if invitation.isRedirected && !isInvalid}<p role="status">{w.accounts.invitationRedirected}</p>{/if}
     {#if signedInAs && !isInvalid}<p role="status">{s.signedIn(signedInAs)}</p>{/if}
     {#if error}<p class="wrong" role="alert">{error}</p>{/if}
     <p class="actions">

@@ -31,7 +31,7 @@
     busy = true
     error = ''
     try {
-      await invitation.signIn(token.trim())
+      if (!(await invitation.signIn(token.trim()))) return
       await showColours()
       lake.status = 'connecting'
       lake.linkRefused = false
@@ -57,11 +57,12 @@
 <main id="main" data-idle="true">
   <div>
     <h1 class="large">{#each lake.linkRefused ? s.used : s.title as line (line)}<span><Rich text={line} /></span>{' '}{/each}</h1>
+    {#if invitation.needsToken}<p class="lead redirected" id="redirected">{w.accounts.redirected}</p>{/if}
     <form onsubmit={submit}>
       <label class="field">
         <Lock size={18} strokeWidth={1.75} aria-hidden="true" />
         <!-- svelte-ignore a11y_autofocus -->
-        <input type="password" aria-label={s.token} placeholder={s.token} bind:value={token} autocomplete="current-password" autofocus required aria-describedby={error ? 'token-error' : undefined} aria-invalid={!!error} />
+        <input type="password" aria-label={s.token} placeholder={s.token} bind:value={token} autocomplete="current-password" autofocus required aria-describedby={error ? 'token-error' : invitation.needsToken ? 'redirected' : undefined} aria-invalid={!!error} />
       </label>
       <button class="button primary" disabled={busy}>{busy ? s.opening : s.open}</button>
     </form>
@@ -90,6 +91,11 @@
 
   h1 span {
     display: block;
+  }
+
+  .redirected {
+    max-width: 560px;
+    margin-top: var(--s16);
   }
 
   form {

@@ -73,7 +73,9 @@ class Lake {
   /** Signs in if the URL has the code of a printed link, loads the session, and opens the live connection. */
   async connect(): Promise<void> {
     const code = codeIn(location.hash)
-    if (code) await this.#enter(code)
+    if (code && !(await this.#enter(code))) return
+    // A session that this browser already has here may be somebody else's.
+    if (invitation.needsToken) return this.#endSession()
     const refreshed = this.refresh()
     try {
       this.session = await api.session()
@@ -95,17 +97,19 @@ class Lake {
     await refreshed
   }
 
-  /** Removes the code from the URL and signs in with it. With a used link, an earlier session of this browser goes on. */
-  async #enter(code: string): Promise<void> {
+  /** Removes the code from the URL and signs in with it. With a used link, an earlier session of this browser goes on. False if the browser leaves for another shard. */
+  async #enter(code: string): Promise<boolean> {
+    const link = location.hash
     history.replaceState(null, '', '#/life')
     router.update({ page: 'life' })
     try {
-      await invitation.signIn(code)
+      if (!(await invitation.signIn(code, link))) return false
     } catch (e) {
       this.linkRefused = e instanceof ApiError && e.status === 401
-      if (!this.linkRefused) this.report(e)
+      if (!this.linkRefused) this.report(e, () => (location.hash = link))
     }
     this.entering = false
+    return true
   }
 
   async refresh(): Promise<void> {
