@@ -184,7 +184,7 @@ class ShardDirectoryIT {
         String overlapping =
                 "{\"kind\":\"range\",\"ranges\":[{\"shard\":\"eu\",\"from\":1},{\"shard\":\"us\",\"from\":9}]}";
         assertRefused(400, "overlap", lakes.administer("PUT", "/api/shards/strategy", overlapping));
-        assertRefused(409, "state the member's home", addMember("Anna", "null"));
+        assertRefused(409, "needs a home", addMember("Anna", "null"));
         assertRefused(409, "No region contains the home JP", addMember("Anna", "{'country':'JP'}"));
         assertRefused(400, "not a country", addMember("Anna", "{'country':'XX'}"));
         assertRefused(400, "A home is", addMember("Anna", "{'lat':91,'lon':0}"));
@@ -200,6 +200,8 @@ class ShardDirectoryIT {
                 anna.getJsonObject("invitation").getString("url"));
         assertEquals(List.of("Early@main:active", "Anna@eu:invited", "Ben@us:invited"), listMembers());
         assertRefused(409, "holds accounts (1)", lakes.administer("DELETE", "/api/shards/eu", ""));
+        HttpRequest.Builder forAnna = lakes.coordinator().request("/api/points").header("Lake-Account", "anna");
+        assertRefused(404, "Anna is on the shard eu", new LakeHttp(lakes.coordinator()).send(forAnna));
     }
 
     @Test
@@ -242,6 +244,13 @@ class ShardDirectoryIT {
                 .database()
                 .execute(
                         "delete from shard_account; update shard_state set revision = 1, document = document || '{\"lastAccount\": 1}'");
+        assertEquals(17, listMembers().size());
+        lakes.coordinator()
+                .database()
+                .execute(
+                        "delete from shard_account; update shard_state set revision = 0, sharded = false, document = '{}'");
+        json(201, lakes.join("eu"));
+        json(201, lakes.join("us"));
         assertEquals(17, listMembers().size());
         assertEquals("name-taken", problem(409, addMember("Dora", "null")));
         status("main");

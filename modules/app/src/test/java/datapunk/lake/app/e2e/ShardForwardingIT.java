@@ -4,8 +4,10 @@ import static datapunk.lake.app.e2e.MemberLake.json;
 import static datapunk.lake.app.e2e.MemberLake.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.testkit.BreakingProxy;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.WebSocket;
@@ -13,8 +15,11 @@ import io.vertx.core.http.WebSocketClientOptions;
 import io.vertx.core.http.WebSocketConnectOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -227,6 +232,44 @@ class ShardForwardingIT {
             Await.until("the socket is closed", closed::isDone);
         } finally {
             vertx.close().await();
+        }
+    }
+
+    @Test
+    void anEventStreamReachesAnHttp10ClientAsItHappens() throws IOException {
+        try (var socket = new Socket("127.0.0.1", URI.create(us.lake().url()).getPort())) {
+            socket.setSoTimeout((int) Await.GUARD.toMillis());
+            String request = "GET /api/events HTTP/1.0\r\nAuthorization: Bearer " + anna.token() + "\r\n\r\n";
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+            var lines = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+            assertEquals("HTTP/1.0 200 OK", lines.readLine());
+            report(eu, annasPhone);
+            assertTrue(lines.lines().anyMatch(line -> line.startsWith("data:") && line.contains("52.5")));
+        }
+    }
+
+    @Test
+    void aConnectionThatBreaksHalfwayIsNeverASuccess() throws IOException {
+        JsonObject shard = JsonObject.of("name", "us", "key", lakes.createKey("us"));
+        try (var link = new BreakingProxy(URI.create(us.lake().url()).getPort())) {
+            json(201, main.post("/api/shards", shard.put("url", link.url()).encode()));
+            byte[] file = new byte[16 << 20];
+            String announced =
+                    JsonObject.of("name", "large.bin", "size", file.length).encode();
+            for (int limit : List.of(100_000, 8 << 20)) {
+                String upload = "/api/uploads/"
+                        + json(201, eu.send(ben.token(), "POST", "/api/uploads", announced))
+                                .getString("id");
+                link.breakRequestsAfter(limit);
+                assertRetryable(send(eu.request(ben.token(), "GET", upload + "?offset=0", "")
+                        .timeout(Await.GUARD)
+                        .method("PATCH", BodyPublishers.ofByteArray(file))));
+                link.repair();
+            }
+            link.breakResponsesAfter(100_000, () -> {});
+            assertThrows(UncheckedIOException.class, () -> eu.send(ben.token(), "GET", "/api/openapi.yaml", ""));
+        } finally {
+            json(201, main.post("/api/shards", shard.put("url", us.lake().url()).encode()));
         }
     }
 

@@ -1,6 +1,6 @@
 package datapunk.lake.model.account;
 
-/** Where a member lives, as the administrator stated it. It decides the shard, and travel does not change it. */
+/** Where a member lives, according to the administrator. It decides the shard, and travel does not change it. */
 public sealed interface Home {
     /** A country by its ISO 3166-1 alpha-2 code. */
     record Country(String code) implements Home {

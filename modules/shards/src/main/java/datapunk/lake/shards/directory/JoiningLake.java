@@ -58,7 +58,7 @@ final class JoiningLake {
             if (!own.isSharded()) {
                 requireNoMembers(
                         "cannot become a shard. Their numbers and names could belong to accounts on other shards. Use a new lake");
-            } else if (!own.id().equals(list.id())) {
+            } else if (!isSameCoordinator(own, list)) {
                 throw refuse("That lake is already a shard of "
                         + own.shards().getFirst().url() + ".");
             } else if (list.version() <= own.version()) {
@@ -71,6 +71,12 @@ final class JoiningLake {
             return states.write(state.with(state.joinKey(), list), !own.isSharded())
                     .await();
         });
+    }
+
+    /** A coordinator keeps its ID when it moves, and its address when it is restored from before its first shard. */
+    private static boolean isSameCoordinator(ShardList own, ShardList sent) {
+        return own.id().equals(sent.id())
+                || own.shards().getFirst().url().equals(sent.shards().getFirst().url());
     }
 
     /** Makes the lake standalone, and revokes its key. */

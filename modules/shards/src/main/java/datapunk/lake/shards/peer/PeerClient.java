@@ -14,8 +14,9 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
+import java.net.ConnectException;
+import java.net.UnknownHostException;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
@@ -123,7 +124,12 @@ public final class PeerClient {
         if (error instanceof SSLException) {
             return "TLS failed. Check that its certificate is valid for this name, and set lake.shards.ca for a private certificate authority.";
         }
-        return Objects.requireNonNullElse(error.getMessage(), "The connection failed") + ".";
+        if (error instanceof UnknownHostException) {
+            return "Its host name cannot be resolved.";
+        }
+        return error instanceof ConnectException
+                ? "Nothing answers at that address."
+                : "The connection failed or was closed.";
     }
 
     private static FaultException unreachable(Shard shard, String cause) {

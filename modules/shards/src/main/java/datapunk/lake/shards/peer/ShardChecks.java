@@ -60,7 +60,7 @@ public final class ShardChecks {
                 .map(MonitorApi.PartHealth::name)
                 .collect(Collectors.joining(", "));
         String status = ailing.isEmpty() ? "up" : health.status().name().toLowerCase(Locale.ROOT);
-        return new ShardFacts(list.isSharded() ? list.id() : "", list.version(), version, status, ailing, facts);
+        return new ShardFacts(list.version(), version, status, ailing, facts);
     }
 
     /** Checks all shards at once, this lake too. Never fails. */

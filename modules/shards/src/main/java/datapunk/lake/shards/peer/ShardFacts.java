@@ -6,15 +6,13 @@ import io.vertx.core.json.JsonObject;
 /**
  * What a lake tells other shards about itself.
  *
- * @param listId see {@code ShardList#id}; empty on a standalone lake
  * @param version of the program
  * @param status {@code up}, {@code degraded} or {@code down}
  * @param ailing the names of the parts that are not up, separated by commas
  */
-public record ShardFacts(String listId, long listVersion, String version, String status, String ailing, Facts store) {
+public record ShardFacts(long listVersion, String version, String status, String ailing, Facts store) {
     static ShardFacts parse(JsonObject json) {
         return new ShardFacts(
-                json.getString("listId"),
                 json.getLong("listVersion"),
                 json.getString("version"),
                 json.getString("status"),
@@ -27,17 +25,7 @@ public record ShardFacts(String listId, long listVersion, String version, String
     }
 
     JsonObject toJson() {
-        return JsonObject.of(
-                        "listId",
-                        listId,
-                        "listVersion",
-                        listVersion,
-                        "version",
-                        version,
-                        "status",
-                        status,
-                        "ailing",
-                        ailing)
+        return JsonObject.of("listVersion", listVersion, "version", version, "status", status, "ailing", ailing)
                 .put("schema", store.schema())
                 .put("members", store.members())
                 .put("lastAccount", store.lastAccount())

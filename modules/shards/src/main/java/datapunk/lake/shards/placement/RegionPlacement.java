@@ -14,7 +14,7 @@ import org.locationtech.jts.geom.GeometryFactory;
 import org.locationtech.jts.geom.Point;
 
 /**
- * Places accounts by their stated home. A home on the border between two polygons belongs to the first.
+ * Places accounts by their home. A home on the border between two polygons belongs to the first.
  *
  * @param fallback the shard for homes outside all regions; without one they are refused
  */
@@ -80,7 +80,7 @@ public record RegionPlacement(List<Region> regions, Optional<String> fallback) i
     @Override
     public String place(int account, Optional<Home> stated) {
         Home home = stated.orElseThrow(() -> PlacementFaults.unplaced(
-                "Accounts are placed by region, so state the member's home: a country or a position."));
+                "Accounts are placed by region, so the member needs a home (--home): a country or a position."));
         Optional<String> shard = switch (home) {
             case Home.Country(String code) -> findByCountry(code).or(() -> refuseIfInArea(code));
             case Home.Position position -> findByPosition(position);
@@ -103,7 +103,7 @@ public record RegionPlacement(List<Region> regions, Optional<String> fallback) i
     private Optional<String> refuseIfInArea(String code) {
         find(region -> CountryMap.findCountriesIn(region.area()).contains(code)).ifPresent(shard -> {
             throw PlacementFaults.unplaced("No region lists " + code + ", but the area of " + shard
-                    + " reaches into it. State the home as a position.");
+                    + " reaches into it. Give the home as a position.");
         });
         return Optional.empty();
     }

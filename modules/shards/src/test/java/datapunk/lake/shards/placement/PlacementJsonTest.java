@@ -49,8 +49,8 @@ class PlacementJsonTest {
         Placement placement = parse(REGIONS + ",'fallback':'main'}");
         assertEquals("main", place(placement, new Home.Country("JP")));
         assertEquals("main", place(placement, new Home.Position(40.7128, -74.006)));
-        assertRefused("State the home as a position", () -> place(placement, new Home.Country("US")));
-        assertRefused("state the member's home", () -> placement.place(2, Optional.empty()));
+        assertRefused("Give the home as a position", () -> place(placement, new Home.Country("US")));
+        assertRefused("needs a home", () -> placement.place(2, Optional.empty()));
     }
 
     @Test

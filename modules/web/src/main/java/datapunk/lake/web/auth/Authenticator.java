@@ -9,6 +9,8 @@ import datapunk.lake.bus.store.StoreApi.Account;
 import datapunk.lake.bus.store.StoreApi.FindAccount;
 import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.account.AccountApi.AccountStatus;
+import datapunk.lake.bus.store.shard.ShardStoreApi;
+import datapunk.lake.bus.store.shard.ShardStoreApi.DirectoryEntry;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.account.AccountName;
 import datapunk.lake.model.program.CommandName;
@@ -70,26 +72,39 @@ public final class Authenticator {
         if (!Token.of(secret).same(localKey)) {
             return Future.failedFuture(LOCAL_KEY_NEEDED.exception());
         }
-        return bus.ask(AccountApi.LIST, new StoreApi.ListAccounts()).map(all -> {
+        return bus.ask(AccountApi.LIST, new StoreApi.ListAccounts()).compose(all -> {
             String wanted = decode(header);
-            AccountStatus found = AccountName.find(
+            return AccountName.find(
                             wanted,
                             all.accounts(),
                             one -> one.account().owner().shard(),
                             one -> one.account().name())
-                    .orElseThrow(() -> Fault.missing(
-                                    "account-unknown",
-                                    "No account has the name or ID \"" + wanted + "\". List accounts with: "
-                                            + CommandName.with("accounts"))
-                            .exception());
-            if (found.state() == AccountApi.State.DELETING) {
-                throw AccountApi.DELETING.exception();
-            }
-            if (found.state() == AccountApi.State.DISABLED) {
-                throw AccountApi.DISABLED.exception();
-            }
-            return new Caller(found.account(), true, Optional.empty());
+                    .map(found -> Future.succeededFuture(actFor(found)))
+                    .orElseGet(() -> explainMissing(wanted)
+                            .compose(detail -> Future.failedFuture(
+                                    Fault.missing("account-unknown", detail).exception())));
         });
+    }
+
+    private static Caller actFor(AccountStatus found) {
+        if (found.state() == AccountApi.State.DELETING) {
+            throw AccountApi.DELETING.exception();
+        }
+        if (found.state() == AccountApi.State.DISABLED) {
+            throw AccountApi.DISABLED.exception();
+        }
+        return new Caller(found.account(), true, Optional.empty());
+    }
+
+    /** A coordinator also lists the members of other shards. */
+    private Future<String> explainMissing(String wanted) {
+        return bus.ask(ShardStoreApi.ENTRIES, new ShardStoreApi.ReadEntries(Optional.empty(), Optional.empty()))
+                .map(all -> AccountName.find(wanted, all.entries(), DirectoryEntry::account, DirectoryEntry::name))
+                .otherwise(Optional.empty())
+                .map(found -> found.map(entry -> entry.name() + " is on the shard " + entry.shard()
+                                + ". Run the command on that shard's server.")
+                        .orElseGet(() -> "No account has the name or ID \"" + wanted + "\". List accounts with: "
+                                + CommandName.with("accounts")));
     }
 
     private static String decode(String header) {

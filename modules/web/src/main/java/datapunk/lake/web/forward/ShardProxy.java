@@ -16,6 +16,7 @@ import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.NetSocket;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.httpproxy.Body;
@@ -111,7 +112,22 @@ public final class ShardProxy {
                 outbound.reset();
             }
         });
-        response.send();
+        if (ctx.request().version() == HttpVersion.HTTP_1_0
+                && response.getBody().length() < 0) {
+            streamUntilClose(ctx, response);
+        } else {
+            response.send();
+        }
+    }
+
+    /** For HTTP/1.0, which nginx uses by default, the library would hold a whole export or event stream in memory. */
+    private static void streamUntilClose(RoutingContext ctx, ProxyResponse response) {
+        ctx.response().headers().addAll(response.headers()).remove(HttpHeaders.TRANSFER_ENCODING);
+        response.proxiedResponse()
+                .pipe()
+                .endOnFailure(false)
+                .to(ctx.response().setStatusCode(response.getStatusCode()))
+                .onComplete(_ -> ctx.request().connection().close());
     }
 
     /** The library's tunnel has no back-pressure, so a slow client would fill this lake's memory. */
