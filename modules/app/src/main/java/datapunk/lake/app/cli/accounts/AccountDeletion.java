@@ -62,7 +62,9 @@ final class AccountDeletion {
         if (preview.getJsonObject("account").getString("state").equals("disabled")) {
             out.say("The account is disabled. To export it, enable it first.");
         }
-        out.say("To keep a copy, first run: " + CommandName.with("export --account " + Installation.quoted(name)));
+        String shard = preview.getJsonObject("account").getString("shard");
+        out.say("To keep a copy, first run" + (shard == null ? "" : " on the shard " + shard) + ": "
+                + CommandName.with("export --account " + Installation.quoted(name)));
         if (options.json) {
             System.out.println(preview.copy().put("preview", true).encode());
         }
@@ -79,6 +81,9 @@ final class AccountDeletion {
         try {
             for (Optional<JsonObject> left = client.find(id); left.isPresent(); left = client.find(id)) {
                 String problem = left.get().getString("problem");
+                if (left.get().getString("state").equals("unreachable")) {
+                    throw new CommandException(unfinished + "It resumes when its shard is available again. " + problem);
+                }
                 if (problem != null) {
                     throw new CommandException(unfinished + problem + " The lake keeps trying.");
                 }

@@ -44,6 +44,14 @@ final class AccountPrinter {
                     describeState(account),
                     account.getString("shard")));
         }
+        accounts.stream()
+                .filter(account -> account.getString("state").equals("unreachable"))
+                .map(account -> account.getString("problem"))
+                .distinct()
+                .forEach(problem -> {
+                    out.say("");
+                    out.say(problem);
+                });
         if (accounts.size() == 1) {
             out.say("");
             out.say("No members yet. Add one with: " + CommandName.with("accounts add NAME"));
@@ -55,8 +63,8 @@ final class AccountPrinter {
             String problem = account.getString("problem");
             return problem == null ? "being deleted" : "being deleted, but stuck: " + problem;
         }
-        if (List.of("pending", "unreachable").contains(account.getString("state"))) {
-            return account.getString("state") + ": " + account.getString("problem");
+        if (account.getString("state").equals("unreachable")) {
+            return "unreachable";
         }
         var text = new StringBuilder(account.getString("state"));
         Instant used = account.getInstant("lastUsed");
@@ -68,6 +76,9 @@ final class AccountPrinter {
             text.append(", link valid until ").append(time.format(expires));
         } else if (account.getString("state").equals("invited")) {
             text.append(", link expired");
+        }
+        if (account.getString("problem") != null) {
+            text.append(": ").append(account.getString("problem"));
         }
         return text.toString();
     }

@@ -21,7 +21,13 @@ final class StrategyArguments {
     private static final Pattern RANGE = Pattern.compile("([^=]+)=([0-9]{1,9})-([0-9]{1,9})?");
     private static final Pattern REGION =
             Pattern.compile("(?<shard>[^=]+)=(?=.)(?<countries>[^@]+?)?(?:(?:(?<==)|,)@(?<file>.+))?");
-    private static final int MAX_FILE_BYTES = 8_000_000;
+    /** A little less than the API accepts. */
+    private static final int MAX_JSON_BYTES = 1_000_000;
+
+    /** Indentation can make a file many times larger than its JSON. */
+    private static final int MAX_FILE_BYTES = 16 * MAX_JSON_BYTES;
+
+    private static final String TOO_LARGE = "The regions exceed 1 MB of GeoJSON. Simplify their polygons.";
 
     private StrategyArguments() {}
 
@@ -45,6 +51,9 @@ final class StrategyArguments {
             case "region", "geospatial" -> {
                 JsonArray regions =
                         parseRules(rules, StrategyArguments::parseRegion, kind + " eu=DE,FR us=@americas.geojson");
+                if (regions.toBuffer().length() > MAX_JSON_BYTES) {
+                    throw new UsageException(TOO_LARGE);
+                }
                 yield JsonObject.of("kind", "region", "regions", regions, "fallback", fallback.orElse(null));
             }
             default -> throw new UsageException("Unknown strategy \"" + kind + "\". Use hash, range or region.");
@@ -94,7 +103,7 @@ final class StrategyArguments {
         try (var in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
             if (bytes.length > MAX_FILE_BYTES) {
-                throw new UsageException(file + " is too large for a region. Simplify its polygons.");
+                throw new UsageException(TOO_LARGE);
             }
             return new JsonObject(Buffer.buffer(bytes));
         } catch (DecodeException _) {

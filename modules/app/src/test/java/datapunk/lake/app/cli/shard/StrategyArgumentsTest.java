@@ -47,6 +47,18 @@ class StrategyArgumentsTest {
                 """), strategy);
     }
 
+    @Test
+    void regionsThatAreTooLargeTogetherAreRefused() throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("area.geojson"), "{\"coordinates\": [" + "[1,1],".repeat(100_000) + "[1,1]]}");
+
+        var error = assertThrows(
+                UsageException.class,
+                () -> StrategyArguments.parse("region", List.of("us=@" + file, "eu=@" + file), Optional.empty()));
+
+        assertEquals("The regions exceed 1 MB of GeoJSON. Simplify their polygons.", error.getMessage());
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "null", "[]", "{} {}", "{\"type\":"})
     void aFileThatIsNotOneJsonObjectIsRefused(String content) throws IOException {
