@@ -70,7 +70,8 @@ public final class FailureHandler implements Handler<RoutingContext> {
         }
         request.exceptionHandler(gone -> LOG.log(Level.FINE, "event=client-gone", gone));
         request.handler(rest -> {});
-        request.endHandler(end -> send(ctx, problem));
+        // A pipe that fails later removes the handlers, but not this future.
+        request.endHandler(null).end().onSuccess(_ -> send(ctx, problem));
         request.resume();
     }
 
