@@ -1,7 +1,9 @@
 package datapunk.lake.sample;
 
+import datapunk.lake.sample.people.MadeUpLife;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 
 /**
  * Writes Records.json files of any size for benchmarks: one person with one phone, about 900 fixes a day from 1991 on
@@ -24,6 +26,19 @@ public final class RecordsFile {
      */
     public static void writeWithOverlap(long points, OutputStream out) throws IOException {
         write(points / 10, points, out);
+    }
+
+    /** Writes what the devices of one person recorded; the stream is left open. */
+    public static void write(MadeUpLife life, OutputStream out) throws IOException {
+        RecordsJsonWriter json = new RecordsJsonWriter(out);
+        life.record((fix, device) -> {
+            try {
+                json.add(fix, device);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+        json.end();
     }
 
     private static void write(long skip, long points, OutputStream out) throws IOException {

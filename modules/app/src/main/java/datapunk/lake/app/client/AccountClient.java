@@ -35,6 +35,11 @@ public final class AccountClient {
         return lake.send("POST", PATH, member);
     }
 
+    /** Accepts a new member's invitation in the member's place, and returns the access token. */
+    public String acceptInvitation(String code) {
+        return lake.send("POST", "/api/session", JsonObject.of("token", code)).getString("token");
+    }
+
     /** Returns the account and a new invitation. */
     public JsonObject invite(String member, Duration validity) {
         return lake.send("POST", path(member) + "/invitation", JsonObject.of("seconds", validity.toSeconds()));

@@ -4,7 +4,7 @@ import datapunk.lake.sample.life.Address;
 import java.time.ZoneId;
 
 /** Towns in which made-up people live or stay. */
-enum City {
+public enum City {
     UTRECHT("Europe/Amsterdam", 52.0907, 5.1214, 52.3092, 4.7620),
     LEIPZIG("Europe/Berlin", 51.3397, 12.3731, 51.4209, 12.2243),
     LYON("Europe/Paris", 45.7578, 4.8320, 45.7215, 5.0788),

@@ -43,6 +43,14 @@ public final class MadeUpLife {
         episodes = new Days(city, from, person.vehicle(), random).live(person, days);
     }
 
+    /** The life of an office worker in this city, from this day on. */
+    public MadeUpLife(City city, LocalDate from, int days) {
+        this.person = Person.OFFICE;
+        this.habits = PhoneHabits.DENSE;
+        this.seed = SeededRandom.hash(city.ordinal(), person.ordinal());
+        episodes = new Days(city, from, person.vehicle(), new SeededRandom(seed)).live(person, days);
+    }
+
     /** All that happened, in order and without a gap. */
     public List<Episode> episodes() {
         return episodes;

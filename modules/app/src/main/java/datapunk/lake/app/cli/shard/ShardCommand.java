@@ -25,7 +25,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "shard",
         description = "Spread accounts over several lakes, by hash, account number or region.",
-        synopsisSubcommandLabel = "[COMMAND]")
+        synopsisSubcommandLabel = "[COMMAND]",
+        subcommands = ShardDemoCommand.class)
 public final class ShardCommand implements Callable<Integer> {
     private static final Set<String> SERVING = Set.of("up", "degraded");
 
@@ -73,6 +74,11 @@ public final class ShardCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         return status(shared);
+    }
+
+    /** Whether {@code --json} comes before the subcommand. */
+    boolean wantsJson() {
+        return shared.json;
     }
 
     @Command(
@@ -128,8 +134,9 @@ public final class ShardCommand implements Callable<Integer> {
     void remove(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "NAME", description = "The shard's name.") String name) {
-        if (name.isBlank()) {
-            throw new UsageException("Specify the name of a shard. List them with: " + CommandName.with("shard"));
+        if (!name.matches("[\\w-]+")) {
+            throw new UsageException(
+                    "Invalid shard name \"" + name + "\". List shards with: " + CommandName.with("shard"));
         }
         request(options, client -> client.remove(name), (printer, status) -> printer.printRemoved(name, status));
     }
