@@ -14,12 +14,8 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Runs a lake with many accounts beside one with only the first of them, each on its own PostgreSQL. */
 @Command(
@@ -44,9 +40,6 @@ final class AccountsBench extends ServerBench {
             defaultValue = "180",
             description = "Time to settle, and then to measure the idle lakes (${DEFAULT-VALUE}).")
     private int idleSeconds;
-
-    @Spec
-    private @Nullable CommandSpec spec;
 
     /** One of the two lakes, and the suffix of its fields. */
     private record Side(String suffix, FilledLake filled, PrivatePostgres postgres) {
@@ -78,13 +71,6 @@ final class AccountsBench extends ServerBench {
             measureDays(amongMany, onItsOwn);
             put("peak_rss_mb", Cpu.peakMegabytes(many.pid()));
             put("peak_rss_mb_alone", Cpu.peakMegabytes(one.pid()));
-        }
-    }
-
-    private void check(String option, int value, int min, int max) {
-        if ((value < min || value > max) && spec != null) {
-            throw new ParameterException(
-                    spec.commandLine(), "Invalid " + option + " \"" + value + "\". Use " + min + " to " + max + ".");
         }
     }
 

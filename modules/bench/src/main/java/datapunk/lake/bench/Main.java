@@ -23,6 +23,7 @@ import picocli.CommandLine.Command;
             CalendarBench.class,
             PeopleBench.class,
             AccountsBench.class,
+            ShardsBench.class,
             ExportBench.class,
             MediaBench.class,
             SeriesBench.class,

@@ -16,7 +16,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** A benchmark with a PostgreSQL and a folder of its own. */
 abstract class ServerBench implements Callable<Integer> {
@@ -28,6 +32,9 @@ abstract class ServerBench implements Callable<Integer> {
 
     @Option(names = "--json", description = "Print the result as JSON on the last line.")
     private boolean json;
+
+    @Spec
+    private @Nullable CommandSpec spec;
 
     /** Environment variables of the lakes that it starts. */
     final Map<String, String> settings = new HashMap<>(Map.of("LAKE_BACKUP_KEEP", "0"));
@@ -81,6 +88,14 @@ abstract class ServerBench implements Callable<Integer> {
 
     /** Measures with this server, and files in this folder. */
     abstract void measure(Path folder, PrivatePostgres postgres) throws IOException, InterruptedException;
+
+    /** Refuses the value of an option unless it is within these limits. */
+    final void check(String option, int value, int min, int max) {
+        if ((value < min || value > max) && spec != null) {
+            throw new ParameterException(
+                    spec.commandLine(), "Invalid " + option + " \"" + value + "\". Use " + min + " to " + max + ".");
+        }
+    }
 
     /** Starts the lake on this server. */
     final LakeProcess start(Path folder, PrivatePostgres postgres) throws IOException, InterruptedException {

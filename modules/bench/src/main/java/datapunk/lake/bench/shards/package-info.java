@@ -1,0 +1,5 @@
+/** Shards for benchmarks, and the measurements on them. */
+@NullMarked
+package datapunk.lake.bench.shards;
+
+import org.jspecify.annotations.NullMarked;
