@@ -132,7 +132,9 @@ class MediaIT {
         for (int day = 1; day <= names.size(); day++) {
             String url = media.url("media", names.get(day - 1));
             assertArrayEquals(photo(day), media.bytes(url + "/original"));
-            var part = media.send(lake.request(url + "/original").header("Range", "bytes=100-199"));
+            var part = media.send(lake.request(url + "/original")
+                    .header("Range", "bytes=100-199")
+                    .header("Accept-Encoding", "gzip"));
             assertEquals(206, part.statusCode());
             assertArrayEquals(Arrays.copyOfRange(photo(day), 100, 200), part.body());
             assertEquals(List.of(316, 640), List.of(media.width(url, 256), media.width(url, 2048)));

@@ -50,8 +50,7 @@ final class FileSender {
                 video.cancel().run();
             }
         });
-        HttpServerResponse response =
-                sandboxed(ctx, video.type()).putHeader(HttpHeaders.CONTENT_ENCODING, HttpHeaders.IDENTITY);
+        HttpServerResponse response = sandboxed(ctx, video.type());
         video.range().ifPresent(range -> response.setStatusCode(206).putHeader(HttpHeaders.CONTENT_RANGE, range));
         video.length()
                 .ifPresentOrElse(
@@ -68,6 +67,7 @@ final class FileSender {
     private static HttpServerResponse sandboxed(RoutingContext ctx, String type) {
         return ctx.response()
                 .putHeader(HttpHeaders.CONTENT_TYPE, type)
+                .putHeader(HttpHeaders.CONTENT_ENCODING, HttpHeaders.IDENTITY)
                 .putHeader(HttpHeaders.ACCEPT_RANGES, "bytes")
                 .putHeader(HttpHeaders.CACHE_CONTROL, "private, no-store")
                 .putHeader("Content-Security-Policy", "sandbox; default-src 'none'");
