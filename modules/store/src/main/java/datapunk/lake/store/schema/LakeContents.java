@@ -31,6 +31,7 @@ public record LakeContents(List<String> migrations, List<Long> generations, long
             "lake",
             "migration",
             "session",
+            "shard_state",
             "sign_in_code");
 
     /** Tables whose rows are made again when they are missing, so that backups leave them out. */
