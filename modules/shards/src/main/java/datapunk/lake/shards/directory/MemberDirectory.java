@@ -166,7 +166,7 @@ final class MemberDirectory {
         if (response.getValue("invitation") instanceof JsonObject invitation) {
             invitation
                     .put("url", shard.url() + "/#invitation=" + invitation.getString("code"))
-                    .put("reach", "configured");
+                    .put("reach", shard.isLoopback() ? "machine" : "configured");
         }
         return response;
     }
