@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import datapunk.lake.testkit.FreePorts;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -124,7 +125,7 @@ class ShardDirectoryIT {
                 200, new LakeHttp(eu).send(eu.request("/api/shards/peer/status").header("Lake-Shard-Key", key)));
         int newer = facts.getInteger("schema") + 1;
         byte[] body = facts.put("schema", newer).toBuffer().getBytes();
-        var server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/api/shards/peer/status", exchange -> {
             exchange.getResponseHeaders().add("Lake-Shard", "accepted");
             exchange.sendResponseHeaders(200, body.length);

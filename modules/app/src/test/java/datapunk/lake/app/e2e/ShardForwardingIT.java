@@ -20,6 +20,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -149,7 +150,8 @@ class ShardForwardingIT {
             HttpResponse<String> response = send(request);
             assertEquals(200, response.statusCode(), response.body());
         }
-        try (var socket = new Socket("127.0.0.1", URI.create(us.lake().url()).getPort())) {
+        try (var socket = new Socket(
+                InetAddress.getLoopbackAddress(), URI.create(us.lake().url()).getPort())) {
             String unescaped = "GET /in/" + annasPhone + "?" + position() + "&note=a|b%zz HTTP/1.0\r\n\r\n";
             socket.getOutputStream().write(unescaped.getBytes(StandardCharsets.UTF_8));
             String response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -237,7 +239,8 @@ class ShardForwardingIT {
 
     @Test
     void anEventStreamReachesAnHttp10ClientAsItHappens() throws IOException {
-        try (var socket = new Socket("127.0.0.1", URI.create(us.lake().url()).getPort())) {
+        try (var socket = new Socket(
+                InetAddress.getLoopbackAddress(), URI.create(us.lake().url()).getPort())) {
             socket.setSoTimeout((int) Await.GUARD.toMillis());
             String request = "GET /api/events HTTP/1.0\r\nAuthorization: Bearer " + anna.token() + "\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
@@ -320,7 +323,7 @@ class ShardForwardingIT {
                 "PUT /list",
                 "DELETE /list",
                 "DELETE /list/")) {
-            String[] parts = route.split(" ");
+            String[] parts = route.split(" ", 2);
             HttpRequest.Builder request = eu.request("", parts[0], "/api/shards/peer" + parts[1], "{}")
                     .header("Lake-Shard-Key", between);
             assertEquals("shard-key-forbidden", problem(403, send(request)), route);

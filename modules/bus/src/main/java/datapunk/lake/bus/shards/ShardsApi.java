@@ -71,13 +71,21 @@ public final class ShardsApi {
     /** A JSON object. */
     public record Document(String json) implements BusMessage {}
 
-    /** Asks for the shards. @param fresh whether to look for changes by other processes first */
+    /**
+     * Asks for the shards.
+     *
+     * @param fresh whether to look for changes by other processes first
+     */
     public record ReadPeers(boolean fresh) implements BusMessage {}
 
     /** The shard that has a credential; empty if no other shard does. */
     public record Location(Optional<Peers.Peer> shard) implements BusMessage {}
 
-    /** A forwarded request. @param answered whether the shard answered it */
+    /**
+     * A forwarded request.
+     *
+     * @param answered whether the shard answered it
+     */
     public record Forwarded(String shard, boolean answered) implements BusMessage {}
 
     /**

@@ -24,7 +24,11 @@ public final class ShardConnections {
 
     private final HttpClient client;
 
-    /** Connections that close with the calling verticle. @param trust empty for the authorities that Java trusts */
+    /**
+     * Connections that close with the calling verticle.
+     *
+     * @param trust empty for the authorities that Java trusts
+     */
     public ShardConnections(Vertx vertx, Optional<TrustOptions> trust) {
         var options = new HttpClientOptions()
                 .setConnectTimeout(CONNECT_MILLIS)

@@ -22,7 +22,11 @@ final class MemberListing {
         directory.forEach(entry -> entries.put(entry.account(), entry));
     }
 
-    /** Adds a shard's answer. @param local whether the caller lists the accounts that exist there itself */
+    /**
+     * Adds a shard's answer.
+     *
+     * @param local whether the caller lists the accounts that exist there itself
+     */
     void add(String shard, boolean local, AsyncResult<List<JsonObject>> answer) {
         Set<Integer> held = new HashSet<>();
         for (JsonObject account : answer.otherwise(List.of()).result()) {

@@ -64,7 +64,11 @@ public final class PeerClient {
         return error instanceof FaultException known && known.fault().code().equals(code);
     }
 
-    /** Sends a request. @param path after {@link Peers#PATH} */
+    /**
+     * Sends a request.
+     *
+     * @param path after {@link Peers#PATH}
+     */
     public Future<JsonObject> call(Shard shard, HttpMethod method, String path, JsonObject body, Duration timeout) {
         return connections
                 .open(shard.toPeer(false), method, Peers.PATH + path)

@@ -38,7 +38,11 @@ public final class ShardChecks {
      */
     public record Check(Shard shard, Optional<ShardFacts> facts, String problem, int failures) {}
 
-    /** Checks with this client. @param version of this program */
+    /**
+     * Checks with this client.
+     *
+     * @param version of this program
+     */
     public ShardChecks(Bus bus, StateStore states, PeerClient client, String version) {
         this.bus = bus;
         this.states = states;

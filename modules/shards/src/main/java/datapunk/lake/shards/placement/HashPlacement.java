@@ -40,7 +40,7 @@ public record HashPlacement(List<String> buckets) implements Placement {
 
     @Override
     public String place(int account, Optional<Home> home) {
-        return buckets.get(account * FIBONACCI >>> Integer.numberOfLeadingZeros(BUCKETS - 1));
+        return buckets.get((account * FIBONACCI) >>> Integer.numberOfLeadingZeros(BUCKETS - 1));
     }
 
     @Override

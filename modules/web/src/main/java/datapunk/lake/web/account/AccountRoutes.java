@@ -37,7 +37,11 @@ public final class AccountRoutes {
     private final KnownShards shards;
     private final LocalMembers local;
 
-    /** Routes that ask over this bus. @param open whether the lake needs no token, and so cannot have members */
+    /**
+     * Routes that ask over this bus.
+     *
+     * @param open whether the lake needs no token, and so cannot have members
+     */
     public AccountRoutes(Bus bus, Owner administrator, boolean open, KnownShards shards, LocalMembers local) {
         this.bus = bus;
         this.administrator = administrator;

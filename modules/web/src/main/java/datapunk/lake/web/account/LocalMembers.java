@@ -32,7 +32,11 @@ public final class LocalMembers {
     private final Supplier<PhoneAddress> address;
     private final DeletionVerticle deletions;
 
-    /** Members that the store keeps. @param address where other people find the lake */
+    /**
+     * Members that the store keeps.
+     *
+     * @param address where other people find the lake
+     */
     public LocalMembers(Bus bus, KnownShards shards, Supplier<PhoneAddress> address, DeletionVerticle deletions) {
         this.bus = bus;
         this.shards = shards;

@@ -43,7 +43,11 @@ public final class ShardRouter {
     private final Consumer<HttpConnection> onKnown;
     private int waiting;
 
-    /** A router for these shards. @param onKnown receives the connection of each request whose credential another shard has */
+    /**
+     * A router for these shards.
+     *
+     * @param onKnown receives the connection of each request whose credential another shard has
+     */
     public ShardRouter(
             KnownShards shards, HomeShards homes, ShardProxy proxy, String localKey, Consumer<HttpConnection> onKnown) {
         this.shards = shards;
@@ -141,7 +145,7 @@ public final class ShardRouter {
                 .onComplete(
                         found -> found.ifPresentOrElse(
                                 shard -> forward(ctx, lookup, shard, read), () -> resume(ctx, here)),
-                        undecided::handle);
+                        undecided);
     }
 
     private <T> Future<T> limit(RoutingContext ctx, Future<T> wait) {

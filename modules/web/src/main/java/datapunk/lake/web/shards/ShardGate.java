@@ -33,7 +33,11 @@ public final class ShardGate implements Handler<RoutingContext> {
     private final KnownShards shards;
     private final Consumer<HttpConnection> onKnown;
 
-    /** A gate for these shards. @param onKnown receives the connection of each request with a valid key */
+    /**
+     * A gate for these shards.
+     *
+     * @param onKnown receives the connection of each request with a valid key
+     */
     public ShardGate(KnownShards shards, Consumer<HttpConnection> onKnown) {
         this.shards = shards;
         this.onKnown = onKnown;

@@ -53,7 +53,11 @@ public final class DemoRun {
                 "datapunk.lake.app.Main");
     }
 
-    /** Runs the demo. @param statusCommand suggested if the demo is running already */
+    /**
+     * Runs the demo.
+     *
+     * @param statusCommand suggested if the demo is running already
+     */
     public void run(Demo demo, String statusCommand) throws IOException, InterruptedException {
         Thread worker = Thread.currentThread();
         try (var _ = registry.lock()

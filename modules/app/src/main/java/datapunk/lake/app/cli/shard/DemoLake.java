@@ -31,7 +31,11 @@ record DemoLake(Path folder, String name) {
         return RunningProcess.of(data());
     }
 
-    /** Starts the process without waiting for it. @param port 0 for any */
+    /**
+     * Starts the process without waiting for it.
+     *
+     * @param port 0 for any
+     */
     Process launch(int port) throws IOException {
         Path settings =
                 Files.writeString(Files.createDirectories(data()).resolve("demo.properties"), """

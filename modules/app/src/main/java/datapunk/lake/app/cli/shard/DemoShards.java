@@ -51,7 +51,7 @@ final class DemoShards {
     /** A member with a sign-in link and an access token. */
     record Member(String name, String shard, String link, String token) {}
 
-    /** @param lakes by the name of their shard */
+    /** Takes the lakes by the name of their shard. */
     DemoShards(Map<String, RunningProcess> lakes) {
         this.lakes = Map.copyOf(lakes);
     }
