@@ -54,7 +54,8 @@ final class ShardMembership {
         ShardState added = Conflicts.retry(states, read -> {
             read.requireNotJoined();
             List<Shard> shards = listWith(read, shard, request);
-            ShardFacts facts = requireCompatible(shard);
+            ShardStoreApi.Facts own = checks.describeSelf().await().store();
+            ShardFacts facts = requireCompatible(shard, own.schema());
             ShardState state = requireId(read);
             long version = Math.max(facts.listVersion() + 1, nextVersion(state.list()));
             var list =
@@ -63,7 +64,9 @@ final class ShardMembership {
             Placement strategy = state.strategy()
                     .orElseGet(() -> HashPlacement.of(List.of(list.self())))
                     .withShard(shard.name());
-            int lastAccount = Math.max(state.lastAccount(), facts.store().lastAccount());
+            int lastAccount = Math.max(
+                    state.lastAccount(),
+                    Math.max(own.lastAccount(), facts.store().lastAccount()));
             return states.write(
                             new ShardState(
                                     state.revision(), Optional.empty(), list, Optional.of(strategy), lastAccount),
@@ -110,7 +113,7 @@ final class ShardMembership {
         return shards;
     }
 
-    private ShardFacts requireCompatible(Shard shard) {
+    private ShardFacts requireCompatible(Shard shard, int schema) {
         ShardFacts facts = client.describe(shard)
                 .recover(error -> Future.failedFuture(
                         PeerClient.hasCode(error, PeerClient.KEY_REFUSED)
@@ -118,7 +121,6 @@ final class ShardMembership {
                                         + " does not accept this key. Use the last one that it created.")
                                 : error))
                 .await();
-        int schema = checks.describeSelf().await().store().schema();
         if (facts.store().schema() != schema) {
             throw refuse("The lake at " + shard.url() + " has schema version "
                     + facts.store().schema() + ", but the coordinator has " + schema

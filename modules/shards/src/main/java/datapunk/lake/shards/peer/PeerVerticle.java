@@ -10,6 +10,7 @@ import datapunk.lake.bus.shards.ShardsApi.Document;
 import datapunk.lake.bus.store.idle.PollTimer;
 import datapunk.lake.shards.peer.ShardChecks.Check;
 import datapunk.lake.shards.state.ShardList;
+import datapunk.lake.shards.state.ShardState;
 import datapunk.lake.shards.state.StateStore;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -59,7 +60,10 @@ public final class PeerVerticle extends VerticleBase {
                 ShardsApi.DESCRIBE,
                 _ -> checks.describeSelf()
                         .map(facts -> new Document(facts.toJson().encode())));
-        bus.answer(ShardsApi.STATUS, _ -> checkAndReport().map(json -> new Document(json.encode())));
+        bus.answer(
+                ShardsApi.STATUS,
+                _ -> checkAndReport(states.refresh().otherwise(_ -> states.current()))
+                        .map(json -> new Document(json.encode())));
         bus.answer(ShardsApi.COUNT_FORWARD, request -> {
             forwarded.merge(request, 1L, Long::sum);
             return Future.succeededFuture(Done.DONE);
@@ -71,7 +75,7 @@ public final class PeerVerticle extends VerticleBase {
         });
         vertx.setPeriodic(1, CHECK_MILLIS, _ -> {
             if (reported || states.peers().isSharded()) {
-                checkAndReport();
+                checkAndReport(states.refreshIfPossible());
             }
         });
         return Future.succeededFuture();
@@ -84,11 +88,10 @@ public final class PeerVerticle extends VerticleBase {
         lookups.merge(outcome, 1L, Long::sum);
     }
 
-    private Future<JsonObject> checkAndReport() {
-        return states.refreshIfPossible()
-                .compose(state -> checks.checkAll(state.list())
-                        .compose(results -> report(state.list(), results)
-                                .transform(_ -> Future.succeededFuture(ShardStatusJson.of(state, results)))));
+    private Future<JsonObject> checkAndReport(Future<ShardState> latest) {
+        return latest.compose(state -> checks.checkAll(state.list())
+                .compose(results -> report(state.list(), results)
+                        .transform(_ -> Future.succeededFuture(ShardStatusJson.of(state, results)))));
     }
 
     /** A part that stops reporting counts as down, so a lake that has had shards goes on until it restarts. */

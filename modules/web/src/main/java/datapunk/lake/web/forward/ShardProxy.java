@@ -27,6 +27,9 @@ import java.util.Optional;
 
 /** Streams a request to another shard, and its response back. Whatever is not that shard's own answer becomes 503. */
 public final class ShardProxy {
+    /** Long enough for a shard that has just come back to pass a check. */
+    private static final long GRACE_MILLIS = 10_000;
+
     private static final long WATCH_MILLIS = 2_000;
     private static final int SWITCHING_PROTOCOLS = 101;
     private static final Fault UNREACHABLE = Fault.outside(
@@ -78,7 +81,7 @@ public final class ShardProxy {
 
     /** A query may take minutes, so there is no timeout. The wait ends when the shard fails its checks instead. */
     private long watch(RoutingContext ctx, Peer shard, HttpClientRequest outbound) {
-        return ctx.vertx().setPeriodic(WATCH_MILLIS, _ -> {
+        return ctx.vertx().setPeriodic(GRACE_MILLIS, WATCH_MILLIS, _ -> {
             if (ctx.response().closed()
                     || shards.current().find(shard.name()).map(Peer::silent).orElse(true)) {
                 outbound.reset();
