@@ -94,7 +94,8 @@ class QuestionVerticleTest {
                     || !route.path().startsWith("/api/")
                     || ReceiverPath.ALL.stream()
                             .anyMatch(path -> path.template().equals(route.path()))
-                    || route.access().equals("public")) {
+                    || route.access().equals("public")
+                    || route.access().equals("shard")) {
                 continue;
             }
             String list = route.path().substring("/api/".length());

@@ -60,6 +60,6 @@ record Operation(String name, String access) {
 
     /** Whether every member is refused. */
     boolean isRestricted() {
-        return access.equals("owner") || access.equals("local");
+        return access.equals("owner") || access.equals("local") || access.equals("shard");
     }
 }
