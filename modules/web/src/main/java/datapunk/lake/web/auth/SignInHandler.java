@@ -7,7 +7,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -33,13 +32,11 @@ public final class SignInHandler implements Handler<RoutingContext> {
 
     private static final int MAX_TOKEN_LENGTH = 512;
 
-    /** Requests with a large body that wait for their check on one event loop; Vert.x holds a megabyte of each. */
-    private static final int MOST_WAITING = 16;
-
     private final Authenticator authenticator;
     private final OpenAccess access;
     private final Caller anyone;
-    private int waiting;
+    private final WaitingUploads waiting =
+            new WaitingUploads("database-busy", "Too many uploads are waiting for the database. Try again.");
 
     /** Checks tokens with this authenticator. @param owner who everyone is while the lake is open */
     public SignInHandler(Authenticator authenticator, OpenAccess access, Owner owner) {
@@ -55,7 +52,7 @@ public final class SignInHandler implements Handler<RoutingContext> {
             ctx.request().pause();
         }
         deleteOldCookie(ctx);
-        limited(ctx.request(), caller(ctx))
+        waiting.limit(ctx.request(), caller(ctx))
                 .onComplete(
                         caller -> {
                             caller.attach(ctx);
@@ -65,28 +62,6 @@ public final class SignInHandler implements Handler<RoutingContext> {
                             ctx.next();
                         },
                         ctx::fail);
-    }
-
-    private Future<Caller> limited(HttpServerRequest request, Future<Caller> check) {
-        if (check.isComplete() || !mayBeLarge(request)) {
-            return check;
-        }
-        if (waiting == MOST_WAITING) {
-            return Future.failedFuture(new Fault(
-                            Fault.Category.CAPACITY,
-                            "database-busy",
-                            "Too many uploads are waiting for the database. Try again.")
-                    .exception());
-        }
-        waiting++;
-        return check.andThen(_ -> waiting--);
-    }
-
-    /** Whether a request has, or may have, a body of more than a few kilobytes. */
-    public static boolean mayBeLarge(HttpServerRequest request) {
-        String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
-        return request.headers().contains(HttpHeaders.TRANSFER_ENCODING)
-                || (length != null && !length.matches("\\d{1,4}"));
     }
 
     /** Lets a read-only API key pass the sign-in that follows. The route must respect {@link Caller#allowed}. */

@@ -1,6 +1,5 @@
 package datapunk.lake.web.forward;
 
-import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.shards.Peers.Peer;
 import datapunk.lake.bus.store.shard.ShardStoreApi.Lookup;
 import datapunk.lake.model.Owner;
@@ -9,6 +8,7 @@ import datapunk.lake.web.auth.Client;
 import datapunk.lake.web.auth.SessionRoutes;
 import datapunk.lake.web.auth.SignInHandler;
 import datapunk.lake.web.auth.Token;
+import datapunk.lake.web.auth.WaitingUploads;
 import datapunk.lake.web.media.MediaLink;
 import datapunk.lake.web.problem.Problem;
 import datapunk.lake.web.shards.KnownShards;
@@ -30,18 +30,13 @@ public final class ShardRouter {
     private static final int UNAUTHORIZED = 401;
     private static final int MISDIRECTED = 421;
 
-    /** Requests with a large body that wait for their shard; Vert.x holds a megabyte of each. */
-    private static final int MOST_WAITING = 16;
-
-    private static final Fault BUSY = new Fault(
-            Fault.Category.CAPACITY, "shards-busy", "Too many uploads are waiting for their server. Try again.");
-
     private final KnownShards shards;
     private final HomeShards homes;
     private final ShardProxy proxy;
     private final Token localKey;
     private final Consumer<HttpConnection> onKnown;
-    private int waiting;
+    private final WaitingUploads waiting =
+            new WaitingUploads("shards-busy", "Too many uploads are waiting for their server. Try again.");
 
     /**
      * A router for these shards.
@@ -141,22 +136,11 @@ public final class ShardRouter {
         if (!ctx.request().isEnded()) {
             ctx.request().pause();
         }
-        limit(ctx, home)
+        waiting.limit(ctx.request(), home)
                 .onComplete(
                         found -> found.ifPresentOrElse(
                                 shard -> forward(ctx, lookup, shard, read), () -> resume(ctx, here)),
                         undecided);
-    }
-
-    private <T> Future<T> limit(RoutingContext ctx, Future<T> wait) {
-        if (wait.isComplete() || !SignInHandler.mayBeLarge(ctx.request())) {
-            return wait;
-        }
-        if (waiting == MOST_WAITING) {
-            return Future.failedFuture(BUSY.exception());
-        }
-        waiting++;
-        return wait.andThen(_ -> waiting--);
     }
 
     private static void resume(RoutingContext ctx, Runnable here) {
