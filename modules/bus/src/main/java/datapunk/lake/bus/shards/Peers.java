@@ -31,9 +31,9 @@ public record Peers(long sequence, Optional<String> self, List<Peer> others, Opt
      *
      * @param url without a slash at its end
      * @param key known only to this shard, that one and the coordinator
-     * @param silent whether its last two checks failed
+     * @param unreachable whether its last two checks failed
      */
-    public record Peer(String name, String url, String key, boolean silent) {
+    public record Peer(String name, String url, String key, boolean unreachable) {
         @Override
         public String toString() {
             return name;

@@ -79,8 +79,8 @@ public final class DirectoryVerticle extends VerticleBase {
     private void synchronize() {
         ShardList list = states.current().list();
         if (list.isCoordinator() && synchronizing.isComplete()) {
-            synchronizing =
-                    run(() -> sync.synchronizeChanged(list, checks.recall(list).await()));
+            synchronizing = run(
+                    () -> sync.synchronizeChanged(list, checks.readLatest(list).await()));
         }
     }
 

@@ -94,7 +94,7 @@ final class MemberDirectory {
     /** The shards' own numbers count too, because a restored coordinator has forgotten the latest. */
     private DirectoryEntry reserve(ShardState state, Placement strategy, PlaceMember request) {
         int number = 1
-                + checks.recall(state.list()).await().stream()
+                + checks.readLatest(state.list()).await().stream()
                         .flatMap(check -> check.facts().stream())
                         .mapToInt(facts -> facts.store().lastAccount())
                         .reduce(state.lastAccount(), Math::max);

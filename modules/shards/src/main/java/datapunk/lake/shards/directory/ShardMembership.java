@@ -146,7 +146,7 @@ final class ShardMembership {
     /** After a restore, shards can have a newer list than the coordinator. */
     private long nextVersion(ShardList list) {
         return 1
-                + checks.recall(list).await().stream()
+                + checks.readLatest(list).await().stream()
                         .flatMap(check -> check.facts().stream())
                         .mapToLong(ShardFacts::listVersion)
                         .reduce(list.version(), Math::max);

@@ -105,7 +105,7 @@ public final class PeerClient {
                             .exception()
                     : unreachable(
                             shard,
-                            "It answered with status " + status
+                            "It responded with status " + status
                                     + ", but not as a shard. Is it a lake of this version?");
         }
         if (status >= SERVER_ERROR) {
@@ -123,7 +123,7 @@ public final class PeerClient {
 
     private static String explain(Throwable error) {
         if (error instanceof TimeoutException) {
-            return "It did not answer in time.";
+            return "It did not respond in time.";
         }
         if (error instanceof SSLException) {
             return "TLS failed. Check that its certificate is valid for this name, and set lake.shards.ca for a private certificate authority.";
@@ -132,8 +132,8 @@ public final class PeerClient {
             return "Its host name cannot be resolved.";
         }
         return error instanceof ConnectException
-                ? "Nothing answers at that address."
-                : "The connection failed or was closed.";
+                ? "The connection failed. Is the lake running?"
+                : "The connection was interrupted.";
     }
 
     private static FaultException unreachable(Shard shard, String cause) {

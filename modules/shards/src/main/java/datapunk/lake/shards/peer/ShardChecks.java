@@ -32,7 +32,7 @@ public final class ShardChecks {
     /**
      * The result of checking a shard.
      *
-     * @param facts empty if it did not answer
+     * @param facts empty if it did not respond
      * @param problem why it did not
      * @param failures how many checks in a row have failed
      */
@@ -59,12 +59,12 @@ public final class ShardChecks {
     }
 
     private ShardFacts describe(ShardList list, ShardStoreApi.Facts facts, MonitorApi.Health health) {
-        String ailing = health.parts().stream()
+        String unhealthyParts = health.parts().stream()
                 .filter(part -> part.status() != Status.UP && !part.name().equals(PART))
                 .map(MonitorApi.PartHealth::name)
                 .collect(Collectors.joining(", "));
-        String status = ailing.isEmpty() ? "up" : health.status().name().toLowerCase(Locale.ROOT);
-        return new ShardFacts(list.version(), version, status, ailing, facts);
+        String status = unhealthyParts.isEmpty() ? "up" : health.status().name().toLowerCase(Locale.ROOT);
+        return new ShardFacts(list.version(), version, status, unhealthyParts, facts);
     }
 
     /** Checks all shards at once, this lake too. Never fails. */
@@ -73,7 +73,7 @@ public final class ShardChecks {
                 list.shards().stream().map(shard -> check(list, shard)).toList();
         return Future.all(checks).map(_ -> {
             last.keySet().retainAll(states.current().list().names());
-            states.setSilent(last.values().stream()
+            states.setUnreachable(last.values().stream()
                     .filter(check -> check.failures() > 1)
                     .map(check -> check.shard().name())
                     .collect(Collectors.toSet()));
@@ -82,7 +82,7 @@ public final class ShardChecks {
     }
 
     /** The last results, which are at most a few seconds old. Checks now if a shard has none. */
-    public Future<List<Check>> recall(ShardList list) {
+    public Future<List<Check>> readLatest(ShardList list) {
         List<Check> known = list.shards().stream()
                 .map(shard -> last.get(shard.name()))
                 .filter(Objects::nonNull)
@@ -99,7 +99,7 @@ public final class ShardChecks {
                     Check before = last.get(shard.name());
                     String problem = error instanceof FaultException known
                             ? known.fault().detail()
-                            : "The shard " + shard.name() + " did not answer.";
+                            : "The shard " + shard.name() + " did not respond.";
                     return new Check(shard, Optional.empty(), problem, before == null ? 1 : before.failures() + 1);
                 })
                 .onSuccess(check -> last.put(shard.name(), check));

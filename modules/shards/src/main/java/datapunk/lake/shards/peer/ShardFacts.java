@@ -8,15 +8,15 @@ import io.vertx.core.json.JsonObject;
  *
  * @param version of the program
  * @param status {@code up}, {@code degraded} or {@code down}
- * @param ailing the names of the parts that are not up, separated by commas
+ * @param unhealthyParts the names of the parts that are not up, separated by commas
  */
-public record ShardFacts(long listVersion, String version, String status, String ailing, Facts store) {
+public record ShardFacts(long listVersion, String version, String status, String unhealthyParts, Facts store) {
     static ShardFacts parse(JsonObject json) {
         return new ShardFacts(
                 json.getLong("listVersion"),
                 json.getString("version"),
                 json.getString("status"),
-                json.getString("ailing"),
+                json.getString("unhealthyParts"),
                 new Facts(
                         json.getInteger("schema"),
                         json.getInteger("members"),
@@ -25,7 +25,15 @@ public record ShardFacts(long listVersion, String version, String status, String
     }
 
     JsonObject toJson() {
-        return JsonObject.of("listVersion", listVersion, "version", version, "status", status, "ailing", ailing)
+        return JsonObject.of(
+                        "listVersion",
+                        listVersion,
+                        "version",
+                        version,
+                        "status",
+                        status,
+                        "unhealthyParts",
+                        unhealthyParts)
                 .put("schema", store.schema())
                 .put("members", store.members())
                 .put("lastAccount", store.lastAccount())

@@ -38,7 +38,7 @@ final class ShardStatusJson {
                 .put(
                         "problem",
                         findProblem(list, check)
-                                .or(() -> facts.map(ShardFacts::ailing)
+                                .or(() -> facts.map(ShardFacts::unhealthyParts)
                                         .filter(parts -> !parts.isEmpty())
                                         .map(parts -> "Not healthy: " + parts + ". See that shard's Status page."))
                                 .orElse(null))

@@ -51,8 +51,8 @@ public record Shard(String name, String url, String key) {
     }
 
     /** The shard as a target of requests. */
-    public Peer toPeer(boolean silent) {
-        return new Peer(name, url, key, silent);
+    public Peer toPeer(boolean unreachable) {
+        return new Peer(name, url, key, unreachable);
     }
 
     JsonObject toJson() {

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 public final class StateStore {
     private final Bus bus;
     private ShardState state = ShardState.parse(-1, new JsonObject());
-    private Set<String> silent = Set.of();
+    private Set<String> unreachable = Set.of();
     private Peers peers = Peers.NONE;
 
     /** A store that knows nothing before its first {@link #refresh}. */
@@ -60,8 +60,8 @@ public final class StateStore {
     }
 
     /** Notes which shards do not answer. */
-    public synchronized void setSilent(Set<String> names) {
-        silent = Set.copyOf(names);
+    public synchronized void setUnreachable(Set<String> names) {
+        unreachable = Set.copyOf(names);
         publish();
     }
 
@@ -77,7 +77,7 @@ public final class StateStore {
         ShardList list = state.list();
         Optional<String> self = Optional.of(list.self()).filter(_ -> list.isSharded());
         List<Peers.Peer> others = list.others().stream()
-                .map(shard -> shard.toPeer(silent.contains(shard.name())))
+                .map(shard -> shard.toPeer(unreachable.contains(shard.name())))
                 .toList();
         if (!peers.equals(new Peers(peers.sequence(), self, others, state.joinKey()))) {
             peers = new Peers(peers.sequence() + 1, self, others, state.joinKey());

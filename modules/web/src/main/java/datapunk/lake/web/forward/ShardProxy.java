@@ -83,7 +83,10 @@ public final class ShardProxy {
     private long watch(RoutingContext ctx, Peer shard, HttpClientRequest outbound) {
         return ctx.vertx().setPeriodic(GRACE_MILLIS, WATCH_MILLIS, _ -> {
             if (ctx.response().closed()
-                    || shards.current().find(shard.name()).map(Peer::silent).orElse(true)) {
+                    || shards.current()
+                            .find(shard.name())
+                            .map(Peer::unreachable)
+                            .orElse(true)) {
                 outbound.reset();
             }
         });
