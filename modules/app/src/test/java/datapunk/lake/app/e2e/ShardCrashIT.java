@@ -29,7 +29,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -176,6 +178,21 @@ class ShardCrashIT {
                 () -> databases.get(EU).queryText("select count(*) from fix").equals("" + acknowledged.size()));
     }
 
+    private void assertLargeBodiesAreRefusedInsteadOfBuffered(String key) {
+        HttpRequest large = HttpRequest.newBuilder(URI.create(address(MAIN) + "/in/" + key))
+                .timeout(Await.GUARD)
+                .POST(HttpRequest.BodyPublishers.ofString(" ".repeat(20_000)))
+                .build();
+        List<CompletableFuture<HttpResponse<String>>> responses = Stream.generate(
+                        () -> HTTP.sendAsync(large, HttpResponse.BodyHandlers.ofString()))
+                .limit(100)
+                .toList();
+        Set<String> codes = responses.stream()
+                .map(response -> MemberLake.problem(503, response.join()))
+                .collect(Collectors.toSet());
+        assertEquals(Set.of("shards-busy", "shard-unreachable"), codes);
+    }
+
     @Test
     void aFrozenShardOrALostDatabaseGives503AndOnlyForItsOwnAccounts() {
         List<String> phones = addPhones(4);
@@ -184,6 +201,7 @@ class ShardCrashIT {
         assertTrue(Shell.run(List.of("kill", "-STOP", pid)).ok());
         assertEquals(503, report(phones.get(0), seconds.addAndGet(10)));
         assertEquals(503, report(phones.get(1), seconds.addAndGet(10)));
+        assertLargeBodiesAreRefusedInsteadOfBuffered(phones.get(0));
         assertTrue(Shell.run(List.of("kill", "-CONT", pid)).ok());
         Await.until("the shard is back", () -> report(phones.get(0), seconds.addAndGet(10)) == 200);
 

@@ -30,6 +30,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -249,6 +250,36 @@ class ShardForwardingIT {
             report(eu, annasPhone);
             assertTrue(lines.lines().anyMatch(line -> line.startsWith("data:") && line.contains("52.5")));
         }
+    }
+
+    @Test
+    void oneCredentialCannotTakeAllForwardingAndGetsItsShareBack() throws IOException {
+        String session = json(200, eu.signIn(anna.token())).getString("secret");
+        List<Socket> streams = new ArrayList<>();
+        try {
+            String status;
+            do {
+                var socket = new Socket(
+                        InetAddress.getLoopbackAddress(),
+                        URI.create(us.lake().url()).getPort());
+                streams.add(socket);
+                socket.setSoTimeout((int) Await.GUARD.toMillis());
+                String request =
+                        "GET /api/events HTTP/1.1\r\nHost: lake\r\nAuthorization: Bearer " + session + "\r\n\r\n";
+                socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+                status = new String(socket.getInputStream().readNBytes(12), StandardCharsets.UTF_8);
+            } while (status.endsWith("200"));
+            assertEquals("HTTP/1.1 503", status);
+            assertTrue(streams.size() > 32 && streams.size() <= 4 * 32 + 1, streams.size() + " streams");
+            assertEquals(200, report(us, annasPhone).statusCode());
+        } finally {
+            for (Socket socket : streams) {
+                socket.close();
+            }
+        }
+        Await.until(
+                "the closed streams no longer count",
+                () -> us.send(session, "GET", "/api/session", "").statusCode() == 200);
     }
 
     @Test

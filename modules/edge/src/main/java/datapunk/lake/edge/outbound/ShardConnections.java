@@ -20,7 +20,8 @@ public final class ShardConnections {
     private static final int CONNECTIONS_PER_SHARD = 400;
 
     private static final int MAX_HEADER_BYTES = 32 * 1024;
-    private static final int MAX_CHUNK_BYTES = 256 * 1024;
+    /** Vert.x queues 16 chunks of each response that a slow client has not read. */
+    private static final int MAX_CHUNK_BYTES = 4 * 1024;
 
     private final HttpClient client;
 

@@ -4,6 +4,7 @@ import datapunk.lake.bus.Fault;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.function.Supplier;
 
 /** Limits the paused requests with a large body, because Vert.x holds a megabyte of each. For one event loop. */
 public final class WaitingUploads {
@@ -19,12 +20,18 @@ public final class WaitingUploads {
 
     /** What a request waits for, or a failure if too many are waiting. */
     public <T> Future<T> limit(HttpServerRequest request, Future<T> wait) {
-        if (wait.isComplete() || !mayBeLarge(request)) {
-            return wait;
+        return wait.isComplete() ? wait : start(request, () -> wait);
+    }
+
+    /** Starts what a request will wait for, unless too many are waiting. */
+    public <T> Future<T> start(HttpServerRequest request, Supplier<Future<T>> work) {
+        if (!mayBeLarge(request)) {
+            return work.get();
         }
         if (waiting == MOST_WAITING) {
             return Future.failedFuture(busy.exception());
         }
+        Future<T> wait = work.get();
         waiting++;
         return wait.andThen(_ -> waiting--);
     }

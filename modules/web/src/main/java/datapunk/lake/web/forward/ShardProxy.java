@@ -59,7 +59,7 @@ public final class ShardProxy {
     }
 
     /**
-     * Forwards a request, and fails its context if the shard does not answer.
+     * Forwards a request. If this fails, nothing has been sent to the client.
      *
      * @param read the body, if it has been read; otherwise the request must be paused
      * @return the shard's status

@@ -35,8 +35,8 @@ public final class ShardRouter {
     private final ShardProxy proxy;
     private final Token localKey;
     private final Consumer<HttpConnection> onKnown;
-    private final WaitingUploads waiting =
-            new WaitingUploads("shards-busy", "Too many uploads are waiting for their server. Try again.");
+    private final WaitingUploads waiting = ForwardLimits.limitUploads();
+    private final ForwardLimits limits = new ForwardLimits();
 
     /**
      * A router for these shards.
@@ -154,10 +154,13 @@ public final class ShardRouter {
         if (!lookup.hash().isEmpty()) {
             onKnown.accept(ctx.request().connection());
         }
-        proxy.forward(ctx, shard, read).onSuccess(status -> {
-            if (status == UNAUTHORIZED) {
-                homes.forget(lookup);
-            }
-        });
+        limits.start(ctx, lookup, shard.name(), () -> proxy.forward(ctx, shard, read))
+                .onComplete(
+                        status -> {
+                            if (status == UNAUTHORIZED) {
+                                homes.forget(lookup);
+                            }
+                        },
+                        ctx::fail);
     }
 }
