@@ -76,7 +76,7 @@ public final class ShardProxy {
                 })
                 .andThen(result ->
                         bus.ask(ShardsApi.COUNT_FORWARD, new ShardsApi.Forwarded(shard.name(), result.succeeded())))
-                .onFailure(_ -> ctx.fail(UNREACHABLE.exception()));
+                .recover(_ -> Future.failedFuture(UNREACHABLE.exception()));
     }
 
     /** A query may take minutes, so there is no timeout. The wait ends when the shard fails its checks instead. */
@@ -172,6 +172,7 @@ public final class ShardProxy {
 
     private static void requireFromShard(HttpClientResponse response) {
         if (!ShardConnections.isFromShard(response)) {
+            response.exceptionHandler(_ -> {}); // it is about to be reset
             throw UNREACHABLE.exception();
         }
     }
