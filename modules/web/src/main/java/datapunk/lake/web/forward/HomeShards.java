@@ -52,7 +52,12 @@ public final class HomeShards {
             }
             return limits.pace(address, () -> bus.ask(ShardsApi.LOCATE, lookup))
                     .map(ShardsApi.Location::shard)
-                    .onSuccess(found -> found.ifPresent(shard -> homes.put(lookup, shard.name())));
+                    .onSuccess(found -> {
+                        // While this lake's database is down, what no other shard has can only be its own.
+                        if (found.isPresent() || local.failed()) {
+                            homes.put(lookup, found.map(Peer::name).orElse(HERE));
+                        }
+                    });
         });
     }
 
