@@ -106,7 +106,9 @@ public final class PeerClient {
                     : unreachable(
                             shard,
                             "It responded with status " + status
-                                    + ", but not as a shard. Is it a lake of this version?");
+                                    + (status >= SERVER_ERROR
+                                            ? ". Is the lake behind its proxy running?"
+                                            : ", but not as a shard. Is it a lake of this version?"));
         }
         if (status >= SERVER_ERROR) {
             throw unreachable(shard, json.getString("detail"));

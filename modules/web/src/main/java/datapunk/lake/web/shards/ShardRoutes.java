@@ -97,8 +97,19 @@ public final class ShardRoutes {
                 body.getString("key"),
                 Optional.ofNullable(body.getString("coordinatorName")),
                 Optional.ofNullable(body.getString("coordinatorUrl")),
-                address.get().url().toString());
+                findOwnUrl());
         return bus.ask(ShardsApi.ADD, request).onSuccess(_ -> ctx.response().setStatusCode(CREATED));
+    }
+
+    /** Shards cannot use plain HTTP on the network, but those on this machine can use loopback instead. */
+    private String findOwnUrl() {
+        PhoneAddress own = address.get();
+        return (own.reach() == PhoneAddress.Reach.NETWORK
+                                && own.url().getScheme().equals("http")
+                        ? PhoneAddress.onlyHere(own.url().getPort())
+                        : own)
+                .url()
+                .toString();
     }
 
     private void requireSignIn() {
