@@ -166,7 +166,8 @@ class IsolationIT {
                     String body = line.startsWith("GET") ? "" : "{'paths':['{folderPath}']}";
                     Reply reply =
                             household.send(household.ben, Request.of(line, body).about(household.anna));
-                    assertEquals(403, reply.status(), reply::toString);
+                    // The routes between shards accept only a shard's key, so a token does not even authenticate.
+                    assertEquals(operation.access().equals("shard") ? 401 : 403, reply.status(), reply::toString);
                     witnesses.forEach(witness -> witness.assertUnchanged(line));
                     assertEquals(accounts, household.storage.accounts());
                 }));
