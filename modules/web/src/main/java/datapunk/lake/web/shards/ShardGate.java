@@ -16,6 +16,7 @@ public final class ShardGate implements Handler<RoutingContext> {
     public static final String CLIENT_HEADER = "Lake-Shard-Client";
 
     private static final String SENDER = ShardGate.class.getName();
+    private static final String SENDER_NAME = SENDER + ".name";
     private static final Fault UNKNOWN =
             Fault.user("shard-key-unknown", "Only another shard of this lake can send this request.");
     private static final Fault COORDINATOR_ONLY =
@@ -46,6 +47,11 @@ public final class ShardGate implements Handler<RoutingContext> {
     /** Whether another shard has sent a request. */
     public static boolean isFromShard(RoutingContext ctx) {
         return ctx.get(SENDER) != null;
+    }
+
+    /** The name of the shard that has sent a request, if one has. */
+    public static Optional<String> senderName(RoutingContext ctx) {
+        return Optional.ofNullable(ctx.get(SENDER_NAME));
     }
 
     /** A handler that refuses everyone with fewer rights than this sender. */
@@ -99,6 +105,10 @@ public final class ShardGate implements Handler<RoutingContext> {
         if (address != null && sender != Sender.FUTURE_COORDINATOR) {
             Client.replaceAddress(ctx, address);
         }
+        Token shown = Token.of(ctx.request().getHeader(Peers.KEY_HEADER));
+        shards.current().others().stream()
+                .filter(peer -> shown.same(Token.of(peer.key())))
+                .forEach(peer -> ctx.put(SENDER_NAME, peer.name()));
         onKnown.accept(ctx.request().connection());
         ctx.put(SENDER, sender).next();
     }
