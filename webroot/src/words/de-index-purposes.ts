@@ -98,6 +98,8 @@ export const purposes = {
   session_pkey: 'Listet und beendet Browser-Sitzungen.',
   session_secret_hash_key: 'Findet die Browser-Sitzung einer Anfrage.',
   shard_account_pkey: 'Findet den Shard eines Kontos.',
+  shard_move_open: 'Stellt sicher, dass ein Konto höchstens einen offenen Umzug hat.',
+  shard_move_pkey: 'Findet einen Umzug zwischen Shards.',
   sign_in_code_pkey: 'Findet den Code eines Anmeldelinks.',
   stated_pkey: 'Findet die von Quellen gemeldeten Aufenthalte und Wege.',
   stay_pkey: 'Findet die Aufenthalte eines Zeitraums.',

@@ -100,6 +100,7 @@ public final class Migrations {
         connection.setAutoCommit(false);
         try (Statement s = connection.createStatement();
                 var insert = connection.prepareStatement("insert into migration (name, sha256) values (?, ?)")) {
+            s.execute("set local lake.fence = off"); // fenced accounts are migrated too
             s.execute(sql);
             insert.setString(1, name);
             insert.setString(2, hash);

@@ -2,6 +2,7 @@ package datapunk.lake.pg;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.trace.ErrorText;
 import io.vertx.pgclient.PgException;
 import io.vertx.sqlclient.ClosedConnectionException;
@@ -14,6 +15,8 @@ import java.util.function.Predicate;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.util.PSQLException;
+import org.postgresql.util.ServerErrorMessage;
 
 /**
  * Translates database errors into faults, by their SQLSTATE (PostgreSQL manual, appendix A). The words of a driver or of
@@ -38,6 +41,9 @@ public final class SqlFaults {
     /** The SQLSTATE of a standby or demoted primary that is asked to write. */
     static final String READ_ONLY = "25006";
 
+    /** The constraint that the triggers of the write fence name. */
+    private static final String FENCE = "fence";
+
     private static final Logger LOG = Logger.getLogger(SqlFaults.class.getName());
 
     private SqlFaults() {}
@@ -48,7 +54,24 @@ public final class SqlFaults {
         if (known.isPresent()) {
             return (FaultException) known.get();
         }
+        if (isFenced(error)) {
+            return AccountApi.MOVING.exception();
+        }
         return state(error).map(state -> ofState(state, error)).orElseGet(() -> withoutState(error));
+    }
+
+    /** Whether an account's fence has refused a write. The error may be a driver's or already a fault. */
+    public static boolean isFenced(Throwable error) {
+        return AccountApi.isMoving(error)
+                || find(error, e -> FENCE.equals(constraint(e))).isPresent();
+    }
+
+    private static @Nullable String constraint(Throwable error) {
+        if (error instanceof PSQLException jdbc) {
+            ServerErrorMessage message = jdbc.getServerErrorMessage();
+            return message == null ? null : message.getConstraint();
+        }
+        return error instanceof PgException pg ? pg.getConstraint() : null;
     }
 
     private static FaultException withoutState(Throwable error) {

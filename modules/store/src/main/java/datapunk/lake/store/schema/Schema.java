@@ -55,7 +55,9 @@ public final class Schema {
             "V040_member_accounts",
             "V041_deleted_accounts",
             "V042_export_originals",
-            "V043_shards");
+            "V043_shards",
+            "V044_fence",
+            "V045_moves");
 
     private Schema() {}
 

@@ -3,6 +3,7 @@ package datapunk.lake.bus.store.account;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.Topic;
 import datapunk.lake.bus.store.StoreApi.Account;
 import datapunk.lake.bus.store.StoreApi.ListAccounts;
@@ -47,7 +48,21 @@ public final class AccountApi {
     /** The response to a request for an account whose deletion has not finished. */
     public static final Fault DELETING = Fault.user("account-deleting", "This account is being deleted.");
 
+    /** The response to any write for a fenced account. Nothing was stored. */
+    public static final Fault MOVING = new Fault(
+            Fault.Category.CAPACITY,
+            "account-moving",
+            "This account is read-only for a moment, because it is being moved or was just restored. Try again.");
+
     private AccountApi() {}
+
+    /** Whether an error or one of its causes is {@link #MOVING}. */
+    public static boolean isMoving(Throwable error) {
+        Throwable cause = error.getCause();
+        return error instanceof FaultException known
+                ? known.fault().code().equals(MOVING.code())
+                : cause != null && isMoving(cause);
+    }
 
     /** Whether an account can be used. */
     public enum State {
