@@ -7,6 +7,7 @@ import datapunk.lake.bus.immich.ImmichApi;
 import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.monitor.HealthReporter;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.removal.RemovalApi;
 import datapunk.lake.formats.immich.ImmichReader;
 import datapunk.lake.model.ObservationKind;
@@ -80,6 +81,7 @@ final class ImmichVerticle extends VerticleBase {
                 asked -> fetch(
                         asked.asset(),
                         server -> client.video(server, asked.asset().id(), asked.range())));
+        bus.subscribe(AccountApi.UNFENCED, _ -> job.request());
         bus.subscribe(IngestApi.FINISHED, _ -> finished.release());
         job.request();
         vertx.setPeriodic(CHECK_MILLIS, _ -> checkHealth());

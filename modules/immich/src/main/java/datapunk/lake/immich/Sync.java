@@ -1,6 +1,7 @@
 package datapunk.lake.immich;
 
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.job.Job;
 import io.vertx.core.json.JsonObject;
@@ -46,6 +47,9 @@ record Sync(Servers servers, ImmichClient client, Changes.Lake lake) implements 
                     sync(due);
                 }
             } catch (FaultException e) {
+                if (AccountApi.isMoving(e)) {
+                    continue;
+                }
                 LOG.warning(() -> "event=immich-sync-failed reason=" + e.fault().code());
                 Job.await(() -> servers.record("failed", due, e.fault().detail()));
             } catch (IOException e) {

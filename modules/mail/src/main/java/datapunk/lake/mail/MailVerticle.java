@@ -6,6 +6,7 @@ import datapunk.lake.bus.ingest.IngestApi;
 import datapunk.lake.bus.mail.MailApi;
 import datapunk.lake.bus.monitor.HealthReporter;
 import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.mail.index.MailIndex;
 import datapunk.lake.mail.query.Directories;
 import datapunk.lake.mail.query.People;
@@ -79,6 +80,7 @@ final class MailVerticle extends VerticleBase {
                 directories.forget(change.owner());
             }
         });
+        bus.subscribe(AccountApi.UNFENCED, account -> index.changed(account.owner()));
         stopIndex = () -> {
             unsubscribe.run();
             index.stop();

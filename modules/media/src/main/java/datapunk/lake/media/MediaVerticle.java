@@ -12,6 +12,7 @@ import datapunk.lake.bus.monitor.HealthReporter;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.account.PurgeApi;
 import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.media.catalogue.Catalogue;
@@ -39,9 +40,12 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.sqlclient.Row;
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -63,6 +67,8 @@ final class MediaVerticle extends VerticleBase {
 
     private static final long EVICT_MILLIS = 60_000;
     private static final long SPACE_MILLIS = 20_000;
+    private static final int KEY_BYTES = 32;
+    private static final SecureRandom RANDOM = new SecureRandom();
     private static final Duration AFTER_CHANGE = Duration.ofSeconds(1);
     private static final Fault ABANDONED = Fault.user("media-abandoned", "The request was abandoned.");
 
@@ -89,6 +95,7 @@ final class MediaVerticle extends VerticleBase {
     private final ExecutorService readers = threads(READERS, "media-read");
     private final ExecutorService downloads = threads(DOWNLOADS, "media-download");
     private final ExecutorService decoders = threads(DECODERS, "media-decode");
+    private final Map<Owner, MediaApi.LinkKey> interimKeys = new ConcurrentHashMap<>();
     private volatile boolean lacksSpace;
 
     MediaVerticle(Vertx vertx, Bus bus, MediaConfig config) {
@@ -108,14 +115,18 @@ final class MediaVerticle extends VerticleBase {
         thumbnails = new Thumbnails(workspace, files);
         backlog = new ThumbnailBacklog(workspace, thumbnails, DECODERS);
         copies = new Copies(workspace, config.confirmAbove());
-        renderingLanes =
-                new AccountLanes("media-thumbnails", THUMBNAIL_LANES, workspace::accounts, backlog, System::nanoTime);
+        renderingLanes = new AccountLanes(
+                "media-thumbnails",
+                THUMBNAIL_LANES,
+                workspace::accounts,
+                workspace.unlessFenced(backlog),
+                System::nanoTime);
         rendering = new Job("media-thumbnails", database, renderingLanes, this::checkHealth);
         maintenanceLanes = new AccountLanes(
                 "media-maintenance",
                 MAINTENANCE_LANES,
                 workspace::accounts,
-                new Maintenance(workspace, copies, this::located),
+                workspace.unlessFenced(new Maintenance(workspace, copies, this::located)),
                 System::nanoTime);
         maintenance = new Job("media-maintenance", database, maintenanceLanes, this::checkHealth);
     }
@@ -169,6 +180,10 @@ final class MediaVerticle extends VerticleBase {
         bus.answer(MediaApi.PURGE, account -> purge(account.owner()));
         bus.subscribe(IngestApi.FINISHED, finished -> wake(finished.owner()));
         bus.subscribe(StoreApi.CHANGED, this::changed);
+        bus.subscribe(AccountApi.UNFENCED, account -> {
+            wake(account.owner());
+            located(account.owner());
+        });
         vertx.setPeriodic(EVICT_MILLIS, _ -> evict());
         vertx.setPeriodic(SPACE_MILLIS, _ -> {
             lacksSpace = copies.hasLackedSpace();
@@ -277,7 +292,19 @@ final class MediaVerticle extends VerticleBase {
                 .compose(found -> found.isEmpty()
                         ? workspace.catalogue().update("secret_create", key, owner.shard())
                         : Future.succeededFuture(found))
-                .map(found -> found.stream().findFirst().orElseThrow(MediaFaults.UNKNOWN::exception));
+                .map(found -> found.stream().findFirst().orElseThrow(MediaFaults.UNKNOWN::exception))
+                .recover(error -> AccountApi.isMoving(error)
+                        ? Future.succeededFuture(interimKey(owner))
+                        : Future.failedFuture(error));
+    }
+
+    /** A fenced account cannot store its first key. Until it can, its links are valid only in this process. */
+    private MediaApi.LinkKey interimKey(Owner owner) {
+        return interimKeys.computeIfAbsent(owner, _ -> {
+            byte[] key = new byte[KEY_BYTES];
+            RANDOM.nextBytes(key);
+            return new MediaApi.LinkKey(Body.wrap(key));
+        });
     }
 
     private MediaStatus status(Owner owner) throws IOException {

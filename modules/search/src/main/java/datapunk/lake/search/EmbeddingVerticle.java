@@ -2,6 +2,7 @@ package datapunk.lake.search;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.live.DutyApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.search.index.DiskReserve;
@@ -39,6 +40,7 @@ final class EmbeddingVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
+        bus.subscribe(AccountApi.UNFENCED, account -> request(account.owner()));
         return Future.succeededFuture();
     }
 

@@ -3,6 +3,7 @@ package datapunk.lake.search;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.feed.FeedApi.Head;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.SqlFaults;
@@ -57,6 +58,7 @@ final class IndexVerticle extends VerticleBase {
     @Override
     public Future<?> start() {
         unsubscribe = bus.subscribe(StoreApi.CHANGED, change -> queue.schedule(change.owner(), AFTER_CHANGE));
+        bus.subscribe(AccountApi.UNFENCED, account -> queue.schedule(account.owner(), Duration.ZERO));
         return queue.call(accounts::discover)
                 .onSuccess(owners -> owners.forEach(owner -> queue.schedule(owner, AFTER_CHANGE)))
                 .onFailure(error -> LOG.log(Level.WARNING, "event=search-start-failed", error))

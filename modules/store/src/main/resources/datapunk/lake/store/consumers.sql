@@ -4,5 +4,6 @@ select c.name, sum(c.failures),
                     else coalesce((select max(d.gen) from day_change d where d.shard_key = c.shard_key) > c.gen, false) end),
        (select coalesce(sum(t.changed_days), 0) from timeline t where t.renewed > now() - interval '30 days')
 from consumer c
+where c.shard_key not in (select shard_key from account where fence is not null)
 group by c.name
 order by c.name

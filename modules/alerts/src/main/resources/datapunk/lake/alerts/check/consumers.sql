@@ -10,3 +10,4 @@ select c.shard_key, c.name,
                where i.shard_key = c.shard_key and i.status in ('queued', 'running', 'waiting') and not i.paused)
 from consumer c
 cross join lateral (select coalesce(max(gen), 0) as gen from day_change where shard_key = c.shard_key) d
+where c.shard_key not in (select shard_key from account where fence is not null)

@@ -152,6 +152,7 @@ class BackupIT {
         try (var program = new LakeProgram(data(), second.url())) {
             done(program.run("restore", name));
             assertEquals(before, DatabaseContent.of(second));
+            FenceIT.assertEveryTableIsGuarded(second);
             assertNotEquals(
                     first.queryText("select id from lake"),
                     second.queryText("select id from lake"),

@@ -173,8 +173,20 @@ class IsolationIT {
                 }));
     }
 
+    /** It comes after the tests with exact counts, and before those that send points. */
     @Test
     @Order(6)
+    void aFencedMemberCanReadEverythingAndChangeNothing() {
+        LOG_COPY.flush();
+        int logged = LOGGED.size();
+        new FenceCheck(household, household.anna, read -> readOwn(household.anna, read)).run();
+        LOG_COPY.flush();
+        String log = new String(LOGGED.toByteArray(), logged, LOGGED.size() - logged, StandardCharsets.UTF_8);
+        assertFalse(log.contains("SEVERE") || log.contains("fenced") || log.contains("moving"), log);
+    }
+
+    @Test
+    @Order(7)
     void eventsReachOnlyTheSubscriptionsAndWebhooksOfTheirAccount() {
         try (var check = new StreamCheck(household)) {
             check.run();
@@ -182,7 +194,7 @@ class IsolationIT {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void mqttMessagesStayWithinTheirAccount() {
         try (var check = new MqttCheck(household)) {
             check.run();
@@ -191,13 +203,13 @@ class IsolationIT {
 
     /** These come first, while the IDs that they name still exist. */
     @TestFactory
-    @Order(8)
+    @Order(9)
     Stream<DynamicTest> theWritesOfOthersChangeNothingOfAMember() {
         return writes(household.anna, household.othersThan(household.anna));
     }
 
     @TestFactory
-    @Order(9)
+    @Order(10)
     Stream<DynamicTest> theSameWritesSucceedForThatMemberAndChangeNothingOfTheOther() {
         return writes(household.ben, List.of(household.anna));
     }
@@ -216,7 +228,7 @@ class IsolationIT {
     }
 
     @Test
-    @Order(10)
+    @Order(11)
     void theOperationsOfTheAdministratorAndTheLogShowNoContentOfMembers() {
         Account administrator = household.administrator;
         // Only the latest requests have a trace.

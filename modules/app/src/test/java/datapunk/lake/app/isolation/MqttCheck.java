@@ -1,5 +1,6 @@
 package datapunk.lake.app.isolation;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import datapunk.lake.app.e2e.Await;
@@ -74,6 +75,17 @@ final class MqttCheck implements AutoCloseable {
         tablet.subscribe(List.of("owntracks/lake/phone/info"));
         tablet.await("Card of {word}", cards + 1);
         tablet.assertNoSecrets();
+    }
+
+    /** The broker must end the connection instead, so that the device sends the point again. */
+    void assertNotAcknowledged(Account sender) {
+        var phone = new Connection(sender, "phoneKey");
+        phone.client.publish(
+                TOPIC, Buffer.buffer(sender.fill(Belongings.LOCATION)), MqttQoS.AT_LEAST_ONCE, false, false);
+        Await.until(
+                "the broker has ended the connection",
+                () -> !phone.client.isConnected() || !phone.acknowledged.isEmpty());
+        assertEquals(Set.of(), phone.acknowledged);
     }
 
     private static <T> T result(Future<T> future) {

@@ -6,6 +6,7 @@ import datapunk.lake.bus.monitor.MonitorApi.Metric;
 import datapunk.lake.bus.monitor.MonitorApi.Report;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
 import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.bus.store.live.DeviceApi;
 import datapunk.lake.model.Owner;
@@ -73,7 +74,10 @@ public final class KeylessSource {
                         },
                         error -> {
                             notKept++;
-                            trouble = Optional.of("The last message has not been stored yet: " + error.getMessage());
+                            if (!AccountApi.isMoving(error)) {
+                                trouble =
+                                        Optional.of("The last message has not been stored yet: " + error.getMessage());
+                            }
                         });
     }
 

@@ -36,10 +36,11 @@ public final class FolderStoreApi {
     /** Asks for the folders. */
     public record ListFolders() implements BusMessage {}
 
-    /** The folders. */
-    public record StoredFolders(List<StoredFolder> folders) implements BusMessage {
+    /** The folders. @param fenced the accounts whose folders must not be watched for now */
+    public record StoredFolders(List<StoredFolder> folders, Set<Owner> fenced) implements BusMessage {
         public StoredFolders {
             folders = List.copyOf(folders);
+            fenced = Set.copyOf(fenced);
         }
     }
 

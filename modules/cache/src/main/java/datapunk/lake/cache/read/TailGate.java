@@ -2,6 +2,7 @@ package datapunk.lake.cache.read;
 
 import datapunk.lake.bus.cache.AskSince;
 import datapunk.lake.bus.cache.ServedAnswer;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.live.TailApi.TailFolded;
 import datapunk.lake.bus.store.live.TailApi.TailGrew;
 import datapunk.lake.cache.region.ConsistencyLevel;
@@ -52,7 +53,12 @@ public final class TailGate {
     public Future<ServedAnswer> answer(AskSince asked, ConsistencyLevel level) {
         Owner owner = asked.question().owner();
         if (level == ConsistencyLevel.STRICT) {
-            return fold.apply(owner).compose(_ -> next.apply(asked));
+            return fold.apply(owner)
+                    .compose(
+                            _ -> next.apply(asked),
+                            error -> AccountApi.isMoving(error)
+                                    ? answerStale(asked, Optional.of(Instant.now()))
+                                    : Future.failedFuture(error));
         }
         Deque<TailGrew> commits = unfolded.get(owner);
         Optional<Instant> missing = commits == null
@@ -66,12 +72,14 @@ public final class TailGate {
         }
         return fold.apply(owner)
                 .timeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
-                .compose(
-                        _ -> next.apply(asked),
-                        _ -> next.apply(asked)
-                                .map(served -> new ServedAnswer(
-                                        served.answer(),
-                                        served.generation(),
-                                        served.staleSince().or(() -> missing))));
+                .compose(_ -> next.apply(asked), _ -> answerStale(asked, missing));
+    }
+
+    private Future<ServedAnswer> answerStale(AskSince asked, Optional<Instant> since) {
+        return next.apply(asked)
+                .map(served -> new ServedAnswer(
+                        served.answer(),
+                        served.generation(),
+                        served.staleSince().or(() -> since)));
     }
 }

@@ -3,10 +3,12 @@ package datapunk.lake.indexes.derived;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
+import datapunk.lake.bus.Done;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.indexes.Finding;
 import datapunk.lake.bus.search.SearchIndexesApi;
 import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.indexes.StoreIndexesApi;
 import datapunk.lake.bus.store.indexes.StoreIndexesApi.ForAccount;
 import datapunk.lake.bus.store.indexes.StoreIndexesApi.Verdict;
@@ -14,6 +16,7 @@ import datapunk.lake.indexes.postgres.Verifier;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -74,16 +77,28 @@ public enum Structure {
                                 : Verifier.dataDamaged(indexName(), damage));
     }
 
-    /** Rebuilds it for all accounts. */
+    /** Rebuilds it for all accounts that are not fenced. */
     public void rebuild(Bus bus) {
-        askAll(
-                bus,
-                switch (this) {
-                    case MAP -> StoreIndexesApi.REBUILD_MAP;
-                    case TEXT -> SearchIndexesApi.REBUILD_TEXT;
-                    case VECTOR -> SearchIndexesApi.REBUILD_VECTORS;
-                    case PROVENANCE -> throw new IllegalStateException("Provenance cannot be rebuilt");
-                });
+        Call<ForAccount, Done> call = switch (this) {
+            case MAP -> StoreIndexesApi.REBUILD_MAP;
+            case TEXT -> SearchIndexesApi.REBUILD_TEXT;
+            case VECTOR -> SearchIndexesApi.REBUILD_VECTORS;
+            case PROVENANCE -> throw new IllegalStateException("Provenance cannot be rebuilt");
+        };
+        for (StoreApi.Account account : bus.ask(StoreApi.LIST_ACCOUNTS, new StoreApi.ListAccounts())
+                .await()
+                .accounts()) {
+            try {
+                bus.ask(call, new ForAccount(account.owner())).await();
+            } catch (FaultException e) {
+                if (!AccountApi.isMoving(e)) {
+                    throw e;
+                }
+                Logger.getLogger(Structure.class.getName())
+                        .info(() -> "event=rebuild-skipped index=" + indexName() + " account="
+                                + account.owner().shard());
+            }
+        }
     }
 
     static <A extends BusMessage> List<A> askAll(Bus bus, Call<ForAccount, A> call) {

@@ -10,6 +10,7 @@ import datapunk.lake.bus.store.Ledger.Status;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.StoreWriteApi.InputPath;
 import datapunk.lake.bus.store.StoreWriteApi.OpenImport;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.formats.ContentVisitor.ContentInfo;
 import datapunk.lake.ingest.pipeline.Stage;
 import datapunk.lake.ingest.pipeline.StageProgress;
@@ -50,6 +51,7 @@ final class ImportJob {
     private volatile boolean closing;
     private volatile boolean ended;
     private boolean notesFiles;
+    private boolean metFence;
     private final LineOpener lines;
     private final JobInputs inputs;
 
@@ -199,6 +201,9 @@ final class ImportJob {
         } catch (IOException | UncheckedIOException e) {
             unreadable(file, visitor, e);
         } catch (FaultException e) {
+            if (AccountApi.isMoving(e)) {
+                visitor.drop();
+            }
             suspendIfNotOurs(e);
             abandon(visitor, Status.FAILED, e.fault().detail());
         } catch (RuntimeException | StackOverflowError e) {
@@ -211,6 +216,7 @@ final class ImportJob {
 
     private void suspendIfNotOurs(FaultException e) {
         if (RetryPolicy.suspends(e.fault())) {
+            metFence = AccountApi.isMoving(e);
             suspension.request();
             throw new Cancellation.CancelledException();
         }
@@ -263,7 +269,7 @@ final class ImportJob {
 
     private void stopped(long startNanos) {
         if (suspension.isRequested()) {
-            if (paused) {
+            if (paused || metFence) {
                 folders.drop();
                 committer.awaitEnded();
             }
@@ -312,7 +318,9 @@ final class ImportJob {
         } catch (Cancellation.CancelledException e) {
             LOG.info(() -> "event=import-paused import=" + request.id());
         } catch (FaultException e) {
-            LOG.warning(() -> "event=import-not-closed import=" + request.id() + " reason=" + e.getMessage());
+            LOG.log(
+                    AccountApi.isMoving(e) ? Level.INFO : Level.WARNING,
+                    () -> "event=import-not-closed import=" + request.id() + " reason=" + e.getMessage());
         }
     }
 

@@ -2,6 +2,7 @@ package datapunk.lake.ingest.job;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.StoreWriteApi;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.ingest.source.InputSource;
 import java.time.Duration;
 import java.util.Set;
@@ -38,10 +39,12 @@ public record RetryPolicy(Duration firstPause, Duration maxPause) {
     }
 
     /**
-     * Whether a fault leaves the import unfinished for a later start or another process: this lake is shutting down, or
-     * another process has claimed the import.
+     * Whether a fault leaves the import unfinished for a later start or another process: this lake is shutting down,
+     * another process has claimed the import, or its account is fenced.
      */
     static boolean suspends(Fault fault) {
-        return fault.code().equals("not-running") || fault.code().equals(StoreWriteApi.CLAIM_LOST);
+        return fault.code().equals("not-running")
+                || fault.code().equals(StoreWriteApi.CLAIM_LOST)
+                || fault.code().equals(AccountApi.MOVING.code());
     }
 }

@@ -1,7 +1,9 @@
 package datapunk.lake.ingest.originals;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.ingest.IngestApi;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.originals.OriginalsApi;
 import datapunk.lake.bus.store.originals.OriginalsApi.ForgetOriginals;
 import datapunk.lake.bus.store.originals.OriginalsApi.ReleasedOriginal;
@@ -58,11 +60,21 @@ public final class OriginalsCleaner {
                 }
             }
         }
-        gone.forEach((from, keys) ->
-                Calls.ask(bus, OriginalsApi.FORGET, new ForgetOriginals(from.owner(), from.id(), keys)));
+        gone.forEach(this::forget);
         gone.keySet().stream()
                 .map(Import::owner)
                 .distinct()
                 .forEach(owner -> bus.publish(IngestApi.ORIGINALS_DELETED, new IngestApi.OriginalsDeleted(owner)));
+    }
+
+    /** The originals of an account that was fenced meanwhile are released again when the fence is lifted. */
+    private void forget(Import from, List<String> keys) {
+        try {
+            Calls.ask(bus, OriginalsApi.FORGET, new ForgetOriginals(from.owner(), from.id(), keys));
+        } catch (FaultException e) {
+            if (!AccountApi.isMoving(e)) {
+                throw e;
+            }
+        }
     }
 }

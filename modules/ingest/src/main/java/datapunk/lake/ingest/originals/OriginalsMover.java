@@ -2,6 +2,8 @@ package datapunk.lake.ingest.originals;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.originals.OriginalsApi;
 import datapunk.lake.bus.store.originals.OriginalsApi.Originals;
 import datapunk.lake.model.Owner;
@@ -103,12 +105,21 @@ public final class OriginalsMover implements AutoCloseable {
         }
     }
 
-    private void settle(Set<String> unsettled, Map<String, Long> present) {
+    private Set<Owner> listFenced() {
+        return Calls.ask(bus, AccountApi.LIST_FENCED, new StoreApi.ListAccounts())
+                .owners();
+    }
+
+    /** Records sizes, and returns false if those of a fenced account have to wait. */
+    private boolean settle(Set<String> unsettled, Map<String, Long> present) {
         Map<String, Long> sizes = new HashMap<>(present);
         sizes.keySet().retainAll(unsettled);
+        Set<Owner> fenced = sizes.isEmpty() ? Set.of() : listFenced();
+        boolean hasSkipped = sizes.keySet().removeIf(key -> fenced.contains(OriginalKey.owner(key)));
         if (!sizes.isEmpty()) {
             Calls.ask(bus, OriginalsApi.SETTLE, new OriginalsApi.SettleOriginals(sizes));
         }
+        return !hasSkipped;
     }
 
     private void run() {
@@ -118,15 +129,17 @@ public final class OriginalsMover implements AutoCloseable {
                 try {
                     if (store.shared().isEmpty()) {
                         Set<String> unsettled = unsettled();
-                        settle(unsettled, unsettled.isEmpty() ? Map.of() : store.listLocal());
+                        settled = settle(unsettled, unsettled.isEmpty() ? Map.of() : store.listLocal());
                         problem = Optional.empty();
-                        return;
+                        if (settled) {
+                            return;
+                        }
+                        continue;
                     }
                     store.shared().get().list("health/");
                     problem = Optional.empty();
                     if (!settled) {
-                        moveAll(store.shared().get());
-                        settled = true;
+                        settled = moveAll(store.shared().get());
                     }
                 } catch (IOException e) {
                     failed(String.valueOf(e.getMessage()));
@@ -147,12 +160,16 @@ public final class OriginalsMover implements AutoCloseable {
         problem = Optional.of(why);
     }
 
-    private void moveAll(ObjectStore shared) throws IOException {
+    /** Returns false if the originals of a fenced account have to wait. */
+    private boolean moveAll(ObjectStore shared) throws IOException {
         Set<String> unsettled = unsettled();
         Map<String, Long> local = store.listLocal();
         remaining = local.size();
         int left = local.size();
         for (Map.Entry<String, Long> one : local.entrySet()) {
+            if (listFenced().contains(OriginalKey.owner(one.getKey()))) {
+                continue;
+            }
             // Without the hold, an undo during the upload would leave the object behind.
             var held = new Originals(unsettled.contains(one.getKey()) ? Set.of(one.getKey()) : Set.of());
             Calls.ask(bus, OriginalsApi.HOLD, held);
@@ -164,12 +181,12 @@ public final class OriginalsMover implements AutoCloseable {
             left--;
             remaining = left;
         }
-        if (!unsettled.isEmpty()) {
-            settle(unsettled, store.listShared());
+        boolean isSettled = unsettled.isEmpty() || settle(unsettled, store.listShared());
+        int moved = local.size() - left;
+        if (moved > 0) {
+            LOG.info(() -> "event=originals-moved files=" + moved + " to=" + shared.location());
         }
-        if (!local.isEmpty()) {
-            LOG.info(() -> "event=originals-moved files=" + local.size() + " to=" + shared.location());
-        }
+        return isSettled && left == 0;
     }
 
     private void move(ObjectStore shared, String key, long bytes) throws IOException {

@@ -159,6 +159,9 @@ public final class FolderVerticle extends VerticleBase {
     private Done follow(StoredFolders stored) {
         var gone = new HashSet<>(watchers.keySet());
         for (StoredFolder folder : stored.folders()) {
+            if (stored.fenced().contains(folder.owner())) {
+                continue;
+            }
             gone.remove(key(folder));
             FolderWatcher before = watchers.get(key(folder));
             if (before == null || !before.folder().equals(folder)) {

@@ -71,7 +71,7 @@ class FolderVerticleTest {
         folder = Files.createDirectories(temporary.resolve("Downloads")).toRealPath();
         bus.answer(
                 FolderStoreApi.LIST,
-                _ -> Future.succeededFuture(new FolderStoreApi.StoredFolders(List.copyOf(stored.values()))));
+                _ -> Future.succeededFuture(new FolderStoreApi.StoredFolders(List.copyOf(stored.values()), Set.of())));
         bus.answer(FolderStoreApi.ADD, add -> {
             stored.put(add.folder().path(), add.folder());
             add.present().forEach(file -> known.put(file.path(), file));

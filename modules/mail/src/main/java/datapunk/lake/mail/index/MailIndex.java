@@ -3,6 +3,7 @@ package datapunk.lake.mail.index;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.monitor.HealthReporter;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Queries;
 import datapunk.lake.pg.SqlFaults;
@@ -44,7 +45,7 @@ public final class MailIndex {
     private final Map<Owner, Future<Boolean>> running = new HashMap<>();
     private boolean isStopped;
 
-    private record Backlog(boolean isBehind, boolean isImporting) {}
+    private record Backlog(boolean isBehind, boolean isImporting, boolean isFenced) {}
 
     /** An index that writes on this worker. */
     public MailIndex(
@@ -65,13 +66,13 @@ public final class MailIndex {
     /** Updates the tables now, and returns whether they are current after a short wait. */
     public Future<Boolean> catchUp(Owner owner) {
         return backlog(owner)
-                .compose(backlog -> backlog.isBehind()
+                .compose(backlog -> backlog.isBehind() && !backlog.isFenced()
                         ? update(owner)
                                 .timeout(REQUEST_WAIT.toMillis(), TimeUnit.MILLISECONDS)
                                 .recover(error -> error instanceof TimeoutException
                                         ? Future.succeededFuture(false)
                                         : Future.failedFuture(error))
-                        : Future.succeededFuture(true));
+                        : Future.succeededFuture(!backlog.isBehind()));
     }
 
     /** Starts no further transaction. */
@@ -89,6 +90,9 @@ public final class MailIndex {
     private void check(Owner owner) {
         timers.remove(owner);
         backlog(owner).onFailure(_ -> schedule(owner, AFTER_FAILURE)).onSuccess(backlog -> {
+            if (backlog.isFenced()) {
+                return;
+            }
             if (backlog.isBehind() && (backlog.isImporting() || running.containsKey(owner))) {
                 changed(owner);
             } else if (backlog.isBehind()) {
@@ -98,7 +102,10 @@ public final class MailIndex {
     }
 
     private Future<Backlog> backlog(Owner owner) {
-        return queries.list("backlog", row -> new Backlog(row.getBoolean(0), row.getBoolean(1)), owner.shard())
+        return queries.list(
+                        "backlog",
+                        row -> new Backlog(row.getBoolean(0), row.getBoolean(1), row.getBoolean(2)),
+                        owner.shard())
                 .map(List::getFirst)
                 .onSuccess(backlog -> {
                     if (!backlog.isBehind()) {
@@ -152,7 +159,14 @@ public final class MailIndex {
     private void step(Owner owner, Promise<Boolean> done, long waitedUntil) {
         worker.executeBlocking(() -> apply(owner), false)
                 .compose(_ -> backlog(owner))
-                .onFailure(done::fail)
+                .onFailure(error -> {
+                    if (AccountApi.isMoving(error)) {
+                        changed(owner);
+                        done.complete(false);
+                    } else {
+                        done.fail(error);
+                    }
+                })
                 .onSuccess(backlog -> {
                     if (!backlog.isBehind()) {
                         done.complete(true);

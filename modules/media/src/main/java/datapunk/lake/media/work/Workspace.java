@@ -3,6 +3,8 @@ package datapunk.lake.media.work;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.photos.PhotoFilesApi;
 import datapunk.lake.media.catalogue.Catalogue;
 import datapunk.lake.media.image.Renderer;
@@ -57,6 +59,21 @@ public record Workspace(
         Set<UUID> items = new HashSet<>(redacted(owner));
         items.addAll(catalogue.read("hidden_redacted", row -> row.getUUID(0), owner.shard()));
         return items;
+    }
+
+    /** A task that skips fenced accounts, and ends quietly when it meets a fence. */
+    public AccountLanes.Task unlessFenced(AccountLanes.Task task) {
+        return owner -> {
+            try {
+                if (catalogue.read("fenced", _ -> true, owner.shard()).isEmpty()) {
+                    task.run(owner);
+                }
+            } catch (FaultException e) {
+                if (!AccountApi.isMoving(e)) {
+                    throw e;
+                }
+            }
+        };
     }
 
     /** All accounts. Blocks. */

@@ -79,7 +79,7 @@ public final class Roster {
         next = refreshed;
         running = running.transform(_ -> {
                     next = null;
-                    return bus.ask(TailApi.FOLD, new TailApi.FoldTail(owner));
+                    return TailApi.foldUnlessFenced(bus, owner);
                 })
                 .compose(_ -> list())
                 .onComplete(refreshed);

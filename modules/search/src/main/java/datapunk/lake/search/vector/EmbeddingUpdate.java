@@ -45,7 +45,7 @@ public record EmbeddingUpdate(AccountIndex index, AccountVectors vectors, Embedd
             return Outcome.MORE;
         }
         boolean isWanted = loaded.isEnabled() && embedder.dimensions() > 0;
-        if (!isWanted && loaded.stored().isEmpty()) {
+        if ((!isWanted && loaded.stored().isEmpty()) || vectors.rows().isFenced()) {
             return Outcome.DONE;
         }
         try (IndexSnapshot snapshot = index.forBackground()) {

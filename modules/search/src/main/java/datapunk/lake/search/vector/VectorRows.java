@@ -48,6 +48,10 @@ public final class VectorRows {
         writes.list("repair", Row::size, shard, model, dimensions).await();
     }
 
+    boolean isFenced() {
+        return !queries.list("fenced", Row::size, shard).await().isEmpty();
+    }
+
     State state() {
         return queries
                 .list("state", row -> new State(row.getBoolean(0), row.getLong(1), row.getLong(2)), shard)

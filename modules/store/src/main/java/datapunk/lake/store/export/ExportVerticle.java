@@ -36,7 +36,7 @@ public final class ExportVerticle extends VerticleBase {
     public Future<?> start() {
         bus.answer(
                 ExportApi.DESCRIBE,
-                asked -> bus.ask(TailApi.FOLD, new TailApi.FoldTail(asked.owner()))
+                asked -> TailApi.foldUnlessFenced(bus, asked.owner())
                         .compose(_ -> snapshots.read(asked.owner(), snapshot -> describe(snapshot, asked.period()))));
         bus.answer(ExportApi.READ_RECORDS, asked -> snapshots.read(asked.owner(), snapshot -> read(snapshot, asked)));
         bus.answer(ExportApi.READ_EDITS, asked -> snapshots.read(asked.owner(), snapshot -> edits(snapshot, asked)));

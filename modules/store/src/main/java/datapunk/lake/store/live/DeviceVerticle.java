@@ -39,6 +39,10 @@ public final class DeviceVerticle extends VerticleBase {
         bus.answer(DeviceApi.FIND, devices::find);
         bus.answer(DeviceApi.LIST, devices::list);
         bus.answer(DeviceApi.SET_KEY, asked -> announced(asked.owner(), devices.setKey(asked)));
+        bus.answer(
+                DeviceApi.SET_ENTRY,
+                asked -> devices.setEntry(asked)
+                        .andThen(_ -> bus.publish(DeviceApi.ENTRY_CHANGED, new DevicesChanged(asked.owner()))));
         bus.answer(DeviceApi.CHANGE, asked -> announced(asked.owner(), writer.change(asked)));
         bus.answer(DeviceApi.REMOVE, asked -> removing(asked.owner(), () -> writer.remove(asked)));
         bus.answer(JournalApi.FORGET, asked -> removing(asked.owner(), () -> writer.forget(asked)));
@@ -55,7 +59,7 @@ public final class DeviceVerticle extends VerticleBase {
 
     /** Reads continue without the staged messages while the database accepts no changes. */
     private Future<Done> foldIfWritable(Owner owner) {
-        return fold(owner)
+        return TailApi.foldUnlessFenced(bus, owner)
                 .recover(error -> error instanceof FaultException e && e.fault().equals(SqlFaults.NO_QUORUM)
                         ? Future.succeededFuture(Done.DONE)
                         : Future.failedFuture(error));

@@ -3,6 +3,7 @@ package datapunk.lake.store.live;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.Observations;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.live.Delivery;
 import datapunk.lake.bus.store.live.TailApi.AppendTail;
 import datapunk.lake.bus.store.live.TailApi.TailAppended;
@@ -82,9 +83,13 @@ public final class Tail {
                 row -> new Backlog(new Owner(row.getInteger(0)), row.getLong(1), row.getLong(2), row.getString(3)));
     }
 
-    /** The number of the last row that is to be folded, 0 if there is none. */
+    /** The number of the last row that is to be folded, 0 if there is none; fault {@code account-moving}. */
     Future<Long> end(Owner owner) {
-        return queries.list("tail_end", row -> row.getLong(0), owner.shard()).map(List::getFirst);
+        return queries.list("tail_end", row -> row, owner.shard())
+                .map(List::getFirst)
+                .compose(row -> row.getLong(0) > 0 && row.getBoolean(1)
+                        ? Future.failedFuture(AccountApi.MOVING.exception())
+                        : Future.succeededFuture(row.getLong(0)));
     }
 
     /** The numbers of the rows that could not be folded. */

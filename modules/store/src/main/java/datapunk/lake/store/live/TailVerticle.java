@@ -6,6 +6,7 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.monitor.MonitorApi;
 import datapunk.lake.bus.monitor.MonitorApi.Metric;
 import datapunk.lake.bus.monitor.MonitorApi.Report;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.idle.IdleBackoff;
 import datapunk.lake.bus.store.live.Delivery;
 import datapunk.lake.bus.store.live.TailApi;
@@ -62,6 +63,7 @@ public final class TailVerticle extends VerticleBase {
                         ? queue(asked.owner()).now().compose(_ -> append(asked))
                         : append(asked));
         bus.answer(TailApi.FOLD, asked -> queue(asked.owner()).now());
+        bus.subscribe(AccountApi.UNFENCED, account -> queue(account.owner()).now());
         bus.answer(TailApi.CLEAR_HELD, asked -> queue(asked.owner()).now().compose(_ -> writer.clearHeld(asked)));
         vertx.setPeriodic(
                 FOLD_MILLIS, RETRY_MILLIS, _ -> tail.forgetOldKeys().compose(_ -> forEachBacklog(this::foldHeld)));

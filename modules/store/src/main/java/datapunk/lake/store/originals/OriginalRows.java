@@ -12,6 +12,7 @@ import datapunk.lake.bus.store.originals.OriginalsApi.ReleasedOriginals;
 import datapunk.lake.bus.store.originals.OriginalsApi.SettleOriginals;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.pg.WriteConnections;
 import io.vertx.core.json.JsonObject;
 import java.sql.Connection;
@@ -72,6 +73,17 @@ public final class OriginalRows {
         if (connections.read(this::candidates).isEmpty()) {
             return new ReleasedOriginals(List.of());
         }
+        try {
+            return lockReleased();
+        } catch (SQLException e) {
+            if (!SqlFaults.isFenced(e)) {
+                throw e;
+            }
+            return released(); // without the account that has just been fenced
+        }
+    }
+
+    private ReleasedOriginals lockReleased() throws SQLException {
         return connections.transaction(c -> {
             List<Candidate> candidates = candidates(c);
             if (candidates.isEmpty()) {

@@ -82,6 +82,7 @@ public final class PurgeVerticle extends VerticleBase {
      */
     private Purged purge(Owner owner) throws SQLException {
         return connections.transaction(connection -> {
+            bypassFence(connection);
             if (!run(connection, "lock", owner)) {
                 return new Purged(true, true, 0);
             }
@@ -95,8 +96,18 @@ public final class PurgeVerticle extends VerticleBase {
 
     private Done finish(Owner owner) throws SQLException {
         connections.transaction(UnusedLocalities::delete);
-        connections.transaction(connection -> run(connection, "finish", owner));
+        connections.transaction(connection -> {
+            bypassFence(connection);
+            return run(connection, "finish", owner);
+        });
         return Done.DONE;
+    }
+
+    /** An account that has moved to another shard stays fenced here. */
+    private static void bypassFence(Connection connection) throws SQLException {
+        try (var statement = connection.createStatement()) {
+            statement.execute("set local lake.fence = off");
+        }
     }
 
     /** Runs a statement about an account, and returns whether it gave a row. */

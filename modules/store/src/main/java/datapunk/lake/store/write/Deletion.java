@@ -84,6 +84,7 @@ final class Deletion {
     /** Deletes and rolls the transaction back, so that a preview cannot differ from the deletion. */
     DeletionReport preview(DeletionApi.Options options) throws SQLException {
         Locks.deletion(connection, shard);
+        new Statements(connection).update("fence_bypass"); // nothing is committed
         DeletionReport report = apply(options);
         connection.rollback();
         return report;

@@ -123,8 +123,12 @@ public final class StoreWriteVerticle extends VerticleBase {
 
     private void answerDeletions(Deletion.Queries queries) {
         answerRead(DeletionApi.LIST, queries::periods);
-        bus.answer(DeletionApi.PREVIEW, asked -> afterFolding(asked.owner(), () -> queries.preview(asked)));
-        bus.answer(DeletionApi.FIND_ZONE, asked -> afterFolding(asked.owner(), () -> queries.zone(asked)));
+        bus.answer(DeletionApi.PREVIEW, asked -> readAfterFolding(asked.owner(), () -> queries.preview(asked)));
+        bus.answer(DeletionApi.FIND_ZONE, asked -> readAfterFolding(asked.owner(), () -> queries.zone(asked)));
+    }
+
+    private <A> Future<A> readAfterFolding(Owner owner, SqlThreads.Task<A> task) {
+        return TailApi.foldUnlessFenced(bus, owner).compose(_ -> threads.write(task));
     }
 
     private <A> Future<A> afterFolding(Owner owner, SqlThreads.Task<A> task) {

@@ -17,7 +17,9 @@ import datapunk.lake.store.day.KindCodes;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** The folders that are watched from this data folder, and the files in them that are known. Blocks. */
 final class WatchedFolders {
@@ -33,14 +35,18 @@ final class WatchedFolders {
     StoredFolders list() throws SQLException {
         return writeConnections.read(c -> {
             List<StoredFolder> folders = new ArrayList<>();
+            Set<Owner> fenced = new HashSet<>();
             try (var s = new Statements(c).prepare("folders", dataFolderId);
                     var found = s.executeQuery()) {
                 while (found.next()) {
                     folders.add(new StoredFolder(
                             new Owner(found.getInt(1)), found.getString(2), KindCodes.of(found.getArray(3))));
+                    if (found.getBoolean(4)) {
+                        fenced.add(folders.getLast().owner());
+                    }
                 }
             }
-            return new StoredFolders(folders);
+            return new StoredFolders(folders, fenced);
         });
     }
 

@@ -1,1 +1,3 @@
-select shard_key, name from account where deleted is null order by shard_key
+select shard_key, name from account
+where deleted is null and coalesce(fence, '') not in ('receiving', 'arriving')
+order by shard_key

@@ -7,7 +7,7 @@ from (
     from webhook
     join event_log l using (shard_key)
     where mark < last
-      and shard_key not in (select shard_key from account where disabled)
+      and shard_key not in (select shard_key from account where disabled or fence is not null)
       and (due <= now() or due > now() + case when failures = 0 then interval '1 minute' else interval '2 hours' end)
     for update of webhook skip locked
 ) free

@@ -13,6 +13,7 @@ begin
     end if;
     -- A new primary may have no standby yet. If this commit is lost, the next timeline repeats it.
     set local synchronous_commit = local;
+    set local lake.fence = off; -- a fenced account is still read, so its caches must be invalidated too
     update lake set timeline = lake_timeline() where timeline <> lake_timeline();
     if not found then
         return;

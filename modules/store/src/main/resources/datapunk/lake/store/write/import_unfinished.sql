@@ -13,5 +13,5 @@ cross join lateral (
     from import_file where shard_key = i.shard_key and import_id = i.id
 ) l
 where i.status in ('queued', 'running', 'waiting')
-  and i.shard_key not in (select shard_key from account where deleted is not null)
+  and i.shard_key not in (select shard_key from account where deleted is not null or fence is not null)
 order by i.started, i.id

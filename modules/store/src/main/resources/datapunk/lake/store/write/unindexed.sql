@@ -20,3 +20,4 @@ from (select g.shard_key
         and not exists (select from series d where d.shard_key = s.shard_key)) p
 where not exists (
     select from import i where i.shard_key = p.shard_key and i.status in ('queued', 'running', 'waiting') and not i.paused)
+  and p.shard_key not in (select shard_key from account where fence is not null)

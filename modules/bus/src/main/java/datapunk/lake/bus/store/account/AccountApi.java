@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Calls of {@code store} that manage member accounts. Those that name one can fail with {@code account-unknown}. */
 public final class AccountApi {
@@ -40,6 +41,12 @@ public final class AccountApi {
 
     /** This process has disabled, enabled, reset or deleted an account. Other processes notice within seconds. */
     public static final Topic<Account> CHANGED = new Topic<>("store.account.changed");
+
+    /** The accounts whose writes the database refuses. */
+    public static final Call<ListAccounts, FencedAccounts> LIST_FENCED = new Call<>("store.accounts.fenced", SHORT);
+
+    /** An account accepts writes again, or has arrived from another shard. Every process publishes it within seconds. */
+    public static final Topic<Account> UNFENCED = new Topic<>("store.account.unfenced");
 
     /** The response to any valid credential of a disabled account. */
     public static final Fault DISABLED =
@@ -94,6 +101,13 @@ public final class AccountApi {
     public record AccountStatuses(List<AccountStatus> accounts) implements BusMessage {
         public AccountStatuses {
             accounts = List.copyOf(accounts);
+        }
+    }
+
+    /** The accounts that are fenced. */
+    public record FencedAccounts(Set<Owner> owners) implements BusMessage {
+        public FencedAccounts {
+            owners = Set.copyOf(owners);
         }
     }
 

@@ -1,12 +1,15 @@
 package datapunk.lake.bus.store.live;
 
+import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Topic;
 import datapunk.lake.bus.store.Change;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
+import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -37,6 +40,13 @@ public final class TailApi {
     public static final Topic<TailFolded> FOLDED = new Topic<>("store.tail.folded");
 
     private TailApi() {}
+
+    /** Asks for {@link #FOLD} before a read. The tail of a fenced account cannot be folded, and the read goes on without it. */
+    public static Future<Done> foldUnlessFenced(Bus bus, Owner owner) {
+        return bus.ask(FOLD, new FoldTail(owner))
+                .recover(error ->
+                        AccountApi.isMoving(error) ? Future.succeededFuture(Done.DONE) : Future.failedFuture(error));
+    }
 
     /** Hashes of an idempotency key with its device, and of the message that came with it. */
     public record Idempotency(UUID key, UUID content) {}

@@ -1,0 +1,1 @@
+update generation set gen = 7

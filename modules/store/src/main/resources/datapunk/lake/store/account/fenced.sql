@@ -1,0 +1,1 @@
+select shard_key from account where fence is not null
