@@ -45,6 +45,8 @@ export interface LiveDevice extends Profile {
   position: Position | null
   battery: { time: string; percent: number } | null
   counts: Balance
+  /** The shard whose address it uses, unless that is the account's own. A removed shard has no URL. */
+  otherShard?: { name: string; url: string | null; protocol: 'http' | 'mqtt' } | null
 }
 
 export type PositionFrame = Position & { type: 'position'; device: string; battery?: number }

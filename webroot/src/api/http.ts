@@ -24,6 +24,7 @@ const unreachable = (): ApiError => new ApiError(0, w.noAnswer)
 export const errorText = (e: unknown): string => (e instanceof Error ? e.message : String(e))
 
 const STALE_SINCE = 'Lake-Stale-Since'
+const HOME = 'Lake-Home'
 
 /** The newest generation this page knows of. Answers must be at least as new. */
 export const generations = new Generations(sessionStorage)
@@ -42,10 +43,19 @@ export function onStale(listener: (since: string | undefined) => void): void {
   staleListener = listener
 }
 
-/** Reads the headers that say how new the data of an answer is, and returns the answer. */
+let homeListener: (address: string) => void = () => {}
+
+/** Sets the listener that gets the address of the account's shard whenever a request was forwarded there. */
+export function onForwarded(listener: (address: string) => void): void {
+  homeListener = listener
+}
+
+/** Reads the headers that say how new the data of an answer is and where it comes from, and returns the answer. */
 export function noteHeaders(answer: Response): Response {
   const [generation, since] = [answer.headers.get(GENERATION), answer.headers.get(STALE_SINCE)]
   generations.observe(generation)
+  const home = answer.ok && answer.headers.get(HOME)
+  if (home) homeListener(home)
   if (since) staleListener(since)
   else if (generation && answer.ok) staleListener(undefined)
   return answer
@@ -56,7 +66,8 @@ async function errorOf(answer: Response): Promise<ApiError> {
   const text = await answer.text().catch(() => '')
   try {
     const body = JSON.parse(text) as { title?: string; detail?: string; code?: string; url?: string }
-    return new ApiError(answer.status, body.detail || body.title || w.answered(answer.status), body.code, body.url)
+    const detail = body.code === 'account-moving' ? w.shards.account.moving : body.detail
+    return new ApiError(answer.status, detail || body.title || w.answered(answer.status), body.code, body.url)
   } catch {
     return new ApiError(answer.status, w.answered(answer.status))
   }

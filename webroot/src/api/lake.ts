@@ -25,6 +25,9 @@ export async function signIn(token: string): Promise<string | undefined> {
   return opened.token
 }
 
+/** A one-time code that continues this browser's session at another address. */
+export const createHandover = async (): Promise<string> => ((await (await postJson('/api/session/handover', {})).json()) as { code: string }).code
+
 /** Ends the session of this browser. The secret is forgotten in any case. */
 export async function signOut(): Promise<void> {
   try {

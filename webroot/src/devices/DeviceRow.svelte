@@ -12,6 +12,7 @@
   import { lake } from '../state/lake.svelte'
   import { href } from '../state/router.svelte'
   import { w } from '../words'
+  import OtherShardNotice from './OtherShardNotice.svelte'
   import Trouble from './Trouble.svelte'
 
   /** A device in the list: whose it is, where and when it was heard last, and its battery. */
@@ -40,6 +41,7 @@
       {/if}
     </span>
     <ChevronRight size={18} strokeWidth={1.75} color="var(--accent)" aria-hidden="true" />
+    {#if d.otherShard}<div><OtherShardNotice shard={d.otherShard} /></div>{/if}
     {#if trouble}<div><Trouble>{trouble}</Trouble></div>{/if}
   </a>
 </li>

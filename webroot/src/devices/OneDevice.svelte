@@ -14,6 +14,7 @@
   import Connect from './Connect.svelte'
   import Journals from './Journals.svelte'
   import MappingForm from './MappingForm.svelte'
+  import OtherShardNotice from './OtherShardNotice.svelte'
   import TextSetting from './TextSetting.svelte'
   import Trouble from './Trouble.svelte'
   import Whereabouts from './Whereabouts.svelte'
@@ -55,6 +56,7 @@
 
 <h1 class="large"><b>{d.name}</b></h1>
 <p class="lead dim">{d.lastMessage ? s.lastMessage(ago(d.lastMessage, devices.now), d.position?.town ?? '') : behind.length ? s.sendsFor(w.list(behind)) : s.noMessage}</p>
+{#if d.otherShard}<div class="actions"><OtherShardNotice shard={d.otherShard} /></div>{/if}
 {#if trouble}<div class="actions"><Trouble>{trouble}</Trouble></div>{/if}
 <div class="columns">
   <div class="sections">

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { redirection } from './shard-link'
+import { handoverFragment, pageAfterHandover, redirection } from './shard-link'
+import { codeIn } from './url'
 
 test.each([
   ['https://eu.example.org', '', 'https://eu.example.org/?redirected'],
@@ -12,3 +13,14 @@ test.each([
 ])('the address %s with the fragment "%s" leads to %s', (address, fragment, expected) => {
   expect(redirection(address, fragment, 'https://main.example.org')).toBe(expected)
 })
+
+test.each([
+  ['#/search?find=caf%C3%A9&entry=1', '#/search?find=caf%C3%A9&entry=1'],
+  ['', '#/life'],
+  ['#code=other', '#/life'],
+])('a handover from "%s" continues at %s', (hash, expected) => {
+  const fragment = handoverFragment('a-b', hash)
+  expect([codeIn(fragment), pageAfterHandover(fragment)]).toEqual(['a-b', expected])
+})
+
+test('a printed link is no handover', () => expect(pageAfterHandover('#code=a')).toBeUndefined())

@@ -16,3 +16,12 @@ export function redirection(address: string | undefined, fragment: string, ownOr
   const origin = shardOrigin(address)
   return origin && origin !== ownOrigin ? `${origin}/${REDIRECTED}${fragment}` : undefined
 }
+
+/** The fragment that signs a browser in at its account's new address, and opens the page that has this hash. */
+export const handoverFragment = (code: string, hash: string): string => `#code=${code}&moved=${hash.slice(1)}`
+
+/** The hash of the page in such a fragment. Undefined for any other fragment. */
+export function pageAfterHandover(fragment: string): string | undefined {
+  const page = /^#code=[\w-]+&moved=(.*)$/.exec(fragment)?.[1]
+  return page === undefined ? undefined : page.startsWith('/') ? `#${page}` : '#/life'
+}

@@ -140,7 +140,7 @@ export function formatRoute(r: Route): string {
 }
 
 /** The one-time code in the hash of a printed link, such as `#code=abc`. */
-export const codeIn = (hash: string): string | undefined => /^#code=([\w-]+)$/.exec(hash)?.[1]
+export const codeIn = (hash: string): string | undefined => /^#code=([\w-]+)(&moved=.*)?$/.exec(hash)?.[1]
 
 /** The one-time code in the hash of an invitation, such as `#invitation=abc`. */
 export const invitationIn = (hash: string): string | undefined => /^#invitation=([\w-]+)$/.exec(hash)?.[1]

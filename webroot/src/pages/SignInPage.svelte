@@ -10,6 +10,7 @@
   import Ribbon from '../parts/Ribbon.svelte'
   import { invitation } from '../state/invitation.svelte'
   import { lake } from '../state/lake.svelte'
+  import { relocation } from '../state/relocation.svelte'
   import { w } from '../words'
 
   /** Nothing of the life shows before the token is right: the ribbon is there, but empty. Then its colours arrive. */
@@ -18,6 +19,7 @@
   const ROW = 24
   /** How long the colours are seen before the life opens, in milliseconds. */
   const ARRIVAL = 900
+  const movedTo = relocation.formerAccountHome
 
   let token = $state('')
   let error = $state(lake.isDisabled ? w.accounts.isDisabled : '')
@@ -58,6 +60,9 @@
   <div>
     <h1 class="large">{#each lake.linkRefused ? s.used : s.title as line (line)}<span><Rich text={line} /></span>{' '}{/each}</h1>
     {#if invitation.needsToken}<p class="lead redirected" id="redirected">{w.accounts.redirected}</p>{/if}
+    {#if movedTo && !invitation.needsToken}
+      <p class="lead redirected" data-testid="moved">{w.shards.account.moved(new URL(movedTo).host)} <a class="link" href="{movedTo}/{location.hash}">{w.shards.account.go}</a></p>
+    {/if}
     <form onsubmit={submit}>
       <label class="field">
         <Lock size={18} strokeWidth={1.75} aria-hidden="true" />

@@ -6,11 +6,13 @@ import type { Frame, Session } from '../api/types'
 import { ADMINISTRATOR } from '../logic/account-storage'
 import { hereOn, today } from '../logic/format'
 import { Life } from '../logic/life'
-import { codeIn } from '../logic/url'
+import { pageAfterHandover } from '../logic/shard-link'
+import { codeIn, parseRoute } from '../logic/url'
 import { w } from '../words'
 import { devices } from './devices.svelte'
 import { imports } from './imports.svelte'
 import { invitation } from './invitation.svelte'
+import { relocation } from './relocation.svelte'
 import { router } from './router.svelte'
 import { toasts } from './toasts.svelte'
 
@@ -84,11 +86,14 @@ class Lake {
       if (this.status !== 'signed-out') setTimeout(() => void this.connect(), backoff(this.#attempt++))
       return
     }
+    // Only a page that has just loaded leaves by itself, because nothing typed can be lost yet.
+    if (relocation.home && this.status === 'connecting' && (await relocation.follow().then(() => true, () => false))) return
     // Nothing that was loaded for another account may stay in this page.
     if (accountStorage.account !== this.session.account.id) {
       accountStorage.switchTo(this.session.account.id)
       return location.reload()
     }
+    if (!relocation.home) relocation.settle()
     this.#attempt = 0
     this.online = true
     this.status = 'ready'
@@ -100,10 +105,13 @@ class Lake {
   /** Removes the code from the URL and signs in with it. With a used link, an earlier session of this browser goes on. False if the browser leaves for another shard. */
   async #enter(code: string): Promise<boolean> {
     const link = location.hash
-    history.replaceState(null, '', '#/life')
-    router.update({ page: 'life' })
+    const movedPage = pageAfterHandover(link)
+    history.replaceState(null, '', movedPage ?? '#/life')
+    if (movedPage) router.route = parseRoute(movedPage)
+    else router.update({ page: 'life' })
     try {
       if (!(await invitation.signIn(code, link))) return false
+      if (movedPage) relocation.noteArrival()
     } catch (e) {
       this.linkRefused = e instanceof ApiError && e.status === 401
       if (!this.linkRefused) this.report(e, () => (location.hash = link))
@@ -145,6 +153,7 @@ class Lake {
 
   #endSession(isDisabled = false): void {
     this.isDisabled = isDisabled
+    relocation.home = undefined
     generations.reset()
     this.#closeSocket?.()
     this.#closeSocket = undefined

@@ -26,4 +26,18 @@ export const shards: typeof en = {
   map: 'Karte der Regionen. Länder sind an ihrer Hauptstadt markiert.',
   fallback: (shard) => `Alle anderen Wohnorte gehören zu ${shard}.`,
   noFallback: 'Ein Mitglied, dessen Wohnort in keiner Region liegt, kann nicht hinzugefügt werden.',
+
+  account: {
+    moving: 'Dein Konto zieht gerade auf einen anderen Server um, deshalb wurde diese Änderung nicht gespeichert. Versuche es gleich noch einmal.',
+    moved: (host) => `Dein Konto ist nach ${host} umgezogen.`,
+    go: 'Dort weitermachen',
+    arrived: (host) => `Dein Konto ist nach ${host} umgezogen. Bitte aktualisiere deine Lesezeichen.`,
+  },
+  devices: {
+    forwarded: (shard, url) => `Dieses Gerät sendet noch über den Shard ${shard} unter ${url}.`,
+    removed: (shard) => `Dieses Gerät kann nicht senden, weil der Shard ${shard} entfernt wurde.`,
+    change: (url) => `Ändere die Adresse in seiner App auf ${url}.`,
+    mqtt: (shard, host) => `Dieses Gerät muss neu eingerichtet werden. Es nutzt MQTT auf dem Shard ${shard}, und MQTT wird nicht weitergeleitet. Ändere den Host in seiner App auf ${host} und prüfe den Port.`,
+    sameKey: 'Der Schlüssel bleibt derselbe.',
+  },
 }

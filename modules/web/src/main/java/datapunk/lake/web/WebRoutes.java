@@ -141,7 +141,7 @@ final class WebRoutes {
         var shardRouter = new ShardRouter(shards, homes, proxy, config.localKey(), connections::known);
         var receivers = new ReceiveHandler(
                 bus,
-                new Senders(bus, authenticator, connections.edge().limits(), shardRouter),
+                new Senders(bus, authenticator, connections.edge().limits(), shardRouter, shards),
                 bodies,
                 connections::known,
                 ReceiveHandler.PATIENCE);
@@ -152,7 +152,7 @@ final class WebRoutes {
         var access = OpenAccess.watch(vertx, bus, config.open());
         var session = new SessionRoutes(bus, access, config.version());
         var health = new HealthRoutes(bus, WebConfig.OWNER);
-        var devices = new DeviceRoutes(bus, () -> phoneAddress.get(), InstantSource.system());
+        var devices = new DeviceRoutes(bus, shards, () -> phoneAddress.get(), InstantSource.system());
         devices.addPublic(router);
         var signInHandler = new SignInHandler(authenticator, access, WebConfig.OWNER);
         health.addPublic(router, signInHandler::caller);

@@ -18,8 +18,8 @@ info:
     - `local`: only commands on the server's own machine, with the local key.
     - `shard`: only another shard, with its key. These operations are not meant for other programs.
 
-    On a sharded lake, a request with another shard's token or key is forwarded there. If that shard is down, the
-    response is 503 with `Retry-After`.
+    On a sharded lake, a request with another shard's token or key is forwarded there, and the response has that
+    shard's address in the header `Lake-Home`. If that shard is down, the response is 503 with `Retry-After`.
 
     With the local key, the header `Lake-Account` selects an account by ID or percent-encoded name. With any other
     credential, that header is refused.
@@ -194,6 +194,22 @@ paths:
       operationId: createCode
       x-access: local
       summary: Create a one-time sign-in code. Requires the server's local key, which the `link` command uses.
+      responses:
+        '200':
+          description: The code.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SignInCode'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/session/handover:
+    post:
+      tags: [session]
+      operationId: createHandover
+      x-access: member
+      summary: Create a one-time code that takes this session to another address. The page does so after a move.
+      description: >-
+        Signing in with the code gives the same session a new secret, and the old secret stops working. The code ends
+        with the session. An access token gets `session-needed`.
       responses:
         '200':
           description: The code.
@@ -5702,6 +5718,16 @@ components:
         expires: {type: [string, 'null'], format: date-time}
         lastMessage: {type: [string, 'null'], format: date-time}
         usualSilenceSeconds: {type: [integer, 'null'], description: Median of the longest daily gap between messages over recent days.}
+        otherShard:
+          type: [object, 'null']
+          description: >-
+            The shard whose address the device last used, if that is not the account's own, as after a move. HTTP is
+            forwarded from there, but MQTT is not. Change the address in the app; the key stays the same.
+          required: [name, url, protocol]
+          properties:
+            name: {type: string}
+            url: {type: [string, 'null'], description: 'Null if that shard has been removed, so nothing is forwarded.'}
+            protocol: {type: string, enum: [http, mqtt]}
         silent: {type: boolean, description: 'True if there has been no message for twice the usual gap (at least an hour, at most two days).'}
         position:
           type: [object, 'null']

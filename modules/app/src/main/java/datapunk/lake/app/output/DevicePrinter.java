@@ -2,6 +2,7 @@ package datapunk.lake.app.output;
 
 import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
+import java.net.URI;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -37,7 +38,26 @@ public final class DevicePrinter {
                     + (gateway == null ? device.getString("app") : "via " + gateway)
                     + (device.getBoolean("own") ? ")" : ", someone else)"));
             TextFormat.wrap(String.join(", ", facts(device)), "  ", out.width()).forEach(out::say);
+            if (device.getValue("otherShard") instanceof JsonObject shard) {
+                String advice =
+                        adviseOnAddress(shard, answer.getJsonObject("address").getString("url"));
+                TextFormat.wrap(advice, "  ", out.width()).forEach(out::say);
+            }
         }
+    }
+
+    private static String adviseOnAddress(JsonObject shard, String home) {
+        String name = shard.getString("name");
+        if (shard.getString("protocol").equals("mqtt")) {
+            return "Must be set up again: it uses MQTT on the shard " + name + ", which is not forwarded. Change the"
+                    + " host in the app to " + URI.create(home).getHost()
+                    + ", and check the port. The key stays the same.";
+        }
+        String url = shard.getString("url");
+        return (url == null
+                        ? "Cannot send: it uses the shard " + name + ", which has been removed."
+                        : "Still sends through the shard " + name + " at " + url + ".")
+                + " Change the address in the app to " + home + ". The key stays the same.";
     }
 
     private List<String> facts(JsonObject device) {

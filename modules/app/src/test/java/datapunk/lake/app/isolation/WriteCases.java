@@ -83,6 +83,7 @@ final class WriteCases {
         add(OWN, "POST /api/live/devices", "{'name':'Bicycle','app':'other'}", "live_device");
         add(FORBIDDEN, "POST /api/live/devices", "{'name':'Car','app':'other','key':'{phoneKey}'}", "");
         add(BY_ID_OR_IGNORED, "DELETE /api/sessions/{sessionId}", "", "session");
+        cases.add(new Write(Request.of("POST /api/session/handover").using("session"), OWN, "sign_in_code"));
         cases.add(new Write(Request.of("DELETE /api/session").using("session"), OWN, "session"));
         add(OWN, "POST /api/session", "{'token':'{credential}'}", "session");
         add(OWN, "DELETE /api/sessions", "", "session");

@@ -23,6 +23,9 @@ public record Peers(long sequence, Optional<String> self, List<Peer> others, Opt
     /** The response header that shows that a shard has accepted the key. A proxy's error page does not have it. */
     public static final String ACCEPTED_HEADER = "Lake-Shard";
 
+    /** The header of a forwarded response with the address of the shard that has answered. */
+    public static final String HOME_HEADER = "Lake-Home";
+
     /** The start of the routes that only shards may call. */
     public static final String PATH = "/api/shards/peer";
 
@@ -52,6 +55,19 @@ public record Peers(long sequence, Optional<String> self, List<Peer> others, Opt
     /** Whether this lake coordinates other shards. */
     public boolean isCoordinator() {
         return isSharded() && joinKey.isEmpty();
+    }
+
+    /**
+     * A name for this lake that survives getting and losing shards: empty for the coordinator and for a standalone lake,
+     * which can only keep its members by becoming the coordinator.
+     */
+    public String toStableName() {
+        return isCoordinator() ? "" : self.orElse("");
+    }
+
+    /** The same for another shard. */
+    public String toStableName(Peer peer) {
+        return !isCoordinator() && others.indexOf(peer) == 0 ? "" : peer.name();
     }
 
     /** The other shard with this name. */

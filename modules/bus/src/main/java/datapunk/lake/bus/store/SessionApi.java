@@ -29,7 +29,13 @@ public final class SessionApi {
     /** Keeps a one-time code, with which one browser can sign in. */
     public static final Call<CreateCode, Done> CREATE_CODE = new Call<>("store.code.create", SHORT);
 
+    /** Keeps a one-time code that gives a session a new secret; fault {@code session-needed}. */
+    public static final Call<CreateHandover, Done> CREATE_HANDOVER = new Call<>("store.handover.create", SHORT);
+
     private SessionApi() {}
+
+    /** Asks to keep a code for the session that has this secret. */
+    public record CreateHandover(String secretHash, CreateCode code) implements BusMessage {}
 
     /**
      * Asks for a new session.

@@ -2,7 +2,9 @@ package datapunk.lake.mqtt.broker;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.monitor.MonitorApi.Metric;
+import datapunk.lake.bus.shards.ShardsApi;
 import datapunk.lake.bus.store.live.Device;
+import datapunk.lake.bus.store.live.DeviceEntries;
 import datapunk.lake.bus.store.live.DeviceKeys;
 import datapunk.lake.edge.LimitException;
 import datapunk.lake.edge.OpenConnections;
@@ -37,9 +39,14 @@ final class Broker {
     /** A client id counts within its device only, so that nobody can push out another device. */
     private record Client(Owner owner, String device, String id) {}
 
+    private final Bus bus;
     private final Traffic traffic;
     private final RateLimits limits;
     private final DeviceKeys keys;
+    private final DeviceEntries entries;
+    /** Connections whose device may not be recorded as using this broker yet. */
+    private final Map<Wire, Device> unrecorded = new HashMap<>();
+
     private final Function<Owner, Circle> circles;
     private final MqttServerOptions options = new MqttServerOptions().setAutoClientId(false);
     private final OpenConnections<Wire> open = new OpenConnections<>(ROOM, SIGN_IN_MILLIS);
@@ -48,6 +55,8 @@ final class Broker {
     private final SequencedMap<Client, Session> sessions = new LinkedHashMap<>();
 
     Broker(Vertx vertx, Bus bus, RateLimits limits, Function<Owner, Circle> circles) {
+        this.bus = bus;
+        this.entries = new DeviceEntries(bus);
         this.limits = limits;
         this.traffic = new Traffic(vertx, bus, limits);
         this.keys = new DeviceKeys(bus);
@@ -63,6 +72,7 @@ final class Broker {
         wire.ended().onSuccess(_ -> {
             open.closed(wire);
             links.remove(wire);
+            unrecorded.remove(wire);
         });
         wire.greeted().onSuccess(endpoint -> signIn(wire, endpoint));
         open.opened(wire, wire.address(), now()).ifPresent(surplus -> surplus.abort(Ending.NO_ROOM));
@@ -133,10 +143,23 @@ final class Broker {
                 traffic,
                 device.profile().friends() ? Optional.of(circles.apply(device.owner())) : Optional.empty());
         links.put(wire, link);
+        unrecorded.put(wire, device);
+        recordEntry(wire, device);
         // From here on, the device with the most connections loses one, wherever they come from.
         open.asked(wire, device.owner().shard() + "/" + device.id());
         link.accept(resumed.isPresent(), offered);
         open.signedIn(wire).ifPresent(surplus -> surplus.abort(Ending.NO_ROOM));
+    }
+
+    /** MQTT is not forwarded, so the owner must be told about this device if the account moves. */
+    private void recordEntry(Wire wire, Device device) {
+        bus.ask(ShardsApi.PEERS, new ShardsApi.ReadPeers(false))
+                .compose(peers -> entries.record(device, new Device.Entry(peers.toStableName(), true)))
+                .onSuccess(recorded -> {
+                    if (recorded) {
+                        unrecorded.remove(wire);
+                    }
+                });
     }
 
     private static MqttProperties offered() {
@@ -152,6 +175,7 @@ final class Broker {
     void check() {
         open.overdue(now()).forEach(wire -> wire.abort(Ending.NOT_SIGNED_IN));
         List.copyOf(links.values()).forEach(link -> link.check(keys));
+        Map.copyOf(unrecorded).forEach(this::recordEntry);
     }
 
     void stop() {

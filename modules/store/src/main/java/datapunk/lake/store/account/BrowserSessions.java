@@ -3,6 +3,7 @@ package datapunk.lake.store.account;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.SessionApi.CreateCode;
+import datapunk.lake.bus.store.SessionApi.CreateHandover;
 import datapunk.lake.bus.store.SessionApi.EndSessions;
 import datapunk.lake.bus.store.SessionApi.ListSessions;
 import datapunk.lake.bus.store.SessionApi.OpenSession;
@@ -82,6 +83,20 @@ public final class BrowserSessions {
         var values = Tuple.of(
                 asked.codeHash(), asked.owner().shard(), asked.validity().toSeconds());
         return write("code_create", values).map(Done.DONE);
+    }
+
+    /** Keeps a one-time code for an existing session; fault {@code session-needed}. */
+    public Future<Done> createHandover(CreateHandover asked) {
+        CreateCode code = asked.code();
+        var values =
+                Tuple.of(code.codeHash(), code.owner().shard(), code.validity().toSeconds(), asked.secretHash());
+        return write("handover_create", values).map(rows -> {
+            if (rows.size() == 0) {
+                throw Fault.user("session-needed", "Only a session can be handed over. Send its secret, not a token.")
+                        .exception();
+            }
+            return Done.DONE;
+        });
     }
 
     private Future<RowSet<Row>> write(String name, Tuple values) {

@@ -161,6 +161,17 @@ public final class DeviceRows {
                 .map(changed -> changed.stream().findAny().orElseThrow(DeviceRows::unknown));
     }
 
+    Future<Done> setEntry(DeviceApi.SetEntry asked) {
+        return writes.list(
+                        "device_entry",
+                        _ -> Done.DONE,
+                        asked.owner().shard(),
+                        asked.id(),
+                        asked.entry().shard(),
+                        asked.entry().mqtt())
+                .map(Done.DONE);
+    }
+
     Future<Device> find(FindKey asked) {
         return urgent.list("device_find", row -> unexpired(Accounts.requireEnabled(row)), asked.hash())
                 .map(found -> found.stream()
@@ -225,7 +236,16 @@ public final class DeviceRows {
                         row.getBoolean("own"),
                         row.getBoolean("forwards"),
                         row.getBoolean("friends"),
-                        settings));
+                        settings),
+                entry(row));
+    }
+
+    private static Optional<Device.Entry> entry(Row row) {
+        boolean sendsByItself = row.getString("key_hash") != null
+                || row.getString("gateway") == null && DeviceApi.ACCESS_TOKEN_TAG.equals(row.getString("tag"));
+        return sendsByItself
+                ? Optional.of(new Device.Entry(row.getString("entry_shard"), row.getBoolean("mqtt")))
+                : Optional.empty();
     }
 
     static JsonObject json(MessageSettings settings) {

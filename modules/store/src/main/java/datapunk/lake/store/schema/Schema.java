@@ -57,7 +57,8 @@ public final class Schema {
             "V042_export_originals",
             "V043_shards",
             "V044_fence",
-            "V045_moves");
+            "V045_moves",
+            "V046_moved_clients");
 
     private Schema() {}
 

@@ -5,7 +5,8 @@ select shard_key, name,
 from account
 left join (select shard_key, max(used) as last_used from session group by shard_key) s using (shard_key)
 left join (
-    select shard_key, max(expires) as invitation_expires from sign_in_code where expires > now() group by shard_key
+    select shard_key, max(expires) as invitation_expires from sign_in_code
+    where expires > now() and session is null group by shard_key
 ) c using (shard_key)
 where name is not null and ($1::int is null or shard_key = $1)
 order by shard_key

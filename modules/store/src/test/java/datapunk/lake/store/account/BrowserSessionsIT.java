@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.SessionApi.CreateCode;
+import datapunk.lake.bus.store.SessionApi.CreateHandover;
 import datapunk.lake.bus.store.SessionApi.EndSessions;
 import datapunk.lake.bus.store.SessionApi.ListSessions;
 import datapunk.lake.bus.store.SessionApi.OpenSession;
@@ -109,6 +110,30 @@ class BrowserSessionsIT {
                 .count();
         assertEquals(1, opened);
         assertEquals(1, list(cora, "").size());
+    }
+
+    @Test
+    void aHandoverReplacesTheSecretOfItsSessionAndEndsWithIt() {
+        Account hugo = account("hugo");
+        open("token-hugo", "h1");
+        handOver(hugo, "h1", "handover");
+        assertFalse(await(sessions.open(new OpenSession("handover", "h2", "Chrome", "offered")))
+                .tokenIssued());
+        assertFalse(works("h1"));
+        assertTrue(works("h2"));
+        assertEquals(1, list(hugo, "").size());
+        assertThrows(FaultException.class, () -> open("handover", "h3"));
+        assertThrows(FaultException.class, () -> handOver(hugo, "token-hugo", "by-token"));
+
+        handOver(hugo, "h2", "late");
+        await(sessions.end(new EndSessions(hugo.owner(), Optional.empty(), Optional.of("h2"))));
+        assertThrows(FaultException.class, () -> open("late", "h4"));
+        assertEquals(List.of(), list(hugo, ""));
+    }
+
+    private void handOver(Account account, String secretHash, String codeHash) {
+        await(sessions.createHandover(
+                new CreateHandover(secretHash, new CreateCode(account.owner(), codeHash, SHORT))));
     }
 
     private static boolean succeeds(Future<?> future) {

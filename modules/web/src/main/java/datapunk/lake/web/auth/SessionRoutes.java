@@ -29,6 +29,7 @@ public final class SessionRoutes {
     private static final int BODY_LIMIT = 4096;
     private static final int SECRET_BYTES = 32;
     private static final Duration CODE_VALIDITY = Duration.ofMinutes(15);
+    private static final Duration HANDOVER_VALIDITY = Duration.ofMinutes(1);
     private final Bus bus;
     private final OpenAccess access;
     private final String version;
@@ -53,6 +54,7 @@ public final class SessionRoutes {
         router.get("/api/session").handler(this::show);
         router.delete("/api/session").handler(this::signOut);
         router.post("/api/session/code").handler(this::createCode);
+        router.post("/api/session/handover").handler(this::createHandover);
         router.get("/api/sessions").handler(this::list);
         router.delete("/api/sessions").handler(ctx -> end(ctx, Optional.empty(), Optional.empty()));
         router.delete("/api/sessions/:id").handler(this::endOne);
@@ -125,6 +127,19 @@ public final class SessionRoutes {
                 ctx,
                 bus.ask(SessionApi.CREATE_CODE, asked)
                         .map(new JsonObject().put("code", code).put("seconds", CODE_VALIDITY.toSeconds())));
+    }
+
+    /** A session may create this code, because it only replaces that session's secret, and ends with it. */
+    private void createHandover(RoutingContext ctx) {
+        Caller caller = Caller.of(ctx);
+        String code = Token.randomCode();
+        var asked = new SessionApi.CreateHandover(
+                caller.secretHash().orElse(""),
+                new CreateCode(caller.owner(), Token.of(code).hex(), HANDOVER_VALIDITY));
+        send(
+                ctx,
+                bus.ask(SessionApi.CREATE_HANDOVER, asked)
+                        .map(JsonObject.of("code", code, "seconds", HANDOVER_VALIDITY.toSeconds())));
     }
 
     private void list(RoutingContext ctx) {

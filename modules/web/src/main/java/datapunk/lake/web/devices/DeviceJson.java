@@ -1,16 +1,19 @@
 package datapunk.lake.web.devices;
 
+import datapunk.lake.bus.shards.Peers;
 import datapunk.lake.bus.store.Ledger;
 import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.bus.store.live.DeviceApi;
 import datapunk.lake.bus.store.live.DeviceStatus;
 import datapunk.lake.bus.store.live.JournalApi;
+import datapunk.lake.model.Owner;
 import datapunk.lake.model.live.MessageSettings;
 import datapunk.lake.model.live.Position;
 import datapunk.lake.model.live.SpeedUnit;
 import datapunk.lake.web.api.LedgerJson;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +53,27 @@ final class DeviceJson {
                 .put("position", status.position().map(DeviceJson::position).orElse(null))
                 .put("battery", status.battery().map(DeviceJson::battery).orElse(null))
                 .put("counts", counts(status.counts()));
+    }
+
+    /** The shard whose address a device has last used, unless that is this one. It has no URL once it is removed. */
+    static @Nullable JsonObject describeOtherShard(DeviceStatus status, Peers peers) {
+        Device.Entry entry = status.device().entry().orElse(null);
+        if (entry == null
+                || entry.shard().equals(peers.toStableName())
+                || !entry.mqtt() && status.lastMessage().isEmpty()) {
+            return null;
+        }
+        // An administrator never moves, so the empty name may be this lake's own, from before it joined.
+        if (entry.shard().isEmpty() && status.device().owner().equals(Owner.ADMINISTRATOR)) {
+            return null;
+        }
+        Optional<Peers.Peer> shard = peers.others().stream()
+                .filter(peer -> peers.toStableName(peer).equals(entry.shard()))
+                .findAny();
+        return new JsonObject()
+                .put("name", shard.map(Peers.Peer::name).orElse(entry.shard()))
+                .put("url", shard.map(Peers.Peer::url).orElse(null))
+                .put("protocol", entry.mqtt() ? "mqtt" : "http");
     }
 
     static JsonObject of(JournalApi.Journal journal) {

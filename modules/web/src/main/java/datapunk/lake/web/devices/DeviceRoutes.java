@@ -12,6 +12,7 @@ import datapunk.lake.bus.store.shard.ShardStoreApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.Caller;
+import datapunk.lake.web.shards.KnownShards;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
@@ -34,12 +35,14 @@ public final class DeviceRoutes {
     private static final int BODY_LIMIT = 1 << 16;
 
     private final Bus bus;
+    private final KnownShards shards;
     private final Supplier<PhoneAddress> address;
     private final InstantSource clock;
 
     /** @param address where phones find the lake; it changes with the network of the machine */
-    public DeviceRoutes(Bus bus, Supplier<PhoneAddress> address, InstantSource clock) {
+    public DeviceRoutes(Bus bus, KnownShards shards, Supplier<PhoneAddress> address, InstantSource clock) {
         this.bus = bus;
+        this.shards = shards;
         this.address = address;
         this.clock = clock;
     }
@@ -213,7 +216,8 @@ public final class DeviceRoutes {
     }
 
     private JsonObject json(DeviceStatus status) {
-        return DeviceJson.of(status, clock.millis());
+        return DeviceJson.of(status, clock.millis())
+                .put("otherShard", DeviceJson.describeOtherShard(status, shards.current()));
     }
 
     private static Owner owner(RoutingContext ctx) {

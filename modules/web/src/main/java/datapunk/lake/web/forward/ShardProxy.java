@@ -71,7 +71,7 @@ public final class ShardProxy {
                     long watch = watch(ctx, shard, outbound.exceptionHandler(_ -> {}));
                     Future<Integer> status = ctx.request().canUpgradeToWebSocket()
                             ? tunnel(ctx, outbound)
-                            : exchange(ctx, outbound, read);
+                            : exchange(ctx, shard, outbound, read);
                     return status.andThen(_ -> ctx.vertx().cancelTimer(watch)).onFailure(_ -> outbound.reset());
                 })
                 .andThen(result ->
@@ -92,7 +92,8 @@ public final class ShardProxy {
         });
     }
 
-    private static Future<Integer> exchange(RoutingContext ctx, HttpClientRequest outbound, Optional<Buffer> read) {
+    private static Future<Integer> exchange(
+            RoutingContext ctx, Peer shard, HttpClientRequest outbound, Optional<Buffer> read) {
         ProxyRequest request = ProxyRequest.reverseProxy(ctx.request());
         adapt(ctx, request.headers());
         if (read.isPresent() || ctx.request().isEnded()) {
@@ -100,7 +101,7 @@ public final class ShardProxy {
         }
         return request.send(outbound).map(response -> {
             requireFromShard(response.proxiedResponse());
-            send(ctx, response);
+            send(ctx, response.putHeader(Peers.HOME_HEADER, shard.url()));
             return response.getStatusCode();
         });
     }

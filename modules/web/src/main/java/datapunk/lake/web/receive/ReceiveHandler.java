@@ -160,7 +160,8 @@ public final class ReceiveHandler implements Handler<RoutingContext> {
                     .exception();
         }
         return read.compose(body -> message(ctx.vertx(), envelope, body, share))
-                .compose(message -> bus.ask(LiveApi.RECEIVE, new LiveApi.Receive(device, message, idempotencyKey)));
+                .compose(message -> bus.ask(LiveApi.RECEIVE, new LiveApi.Receive(device, message, idempotencyKey)))
+                .compose(receipt -> senders.recordEntry(ctx, device).map(receipt));
     }
 
     private static Optional<String> idempotencyKey(HttpServerRequest request) {

@@ -1,8 +1,10 @@
 package datapunk.lake.web.receive;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.shards.Peers;
 import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.bus.store.live.DeviceApi;
+import datapunk.lake.bus.store.live.DeviceEntries;
 import datapunk.lake.bus.store.live.DeviceKeys;
 import datapunk.lake.edge.RateLimits;
 import datapunk.lake.model.Owner;
@@ -12,6 +14,8 @@ import datapunk.lake.web.auth.Authenticator;
 import datapunk.lake.web.auth.Client;
 import datapunk.lake.web.forward.ShardRouter;
 import datapunk.lake.web.problem.LimitHeaders;
+import datapunk.lake.web.shards.KnownShards;
+import datapunk.lake.web.shards.ShardGate;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
@@ -27,14 +31,18 @@ public final class Senders {
     private final Authenticator accounts;
     private final RateLimits limits;
     private final ShardRouter shards;
+    private final KnownShards knownShards;
+    private final DeviceEntries entries;
 
     /** Asks on this bus. @param accounts knows the access tokens, which only the push API takes */
-    public Senders(Bus bus, Authenticator accounts, RateLimits limits, ShardRouter shards) {
+    public Senders(Bus bus, Authenticator accounts, RateLimits limits, ShardRouter shards, KnownShards knownShards) {
         this.bus = bus;
         this.keys = new DeviceKeys(bus);
         this.accounts = accounts;
         this.limits = limits;
         this.shards = shards;
+        this.knownShards = knownShards;
+        this.entries = new DeviceEntries(bus);
     }
 
     /** Forwards a request whose key another shard has, and otherwise runs {@code here}. */
@@ -52,6 +60,16 @@ public final class Senders {
                             .ifPresent(allowance -> LimitHeaders.require(ctx.response(), allowance));
                     return device;
                 });
+    }
+
+    /** Records at which shard a device's request has arrived. Never fails. */
+    Future<?> recordEntry(RoutingContext ctx, Device device) {
+        Peers peers = knownShards.current();
+        String shard = ShardGate.senderName(ctx)
+                .flatMap(peers::find)
+                .map(peers::toStableName)
+                .orElseGet(peers::toStableName);
+        return entries.record(device, new Device.Entry(shard, false));
     }
 
     /** Only the push API takes the local key. */
@@ -72,6 +90,8 @@ public final class Senders {
 
     /** The device that stands for all programs that push with an access token. */
     Future<Device> ofAccount(Owner owner) {
-        return bus.ask(DeviceApi.TAGGED, new DeviceApi.TaggedDevice(owner, Optional.empty(), "api", OF_ACCOUNT));
+        return bus.ask(
+                DeviceApi.TAGGED,
+                new DeviceApi.TaggedDevice(owner, Optional.empty(), DeviceApi.ACCESS_TOKEN_TAG, OF_ACCOUNT));
     }
 }

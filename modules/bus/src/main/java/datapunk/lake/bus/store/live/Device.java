@@ -11,8 +11,22 @@ import java.util.Optional;
  *
  * @param id small letters, digits and hyphens, made from its first name; unique in its account, and never changes
  * @param gateway id of the device through which it sends, if it has no key of its own
+ * @param entry how it last reached the lake; empty if it cannot send by itself
  */
-public record Device(Owner owner, String id, Optional<String> gateway, Profile profile) implements BusMessage {
+public record Device(Owner owner, String id, Optional<String> gateway, Profile profile, Optional<Entry> entry)
+        implements BusMessage {
+    /** A device whose entry is not known. */
+    public Device(Owner owner, String id, Optional<String> gateway, Profile profile) {
+        this(owner, id, gateway, profile, Optional.empty());
+    }
+
+    /**
+     * Where and how a device reaches the lake.
+     *
+     * @param shard the shard whose address it uses; empty for the coordinator, and for a lake without shards
+     */
+    public record Entry(String shard, boolean mqtt) {}
+
     /** The feed of everything that it sends. */
     public Feed feed() {
         return Feed.live(id);

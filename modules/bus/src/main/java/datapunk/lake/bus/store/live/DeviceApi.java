@@ -39,6 +39,15 @@ public final class DeviceApi {
     /** This process has changed or removed a device or a key. Other processes notice within seconds. */
     public static final Topic<DevicesChanged> CHANGED = new Topic<>("store.devices.changed");
 
+    /** Records how a device reaches the lake. Receivers use {@link DeviceEntries}. */
+    public static final Call<SetEntry, Done> SET_ENTRY = new Call<>("store.entry.set", Duration.ofSeconds(2));
+
+    /** This process has changed the entry of a device, and nothing else about it. */
+    public static final Topic<DevicesChanged> ENTRY_CHANGED = new Topic<>("store.entry.changed");
+
+    /** Tag of the device that stands for all programs that push with an access token. */
+    public static final String ACCESS_TOKEN_TAG = "api";
+
     /** Fault code of a key that no device has. */
     public static final String KEY_UNKNOWN = "key-unknown";
 
@@ -71,6 +80,9 @@ public final class DeviceApi {
 
     /** Asks to replace a key. @param key empty to revoke it */
     public record SetKey(Owner owner, String id, Optional<Key> key) implements BusMessage {}
+
+    /** Asks to replace the entry of a device. */
+    public record SetEntry(Owner owner, String id, Device.Entry entry) implements BusMessage {}
 
     /** Asks for the device of a key. @param hash {@link DeviceKeys#hash} */
     public record FindKey(String hash) implements BusMessage {}

@@ -21,6 +21,7 @@ public final class DeviceKeys {
     public DeviceKeys(Bus bus) {
         this.bus = bus;
         bus.subscribe(DeviceApi.CHANGED, _ -> known.clear());
+        bus.subscribe(DeviceApi.ENTRY_CHANGED, _ -> known.clear());
         bus.subscribe(AccountApi.CHANGED, _ -> known.clear());
     }
 
