@@ -26,6 +26,7 @@ import datapunk.lake.store.removal.RemovalVerticle;
 import datapunk.lake.store.schema.Schema;
 import datapunk.lake.store.throttle.BackgroundThrottle;
 import datapunk.lake.store.throttle.SqlThreads;
+import datapunk.lake.store.transfer.TransferVerticle;
 import datapunk.lake.store.write.StoreWriteVerticle;
 import datapunk.lake.store.write.StoreWriter;
 import io.vertx.core.Future;
@@ -59,6 +60,7 @@ public final class StoreModule implements LakeModule {
 
     private final Database database;
     private final WriteConnections connections;
+    private final Places places;
     private final StoreWriter writer;
     private final BackgroundThrottle throttle = new BackgroundThrottle(System::nanoTime);
     private final SqlThreads threads;
@@ -73,10 +75,8 @@ public final class StoreModule implements LakeModule {
         this.database = Schema.detectingRewinds(unchecked);
         this.threads = new SqlThreads(vertx, database.gate(), throttle);
         this.connections = database.writers(WRITERS);
-        this.writer = new StoreWriter(
-                connections,
-                config.hints(),
-                new Places(config.files().dataFolderId(), config.files().sharedOriginals()));
+        this.places = new Places(config.files().dataFolderId(), config.files().sharedOriginals());
+        this.writer = new StoreWriter(connections, config.hints(), places);
     }
 
     @Override
@@ -110,10 +110,8 @@ public final class StoreModule implements LakeModule {
                 .compose(done -> vertx.deployVerticle(new StoreVerticle(
                         bus, throttle, new StoreVerticle.Pools(pool, config.pool(), queryPool, prefetchPool, writes))))
                 .onSuccess(deployments::add)
-                .compose(id -> vertx.deployVerticle(watch))
-                .onSuccess(deployments::add)
-                .compose(id -> vertx.deployVerticle(new DutyVerticle(bus, database)))
-                .onSuccess(deployments::add)
+                .compose(id -> deploy(watch))
+                .compose(id -> deploy(new DutyVerticle(bus, database)))
                 .compose(id -> vertx.deployVerticle(changes))
                 .onSuccess(deployments::add)
                 .compose(id -> vertx.deployVerticle(
@@ -138,6 +136,7 @@ public final class StoreModule implements LakeModule {
                         new StoreIndexesVerticle(bus, database, config.hints(), throttle, changes::publish)))
                 .onSuccess(deployments::add)
                 .compose(id -> deploy(new PurgeVerticle(bus, pool, connections, threads, writer::releaseImports)))
+                .compose(id -> deploy(new TransferVerticle(bus, connections, threads, places)))
                 .compose(id -> vertx.deployVerticle(new TailVerticle(bus, tail, journals)))
                 .onSuccess(deployments::add)
                 .compose(id -> vertx.deployVerticle(new DeviceVerticle(

@@ -103,8 +103,13 @@ public final class AccountRestore {
             throws IOException, SQLException {
         AccountEntry member = choice.findInBackup(AccountEntry.list(source));
         List<AccountEntry> accounts = AccountEntry.list(target);
+        boolean hasMoved = RestoredAccount.hasMoved(target, member.owner());
         target.rollback();
         AccountEntry account = choice.placeInLake(member, accounts);
+        if (hasMoved) {
+            throw new BackupException(member.name() + " has moved to another shard, or is moving. Nothing was changed."
+                    + " Restore the member on the shard that the coordinator lists; this backup works there too.");
+        }
         boolean exists = member.findIn(accounts).isPresent();
         Optional<String> previous = exists ? Optional.of(backUp()) : Optional.empty();
         requireReady(target); // again, because another host may have started meanwhile
@@ -129,6 +134,7 @@ public final class AccountRestore {
                     out -> new AccountWriter(source, account.owner()).write(wanted.keySet(), backup::openOriginal, out),
                     new AccountReader(target, originals, rows.keptTables()),
                     restore.progress());
+            rows.settle();
             rows.releaseOriginals(place, present.keySet());
             target.commit();
             LOG.info(() -> "event=account-restored account=" + account.owner().shard() + " rows=" + loaded.rows());

@@ -7,6 +7,7 @@ import datapunk.lake.pg.Sql;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -14,6 +15,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.logging.Logger;
 import org.postgresql.PGConnection;
@@ -41,6 +43,12 @@ public final class AccountReader {
         void delete(String key) throws IOException;
     }
 
+    /** A check on the target, which fails to prevent the load. */
+    @FunctionalInterface
+    interface Precondition {
+        void require(Owner account) throws SQLException;
+    }
+
     /**
      * What was loaded.
      *
@@ -55,7 +63,7 @@ public final class AccountReader {
 
     private final Connection target;
     private final Statements statements;
-    private final OriginalTarget originals;
+    private final Optional<OriginalTarget> originals;
     private final Set<String> kept;
 
     /**
@@ -64,6 +72,15 @@ public final class AccountReader {
      * @param kept the tables in which the target keeps its own rows of the account; empty for an exact copy
      */
     public AccountReader(Connection target, OriginalTarget originals, Set<String> kept) {
+        this(target, Optional.of(originals), kept);
+    }
+
+    /** Loads an exact copy from a stream that has no originals. */
+    AccountReader(Connection target) {
+        this(target, Optional.empty(), Set.of());
+    }
+
+    private AccountReader(Connection target, Optional<OriginalTarget> originals, Set<String> kept) {
         this.target = target;
         this.statements = new Statements(target);
         this.originals = originals;
@@ -78,6 +95,11 @@ public final class AccountReader {
      *     account
      */
     public Loaded load(InputStream stream) throws IOException, SQLException {
+        return load(stream, _ -> {});
+    }
+
+    /** Like {@link #load(InputStream)}, with a check that runs before any row, and again once accounts are locked. */
+    Loaded load(InputStream stream, Precondition precondition) throws IOException, SQLException {
         List<String> added = new ArrayList<>();
         boolean complete = false;
         try {
@@ -92,9 +114,10 @@ public final class AccountReader {
                     false,
                     false);
             requireNoConflict(account);
+            precondition.require(account.owner());
             target.rollback(); // the originals can take hours
             List<String> missing = loadOriginals(in, account.owner(), header.getInteger("originals"), added);
-            long rows = loadRows(in, account, layout);
+            long rows = loadRows(in, account, layout, precondition);
             complete = true;
             return new Loaded(rows, missing);
         } finally {
@@ -116,7 +139,7 @@ public final class AccountReader {
     private void discard(List<String> added) {
         try {
             for (String key : added) {
-                originals.delete(key);
+                originals.orElseThrow().delete(key);
             }
         } catch (IOException e) {
             LOG.warning(() -> "event=copied-original-not-deleted reason=\"" + e + "\"");
@@ -130,7 +153,11 @@ public final class AccountReader {
 
     private List<String> loadOriginals(FrameReader in, Owner owner, int count, List<String> added) throws IOException {
         List<String> missing = new ArrayList<>();
-        Path file = originals.temporaryFile();
+        if (count == 0) {
+            return missing;
+        }
+        OriginalTarget store = originals.orElseThrow(() -> FrameReader.damaged("it has unexpected files"));
+        Path file = store.temporaryFile();
         try {
             for (int i = 0; i < count; i++) {
                 String key = in.readMessage().getString("original", "");
@@ -139,10 +166,10 @@ public final class AccountReader {
                 }
                 Files.copy(in, file, StandardCopyOption.REPLACE_EXISTING);
                 if (key.endsWith(new Sha256().add(file).hex())) {
-                    if (!originals.has(key)) {
+                    if (!store.has(key)) {
                         added.add(key);
                     }
-                    originals.move(file, key);
+                    store.move(file, key);
                 } else {
                     missing.add(key);
                 }
@@ -153,8 +180,10 @@ public final class AccountReader {
         }
     }
 
-    private long loadRows(FrameReader in, AccountEntry account, CopyLayout layout) throws IOException, SQLException {
+    private long loadRows(FrameReader in, AccountEntry account, CopyLayout layout, Precondition precondition)
+            throws IOException, SQLException {
         Owner owner = account.owner();
+        statements.execute("copy_unfence");
         List<String> replaced = statements.queryRow("copy_generation", owner.shard());
         long rows = 0;
         for (CopyLayout.Table table : layout.tables()) {
@@ -164,6 +193,7 @@ public final class AccountReader {
             if (table.name().equals(CopyLayout.ACCOUNT)) {
                 statements.execute("copy_accounts_lock");
                 requireNoConflict(account); // again, because an account may have been created meanwhile
+                precondition.require(owner);
             }
             if (kept.contains(table.name())) {
                 in.readMessage();
@@ -173,7 +203,13 @@ public final class AccountReader {
                 statements.execute("copy_localities_add");
             } else {
                 AccountTables.deleteRows(target, owner, table.name());
-                rows += copy(in, table, table.name(), "shard_key = " + owner.shard());
+                String condition = "shard_key = " + owner.shard();
+                TableCopy sent = copy(in, table, table.name(), condition);
+                if (sent.rows() > 0
+                        && !sent.equals(TableCopy.write(target, table, condition, OutputStream.nullOutputStream()))) {
+                    throw FrameReader.damaged("the stored rows of " + table.name() + " have another checksum");
+                }
+                rows += sent.rows();
             }
         }
         in.requireEnd();
@@ -185,15 +221,16 @@ public final class AccountReader {
     }
 
     /** Rows that do not meet the condition are left out, so that the counts differ. */
-    private long copy(FrameReader in, CopyLayout.Table table, String into, String condition)
+    private TableCopy copy(FrameReader in, CopyLayout.Table table, String into, String condition)
             throws IOException, SQLException {
         String sql = "copy %s (%s) from stdin (format binary) where %s".formatted(into, table.columns(), condition);
         try {
             long rows = target.unwrap(PGConnection.class).getCopyAPI().copyIn(sql, in);
-            if (rows != in.readMessage().getLong("rows", -1L)) {
+            TableCopy sent = TableCopy.parse(in.readMessage());
+            if (rows != sent.rows()) {
                 throw FrameReader.damaged("the number of rows in " + table.name() + " does not match");
             }
-            return rows;
+            return sent;
         } catch (SQLException e) {
             if (UNIQUE_VIOLATION.equals(e.getSQLState())) {
                 throw Fault.user(

@@ -11,7 +11,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.Optional;
-import org.postgresql.PGConnection;
 
 /**
  * Writes one account as a stream for {@link AccountReader}: a header with the schema, the originals, and the rows of
@@ -87,12 +86,6 @@ public final class AccountWriter {
                 ? Sql.of(AccountWriter.class, "copy_localities").formatted(owner.shard())
                 : "shard_key = " + owner.shard();
         out.writeMessage(JsonObject.of("table", table.name()));
-        long rows = source.unwrap(PGConnection.class)
-                .getCopyAPI()
-                .copyOut(
-                        "copy (select %s from %s where %s) to stdout (format binary)"
-                                .formatted(table.columns(), table.name(), condition),
-                        out);
-        out.writeMessage(JsonObject.of("rows", rows));
+        out.writeMessage(TableCopy.write(source, table, condition, out).toJson());
     }
 }

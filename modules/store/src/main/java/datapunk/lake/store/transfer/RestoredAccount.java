@@ -40,6 +40,18 @@ public final class RestoredAccount {
         return Integer.parseInt(statements.queryRow("restore_connections").getFirst());
     }
 
+    /** Whether an account has moved away from a lake, or is moving from or to it. */
+    public static boolean hasMoved(Connection lake, Owner owner) throws SQLException {
+        return !new Statements(lake).query("restore_elsewhere", owner.shard()).isEmpty();
+    }
+
+    /** Completes the load, in its transaction. */
+    public void settle() throws SQLException {
+        if (!exists) {
+            lake.execute("restore_unconfirmed", owner.shard());
+        }
+    }
+
     /** The tables in which the lake keeps its own rows. */
     public Set<String> keptTables() {
         return exists ? ACCESS : Set.of(LOCKS);
@@ -47,6 +59,7 @@ public final class RestoredAccount {
 
     /** Revokes the credentials in the backup, and gives the account there this name and the lake's present devices. */
     public void prepareBackup(String name) throws SQLException {
+        backup.execute("copy_unfence");
         backup.execute("restore_others", owner.shard()); // one of them may have had the name
         backup.execute("restore_revoke", owner.shard(), name);
         if (exists) {
@@ -67,6 +80,7 @@ public final class RestoredAccount {
      * @param place as in {@code import.place}
      */
     public void releaseOriginals(String place, Collection<String> keys) throws SQLException {
+        lake.execute("copy_unfence");
         lake.execute("restore_release", owner.shard(), place, keys.toArray(String[]::new));
     }
 }

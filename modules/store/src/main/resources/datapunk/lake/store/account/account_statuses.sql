@@ -9,4 +9,5 @@ left join (
     where expires > now() and session is null group by shard_key
 ) c using (shard_key)
 where name is not null and ($1::int is null or shard_key = $1)
+  and (fence is null or fence in ('leaving', 'unconfirmed'))
 order by shard_key

@@ -1,3 +1,5 @@
+set local lake.fence = off;
+
 -- Caches know a lake by its id, and browsers what they have seen by its generation.
 update lake set id = gen_random_uuid(), timeline = coalesce(lake_timeline(), timeline);
 delete from change;
@@ -19,3 +21,7 @@ update webhook w set mark = l.last, claim = null, due = now(), failures = 0 from
 -- The alerts were about the lake as it was. Conditions that still hold fire again.
 delete from alert;
 delete from alert_mute;
+
+-- Members may have moved to another shard since. They stay read-only until the other shards have been asked.
+update account set fence = 'unconfirmed', move_epoch = 0, move_shard = ''
+where shard_key <> 1 and deleted is null and (fence is null or fence = 'leaving') and (select sharded from shard_state);

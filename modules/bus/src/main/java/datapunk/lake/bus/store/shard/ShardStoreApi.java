@@ -30,6 +30,9 @@ public final class ShardStoreApi {
     /** Changes the entries of one shard. */
     public static final Call<UpdateEntries, Done> UPDATE = new Call<>("store.directory.update", SHORT);
 
+    /** Points the entry of a member at the shard that turned out to have it. */
+    public static final Call<Relocate, Done> RELOCATE = new Call<>("store.directory.relocate", SHORT);
+
     /** Creates a member with a number from the coordinator. It can be repeated; fault {@code name-taken}. */
     public static final Call<CreateMember, Done> CREATE_MEMBER = new Call<>("store.member.create", SHORT);
 
@@ -96,6 +99,9 @@ public final class ShardStoreApi {
         }
     }
 
+    /** Asks to change the shard of an entry, if it is still {@code from}. */
+    public record Relocate(int account, String from, String to) implements BusMessage {}
+
     /** Asks for a member with this number. */
     public record CreateMember(Owner owner, String name) implements BusMessage {}
 
@@ -118,6 +124,10 @@ public final class ShardStoreApi {
      */
     public record Lookup(String hash, int member) implements BusMessage {}
 
-    /** The answer to a lookup. */
-    public record Known(boolean known) implements BusMessage {}
+    /**
+     * The answer to a lookup.
+     *
+     * @param moving whether this lake has a copy that is just becoming, or has just ceased to be, the account's home
+     */
+    public record Known(boolean known, boolean moving) implements BusMessage {}
 }

@@ -1,0 +1,1 @@
+update shard_account set shard = $3 where account = $1 and shard = $2

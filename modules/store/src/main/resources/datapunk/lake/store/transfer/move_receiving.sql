@@ -1,0 +1,1 @@
+select from account where shard_key = ? and epoch = ? and fence = 'receiving'
