@@ -23,5 +23,9 @@
       <groupId>datapunk.lake</groupId>
       <artifactId>lake-geo</artifactId>
     </dependency>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
+      <artifactId>lake-objects</artifactId>
+    </dependency>
   </dependencies>
 </project>

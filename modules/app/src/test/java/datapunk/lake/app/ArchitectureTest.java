@@ -59,7 +59,7 @@ class ArchitectureTest {
             Map.entry("media", Set.of("objects", "formats", "pg", "geo", "bus", "model")),
             Map.entry("immich", Set.of("objects", "formats", "pg", "geo", "bus", "model")),
             Map.entry("mail", Set.of("formats", "timeline", "pg", "geo", "bus", "model")),
-            Map.entry("shards", Set.of("edge", "geo", "bus", "model")),
+            Map.entry("shards", Set.of("objects", "edge", "geo", "bus", "model")),
             Map.entry("mcp", Set.of("bus", "model")),
             Map.entry("web", Set.of("objects", "mcp", "edge", "bus", "model")),
             Map.entry("mqtt", Set.of("edge", "bus", "model")),

@@ -57,6 +57,7 @@ import datapunk.lake.web.receive.Senders;
 import datapunk.lake.web.search.McpRoute;
 import datapunk.lake.web.search.SearchRoutes;
 import datapunk.lake.web.shards.KnownShards;
+import datapunk.lake.web.shards.MoveRoutes;
 import datapunk.lake.web.shards.PeerRoutes;
 import datapunk.lake.web.shards.ShardGate;
 import datapunk.lake.web.shards.ShardRoutes;
@@ -211,7 +212,13 @@ final class WebRoutes {
         MailRoutes.add(router, bus);
         new ImmichRoutes(bus, WebConfig.OWNER).add(router);
         new KeyRoutes(bus).add(router);
-        new ShardRoutes(bus, WebConfig.OWNER, config.open(), () -> phoneAddress.get()).add(router);
+        new MoveRoutes(bus, WebConfig.OWNER).add(router);
+        new ShardRoutes(
+                        bus,
+                        WebConfig.OWNER,
+                        config.open(),
+                        () -> phoneAddress.get().forShards())
+                .add(router);
         new SearchRoutes(bus).add(router);
         new McpRoute(mcp).add(router);
         new CorrectionRoutes(bus).add(router);

@@ -307,6 +307,91 @@ paths:
       responses:
         '200': {$ref: '#/components/responses/Shards'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/shards/plan:
+    get:
+      tags: [shards]
+      operationId: planMoves
+      x-access: owner
+      summary: List the moves that the strategy calls for, and what stands in their way. Changes nothing.
+      parameters:
+        - {name: drain, in: query, description: Plan for emptying this shard instead., schema: {type: string}}
+        - {name: account, in: query, description: Plan one move instead., schema: {type: integer}}
+        - {name: shard, in: query, description: The target of that move., schema: {type: string}}
+        - {name: leaveServerFiles, in: query, schema: {type: boolean}}
+      responses:
+        '200':
+          description: The plan.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [moves, bytes, unplaced]
+                properties:
+                  moves: {type: array, items: {$ref: '#/components/schemas/PlannedMove'}}
+                  bytes: {type: integer}
+                  unplaced: {type: array, items: {$ref: '#/components/schemas/UnplacedAccount'}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/shards/moves:
+    get:
+      tags: [shards]
+      operationId: listMoves
+      x-access: owner
+      summary: List the open moves and those of the last 30 days, oldest first.
+      responses:
+        '200': {$ref: '#/components/responses/Moves'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      tags: [shards]
+      operationId: queueMoves
+      x-access: owner
+      summary: Move one account, rebalance all, or drain a shard. Can be repeated.
+      description: The moves run one at a time. A single move that cannot begin is refused with the cause.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              description: Either `account` and `shard`, or `rebalance`, or `drain`.
+              additionalProperties: false
+              properties:
+                account: {type: integer}
+                shard: {type: string}
+                leaveServerFiles: {type: boolean, description: Move even though files that were imported by path stay behind.}
+                rebalance: {type: boolean, enum: [true]}
+                drain: {type: string, description: This shard also leaves the hash strategy.}
+      responses:
+        '202':
+          description: The moves are recorded. `moves` is empty if there is nothing to do.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [moves, skipped, unplaced]
+                properties:
+                  moves: {type: array, items: {$ref: '#/components/schemas/Move'}}
+                  skipped: {type: array, items: {$ref: '#/components/schemas/PlannedMove'}}
+                  unplaced: {type: array, items: {$ref: '#/components/schemas/UnplacedAccount'}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [shards]
+      operationId: abortMoves
+      x-access: owner
+      summary: Abort all moves that have not reached the switch.
+      responses:
+        '200': {$ref: '#/components/responses/Moves'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/shards/moves/{id}:
+    delete:
+      tags: [shards]
+      operationId: abortMove
+      x-access: owner
+      summary: Abort a move before its switch.
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: integer}}
+      responses:
+        '200': {$ref: '#/components/responses/Moves'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/shards/{name}:
     delete:
       tags: [shards]
@@ -342,6 +427,59 @@ paths:
             schema: {type: object}
       responses:
         '200': {$ref: '#/components/responses/ShardInternal'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/shards/peer/residences:
+    post:
+      tags: [shards]
+      operationId: listShardResidences
+      x-access: shard
+      summary: Ask whether this shard is the home of some accounts, and with which epoch.
+      security: [{shardKey: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object}
+      responses:
+        '200': {$ref: '#/components/responses/ShardInternal'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/shards/peer/moves/{id}/{step}:
+    post:
+      tags: [shards]
+      operationId: runMoveStep
+      x-access: shard
+      summary: Run a step of a move. Only for the coordinator.
+      security: [{shardKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/AccountId'
+        - {name: step, in: path, required: true, schema: {type: string, enum: [inspect, measure, offer, receive, originals, fence, rows, leave, activate, release]}}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object}
+      responses:
+        '200':
+          description: A line with the progress for each second, and a last one with the result or fault.
+          content:
+            application/x-ndjson: {}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/shards/peer/copies/{id}/{part}:
+    get:
+      tags: [shards]
+      operationId: downloadMovingAccount
+      x-access: shard
+      summary: Download a part of an account. Only for the shard that it is moving to.
+      security: [{shardKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/AccountId'
+        - {name: part, in: path, required: true, description: '`rows`, `originals`, or the SHA-256 of an original.', schema: {type: string}}
+        - {name: epoch, in: query, required: true, schema: {type: integer}}
+      responses:
+        '200':
+          description: The part.
+          content:
+            application/octet-stream: {}
         default: {$ref: '#/components/responses/Problem'}
   /api/shards/peer/list:
     put:
@@ -4059,6 +4197,15 @@ components:
       content:
         application/json:
           schema: {type: object, required: [key], properties: {key: {type: string}}}
+    Moves:
+      description: The moves.
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [moves]
+            properties:
+              moves: {type: array, items: {$ref: '#/components/schemas/Move'}}
     ShardInternal:
       description: A document that only shards read.
       content:
@@ -4491,6 +4638,62 @@ components:
               accounts: {type: [integer, 'null'], description: The number of members.}
               bytes: {type: [integer, 'null'], description: The size of the database.}
         strategy: {type: [object, 'null'], description: A `ShardStrategy`. Only the coordinator has one.}
+    Move:
+      type: object
+      required: [id, batch, account, name, from, to, url, reason, step, abortable, bytes, copiedBytes, pauseMillis, problem, history, created, finished]
+      properties:
+        id: {type: integer}
+        batch: {type: integer, description: Shared by the moves that one request has queued.}
+        account: {type: integer}
+        name: {type: [string, 'null']}
+        from: {type: string}
+        to: {type: string}
+        url: {type: [string, 'null'], description: The member's new address.}
+        reason: {type: string, enum: [move, rebalance, drain]}
+        step:
+          type: string
+          enum: [queued, originals, fence, rows, switch, cleanup, done, aborted, failed]
+          description: From `cleanup` on, the account works on its new shard.
+        abortable: {type: boolean}
+        bytes: {type: integer, description: An estimate.}
+        copiedBytes: {type: integer}
+        pauseMillis: {type: [integer, 'null'], description: From the last `fence` to `cleanup`.}
+        problem: {type: [string, 'null'], description: Why the move is waiting or has failed.}
+        history: {type: object, description: When each step last began., additionalProperties: {type: string, format: date-time}}
+        created: {type: string, format: date-time}
+        finished: {type: [string, 'null'], format: date-time}
+    PlannedMove:
+      type: object
+      description: The numbers are null if the account could not be measured.
+      required: [account, name, from, to, url, bytes, rowBytes, originalBytes, devices, mqttDevices, blockers]
+      properties:
+        account: {type: integer}
+        name: {type: string}
+        from: {type: string}
+        to: {type: string}
+        url: {type: [string, 'null'], description: The member's new address.}
+        bytes: {type: [integer, 'null']}
+        rowBytes: {type: [integer, 'null']}
+        originalBytes: {type: [integer, 'null']}
+        devices: {type: [integer, 'null']}
+        mqttDevices: {type: [integer, 'null'], description: Those that must be set up again.}
+        blockers:
+          type: array
+          items:
+            type: object
+            required: [code, detail]
+            properties:
+              code: {type: string}
+              detail: {type: string}
+    UnplacedAccount:
+      type: object
+      description: A member for whom the strategy has no shard, and who therefore stays.
+      required: [account, name, shard, reason]
+      properties:
+        account: {type: integer}
+        name: {type: string}
+        shard: {type: string}
+        reason: {type: string}
     ShardStrategy:
       type: object
       required: [kind]

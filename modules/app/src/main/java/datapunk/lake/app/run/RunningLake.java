@@ -32,6 +32,7 @@ import datapunk.lake.pubsub.PubSubModule;
 import datapunk.lake.search.SearchModule;
 import datapunk.lake.servers.FolderLock;
 import datapunk.lake.shards.ShardsModule;
+import datapunk.lake.shards.step.LocalStorage;
 import datapunk.lake.store.StoreConfig;
 import datapunk.lake.store.StoreModule;
 import datapunk.lake.web.WebConfig;
@@ -122,7 +123,7 @@ public final class RunningLake implements AutoCloseable {
             var modules = new ArrayList<>(modules(config, backends, cache, vertx, bus, web));
             var monitors = new MonitoringModules(vertx, bus, config, backends.databaseUrl());
             modules.addFirst(monitors.monitor(telemetry));
-            var shards = new ShardsModule(vertx, bus, config.edge().shardTrust(), version);
+            var shards = new ShardsModule(vertx, bus, config.edge().shardTrust(), version, storage(config));
             modules.addAll(modules.indexOf(web), List.of(edge, shards));
             modules.addAll(live(config, vertx, bus, edge));
             modules.add(backups(vertx, bus, backedUp, config));
@@ -173,13 +174,18 @@ public final class RunningLake implements AutoCloseable {
     }
 
     /** The modules from the lowest to the highest layer. */
+    private static LocalStorage storage(LakeConfig config) {
+        return new LocalStorage(
+                new OriginalStore(uploads(config), config.storage().objects().originals()),
+                config.data(),
+                config.databaseUrl().isEmpty());
+    }
+
     private static List<LakeModule> modules(
             LakeConfig config, Backends backends, CacheConfig cache, Vertx vertx, Bus bus, WebModule web) {
         ObjectsConfig objects = config.storage().objects();
         var stores = new FileStores(
-                new OriginalStore(uploads(config), objects.originals()),
-                objects.buckets(),
-                config.data().resolve("tmp"));
+                storage(config).originals(), objects.buckets(), config.data().resolve("tmp"));
         // Without Redis, PostgreSQL notifies the other processes of this lake of commits.
         var store = new StoreConfig(
                 backends.databaseUrl(),

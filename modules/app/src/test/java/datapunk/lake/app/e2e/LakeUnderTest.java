@@ -135,6 +135,11 @@ public final class LakeUnderTest implements AutoCloseable {
         return "http://127.0.0.1:" + lake.port();
     }
 
+    /** The key that the commands use. */
+    String localKey() {
+        return lake.process().key();
+    }
+
     /** The owner's access token. */
     public String token() {
         return token;

@@ -351,6 +351,7 @@ class ShardForwardingIT {
                 "GET /accounts",
                 "POST /accounts/" + anna.id() + "/invitation",
                 "PUT /accounts/99",
+                "POST /moves/" + anna.id() + "/offer",
                 "PUT /list",
                 "DELETE /list",
                 "DELETE /list/")) {
@@ -360,9 +361,9 @@ class ShardForwardingIT {
             assertEquals("shard-key-forbidden", problem(403, send(request)), route);
         }
         assertEquals(
-                "token-unknown",
+                "account-moving",
                 problem(
-                        401,
+                        503,
                         send(eu.request(ben.token(), "GET", "/api/session", "").header("Lake-Shard-Key", between))));
         assertEquals("owner-needed", problem(403, main.send(anna.token(), "GET", "/api/shards", "")));
         assertEquals(

@@ -1,6 +1,7 @@
 package datapunk.lake.app.e2e;
 
 import static datapunk.lake.app.e2e.MemberLake.json;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.testkit.FreePorts;
 import io.vertx.core.json.JsonObject;
@@ -10,8 +11,10 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Lakes in this JVM that keep their addresses across restarts. The first is the coordinator, named {@code main}. */
 public final class ShardedLakes implements AutoCloseable {
@@ -95,6 +98,46 @@ public final class ShardedLakes implements AutoCloseable {
         var home = new MemberLake(get(added.getJsonObject("account").getString("shard")));
         JsonObject signedIn = json(200, home.signIn(MemberLake.code(added)));
         return new MemberLake.Member(MemberLake.id(added), signedIn.getString("secret"), signedIn.getString("token"));
+    }
+
+    /** Asks the coordinator to move an account. */
+    public HttpResponse<String> requestMove(int account, String shard) {
+        return administer(
+                "POST",
+                "/api/shards/moves",
+                JsonObject.of("account", account, "shard", shard).encode());
+    }
+
+    /** Queues a move, and returns its ID. */
+    public long queueMove(int account, String shard) {
+        return json(202, requestMove(account, shard))
+                .getJsonArray("moves")
+                .getJsonObject(0)
+                .getLong("id");
+    }
+
+    /** Waits until a move meets a condition, and returns it. */
+    public JsonObject awaitMove(long id, Predicate<JsonObject> condition) {
+        return Await.value(
+                "move " + id + " has got further",
+                () -> json(200, administer("GET", "/api/shards/moves", "")).getJsonArray("moves").stream()
+                        .map(JsonObject.class::cast)
+                        .filter(move -> move.getLong("id") == id)
+                        .filter(condition)
+                        .findAny());
+    }
+
+    /** Waits until a move has reached one of these steps, and fails if it has ended otherwise. */
+    public JsonObject awaitStep(long id, String... steps) {
+        JsonObject move = awaitMove(
+                id, one -> List.of(steps).contains(one.getString("step")) || one.getValue("finished") != null);
+        assertTrue(List.of(steps).contains(move.getString("step")), move::encode);
+        return move;
+    }
+
+    /** Moves an account, without waiting for the clean-up. Returns the move's ID. */
+    public long move(int account, String shard) {
+        return awaitStep(queueMove(account, shard), "cleanup", "done").getLong("id");
     }
 
     public void stop(String name) {

@@ -4,9 +4,11 @@ import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Topic;
+import datapunk.lake.bus.store.shard.MoveStoreApi.AbortMoves;
 import datapunk.lake.bus.store.shard.ShardStoreApi.Lookup;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.account.Home;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -14,6 +16,8 @@ import java.util.Optional;
 public final class ShardsApi {
     private static final Duration SHORT = Duration.ofSeconds(20);
     private static final Duration LONG = Duration.ofSeconds(90);
+    private static final Duration PLANNING = Duration.ofMinutes(30);
+    private static final Duration COPYING = Duration.ofDays(7);
 
     /** Reads the shards. */
     public static final Call<ReadPeers, Peers> PEERS = new Call<>("shards.peers.read", SHORT);
@@ -62,6 +66,27 @@ public final class ShardsApi {
 
     /** Lists the members that this lake's database does not have, as {@code GET /api/accounts} does. */
     public static final Call<Done, Document> LIST_MEMBERS = new Call<>("shards.members.list", LONG);
+
+    /** Lists the moves that a request calls for, and what stands in their way. Changes nothing. */
+    public static final Call<MoveRequest, Document> PLAN = new Call<>("shards.moves.plan", PLANNING);
+
+    /** Queues those moves. It can be repeated. */
+    public static final Call<MoveRequest, Document> QUEUE_MOVES = new Call<>("shards.moves.queue", PLANNING);
+
+    /** Lists the open and the recent moves. */
+    public static final Call<Done, Document> LIST_MOVES = new Call<>("shards.moves.list", SHORT);
+
+    /** Aborts one move, or all that have not reached the switch. */
+    public static final Call<AbortMoves, Done> ABORT_MOVES = new Call<>("shards.moves.abort", LONG);
+
+    /** Runs a step of a move for the coordinator, and writes its progress and result as lines of JSON. */
+    public static final Call<RunStep, Done> RUN_STEP = new Call<>("shards.step.run", COPYING);
+
+    /** Writes a part of an account for the shard that it is moving to. */
+    public static final Call<SendPart, Done> SEND_PART = new Call<>("shards.part.send", COPYING);
+
+    /** Tells another shard whether this one is the home of some accounts. */
+    public static final Call<Document, Document> LIST_RESIDENCES = new Call<>("shards.residences.list", SHORT);
 
     /** The code of the fault that says that a shard does not answer. */
     public static final String UNREACHABLE = "shard-unreachable";
@@ -118,6 +143,27 @@ public final class ShardsApi {
      * @param body a JSON object
      */
     public record MemberAction(Owner member, String action, String body) implements BusMessage {}
+
+    /**
+     * Asks for moves: of one account to a shard, of all accounts away from a shard, or, without either, of all that the
+     * strategy places elsewhere.
+     *
+     * @param leaveFiles whether files that were imported by path may stay behind
+     */
+    public record MoveRequest(Optional<Owner> account, Optional<String> shard, boolean leaveFiles)
+            implements BusMessage {}
+
+    /** Asks for a step. The stream belongs to {@code shards} until the call ends. */
+    public record RunStep(Owner account, String step, String body, OutputStream response) implements BusMessage {}
+
+    /**
+     * Asks for a part of an account. The stream is handed over too.
+     *
+     * @param part {@code rows}, {@code originals} for their list, or the SHA-256 of one
+     * @param receiver the name of the shard that asks
+     */
+    public record SendPart(Owner account, long epoch, String part, String receiver, OutputStream response)
+            implements BusMessage {}
 
     /** The response of the member's shard; empty if the caller has to act. */
     public record Relayed(Optional<String> json) implements BusMessage {}

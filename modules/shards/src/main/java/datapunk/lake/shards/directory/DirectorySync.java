@@ -1,8 +1,11 @@
 package datapunk.lake.shards.directory;
 
 import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.shards.Peers;
+import datapunk.lake.bus.shards.ShardsApi;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.account.AccountApi;
+import datapunk.lake.bus.store.shard.MoveStoreApi;
 import datapunk.lake.bus.store.shard.ShardStoreApi;
 import datapunk.lake.bus.store.shard.ShardStoreApi.DirectoryEntry;
 import datapunk.lake.bus.store.shard.ShardStoreApi.UpdateEntries;
@@ -17,11 +20,13 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Keeps the directory equal to what the shards hold, also after a deletion, a crash or a restore on either side. */
@@ -31,6 +36,8 @@ final class DirectorySync {
     private final PeerClient client;
     /** The number of members and the last account of each shard when it was last compared. */
     private final Map<String, List<Integer>> compared = new HashMap<>();
+
+    private final Set<String> uncertain = new HashSet<>();
 
     DirectorySync(Bus bus, StateStore states, PeerClient client) {
         this.bus = bus;
@@ -55,7 +62,7 @@ final class DirectorySync {
                     .map(facts -> List.of(facts.store().members(), facts.store().lastAccount()))
                     .ifPresent(now -> {
                         String name = check.shard().name();
-                        if (!now.equals(compared.get(name))
+                        if ((uncertain.remove(name) || !now.equals(compared.get(name)))
                                 && synchronize(list, check.shard(), readEntries())
                                         .map(true)
                                         .otherwise(false)
@@ -77,8 +84,39 @@ final class DirectorySync {
             Map<Integer, JsonObject> held = new LinkedHashMap<>();
             accounts.forEach(account -> held.put(account.getInteger("id"), account));
             held.remove(Owner.ADMINISTRATOR.shard());
-            return update(compare(shard.name(), entries, held)).map(List.copyOf(held.values()));
+            UpdateEntries changes = compare(shard.name(), entries, held);
+            Future<?> done = update(new UpdateEntries(shard.name(), changes.found(), changes.confirmed(), List.of()));
+            for (int absent : changes.removed()) {
+                done = done.compose(_ -> follow(list, shard, absent));
+            }
+            return done.map(List.copyOf(held.values()));
         });
+    }
+
+    /** An account that a shard lacks may have moved. While that is uncertain, its entry stays and is compared again. */
+    private Future<?> follow(ShardList list, Shard former, int account) {
+        var lookup = new ShardStoreApi.Lookup("", account);
+        return bus.ask(ShardStoreApi.KNOWS, lookup)
+                .compose(here -> here.known()
+                        ? Future.succeededFuture(Optional.of(list.self()))
+                        : bus.ask(ShardsApi.LOCATE, lookup)
+                                .compose(found -> found.shard().isEmpty() && here.moving()
+                                        ? Future.failedFuture(ShardStoreApi.CONFLICT.exception())
+                                        : Future.succeededFuture(found.shard().map(Peers.Peer::name))))
+                .compose(home -> home.isPresent()
+                        ? bus.ask(
+                                ShardStoreApi.RELOCATE, new ShardStoreApi.Relocate(account, former.name(), home.get()))
+                        : bus.ask(
+                                ShardStoreApi.UPDATE,
+                                new UpdateEntries(former.name(), Map.of(), List.of(), List.of(account))))
+                .onFailure(_ -> uncertain.add(former.name()))
+                .otherwiseEmpty();
+    }
+
+    List<MoveStoreApi.Move> readOpenMoves() {
+        return bus.ask(MoveStoreApi.READ, new MoveStoreApi.ReadMoves(false))
+                .await()
+                .moves();
     }
 
     /** An account that is only invited stays pending: the invitation may not have reached the administrator. */

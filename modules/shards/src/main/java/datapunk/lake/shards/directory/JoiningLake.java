@@ -5,6 +5,7 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.shard.ShardStoreApi;
 import datapunk.lake.shards.peer.PeerClient;
+import datapunk.lake.shards.state.Conflicts;
 import datapunk.lake.shards.state.Shard;
 import datapunk.lake.shards.state.ShardKeys;
 import datapunk.lake.shards.state.ShardList;
@@ -82,7 +83,7 @@ final class JoiningLake {
     /** Makes the lake standalone, and revokes its key. */
     ShardState leave() {
         return Conflicts.retry(states, state -> {
-            requireNoMembers("cannot leave. Delete them first");
+            requireNoMembers("cannot leave. Move or delete them first");
             LOG.info(() -> "event=shard-left shard=" + state.list().self());
             return states.write(state.with(Optional.empty(), ShardList.EMPTY), true)
                     .await();

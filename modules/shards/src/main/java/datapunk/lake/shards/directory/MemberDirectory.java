@@ -14,7 +14,9 @@ import datapunk.lake.model.account.Home;
 import datapunk.lake.shards.peer.PeerClient;
 import datapunk.lake.shards.peer.ShardChecks;
 import datapunk.lake.shards.placement.CountryMap;
+import datapunk.lake.shards.placement.HomeJson;
 import datapunk.lake.shards.placement.Placement;
+import datapunk.lake.shards.state.Conflicts;
 import datapunk.lake.shards.state.Shard;
 import datapunk.lake.shards.state.ShardList;
 import datapunk.lake.shards.state.ShardState;
@@ -80,7 +82,7 @@ final class MemberDirectory {
                         .exception();
             }
             if (!entry.name().equals(request.name())
-                    || !entry.home().map(JsonObject::new).equals(request.home().map(MemberDirectory::toJson))) {
+                    || !entry.home().map(JsonObject::new).equals(request.home().map(HomeJson::write))) {
                 throw Fault.user(
                                 NAME_TAKEN,
                                 "Adding " + entry.name()
@@ -98,19 +100,13 @@ final class MemberDirectory {
                         .flatMap(check -> check.facts().stream())
                         .mapToInt(facts -> facts.store().lastAccount())
                         .reduce(state.lastAccount(), Math::max);
-        Optional<String> home = request.home().map(stated -> toJson(stated).encode());
+        Optional<String> home =
+                request.home().map(stated -> HomeJson.write(stated).encode());
         var entry = new DirectoryEntry(
                 number, request.name(), strategy.place(number, request.home()), home, true, Instant.now());
         bus.ask(ShardStoreApi.RESERVE, new ShardStoreApi.Reserve(state.revision(), entry))
                 .await();
         return entry;
-    }
-
-    private static JsonObject toJson(Home home) {
-        return switch (home) {
-            case Home.Country(String code) -> JsonObject.of("country", code);
-            case Home.Position(double lat, double lon) -> JsonObject.of("lat", lat, "lon", lon);
-        };
     }
 
     private void create(ShardList list, DirectoryEntry entry) {

@@ -3,6 +3,7 @@ package datapunk.lake.shards.directory;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.shards.ShardsApi.AddShard;
+import datapunk.lake.bus.store.shard.MoveStoreApi;
 import datapunk.lake.bus.store.shard.ShardStoreApi;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.shards.peer.PeerClient;
@@ -11,6 +12,7 @@ import datapunk.lake.shards.peer.ShardFacts;
 import datapunk.lake.shards.placement.HashPlacement;
 import datapunk.lake.shards.placement.Placement;
 import datapunk.lake.shards.placement.PlacementJson;
+import datapunk.lake.shards.state.Conflicts;
 import datapunk.lake.shards.state.Shard;
 import datapunk.lake.shards.state.ShardKeys;
 import datapunk.lake.shards.state.ShardList;
@@ -157,11 +159,7 @@ final class ShardMembership {
         Shard removed = Conflicts.retry(states, state -> {
             Placement strategy = state.requireCoordinator();
             ShardList list = state.list();
-            Shard shard = list.find(name)
-                    .orElseThrow(() -> Fault.missing(
-                                    "shard-unknown",
-                                    "There is no such shard. The shards are: " + String.join(", ", list.names()) + ".")
-                            .exception());
+            Shard shard = list.require(name);
             if (list.isSelf(shard)) {
                 throw refuse(
                         "The coordinator cannot be removed. It is a standalone lake again once it has no other shards.");
@@ -170,9 +168,11 @@ final class ShardMembership {
             if (members > 0) {
                 throw Fault.user(
                                 "shard-has-accounts",
-                                "The shard " + name + " holds accounts (" + members + "). Delete them first.")
+                                "The shard " + name + " holds accounts (" + members + "). Move them first: "
+                                        + CommandName.with("shard drain " + name))
                         .exception();
             }
+            requireNoMoves(list, shard);
             boolean last = list.others().size() == 1;
             List<Shard> rest = list.shards().stream()
                     .filter(other -> !last && !other.equals(shard))
@@ -193,19 +193,23 @@ final class ShardMembership {
         directory.forgetRemovedShards();
     }
 
+    /** A source that is down does not have to finish its clean-up. */
+    private void requireNoMoves(ShardList list, Shard shard) {
+        boolean responds = checks.readLatest(list).await().stream()
+                .anyMatch(check -> check.shard().equals(shard) && check.facts().isPresent());
+        if (directory.readOpenMoves().stream()
+                .anyMatch(move -> move.order().target().equals(shard.name())
+                        || (move.order().source().equals(shard.name())
+                                && (responds || move.progress().step() != MoveStoreApi.Step.CLEANUP)))) {
+            throw refuse("An account is moving from or to " + shard.name() + ". Wait until the move has finished.");
+        }
+    }
+
     ShardState setStrategy(JsonObject json) {
         return Conflicts.retry(states, state -> {
             Placement strategy = PlacementJson.parse(
                     json, state.requireCoordinator(), state.list().names());
-            return states.write(
-                            new ShardState(
-                                    state.revision(),
-                                    state.joinKey(),
-                                    state.list(),
-                                    Optional.of(strategy),
-                                    state.lastAccount()),
-                            false)
-                    .await();
+            return states.write(state.with(strategy), false).await();
         });
     }
 

@@ -49,13 +49,17 @@ final class CredentialLookup {
         });
     }
 
-    /** A no is not enough from a shard with a newer list, because that may name a shard which nobody has asked. */
+    /**
+     * A no is not enough from a shard with a newer list, because that may name a shard which nobody has asked. Nor is it
+     * during the switch of a move, when the other side may just have said no too.
+     */
     private Future<Boolean> ask(ShardList list, Shard shard, Lookup lookup) {
         JsonObject body = JsonObject.of("hash", lookup.hash(), "member", lookup.member());
         return client.call(shard, HttpMethod.POST, "/lookup", body, PeerClient.QUICK)
                 .map(answer -> {
                     boolean known = answer.getBoolean("known");
-                    if (!known && answer.getLong("listVersion") > list.version()) {
+                    if (!known
+                            && (answer.getBoolean("moving", false) || answer.getLong("listVersion") > list.version())) {
                         throw UNDECIDED.exception();
                     }
                     return known;
@@ -69,6 +73,8 @@ final class CredentialLookup {
                         .map(state -> JsonObject.of(
                                 "known",
                                 answer.known(),
+                                "moving",
+                                answer.moving(),
                                 "listVersion",
                                 state.list().version())));
     }

@@ -14,11 +14,13 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
+import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import javax.net.ssl.SSLException;
 
 /** Calls the routes of other shards. A shard's refusal keeps its code; anything else is {@code shard-unreachable}. */
@@ -32,6 +34,7 @@ public final class PeerClient {
     /** For what includes a commit or a count. */
     public static final Duration SLOW = Duration.ofSeconds(15);
 
+    private static final int OK = 200;
     private static final int NOT_FOUND = 404;
     private static final int SERVER_ERROR = 500;
 
@@ -82,6 +85,29 @@ public final class PeerClient {
                         }))
                 .recover(error -> Future.failedFuture(
                         error instanceof FaultException ? error : unreachable(shard, explain(error))));
+    }
+
+    /**
+     * Sends a request whose response may be long. Reading it fails with {@code shard-unreachable} too.
+     *
+     * @param patience how long the shard may send nothing
+     */
+    public Future<InputStream> stream(Shard shard, HttpMethod method, String path, JsonObject body, Duration patience) {
+        Function<Throwable, FaultException> toFault =
+                error -> error instanceof FaultException known ? known : unreachable(shard, explain(error));
+        return connections
+                .open(shard.toPeer(false), method, Peers.PATH + path)
+                .compose(request -> send(request, body)
+                        .<InputStream>compose(response ->
+                                response.statusCode() == OK && ShardConnections.isFromShard(response)
+                                        ? Future.succeededFuture(new ResponseInput(response, patience, toFault))
+                                        : response.body().map(problem -> {
+                                            read(shard, response, problem);
+                                            throw unreachable(shard, "Its response is not understood.");
+                                        }))
+                        .timeout(patience.toMillis(), TimeUnit.MILLISECONDS)
+                        .onFailure(_ -> request.reset()))
+                .recover(error -> Future.failedFuture(toFault.apply(error)));
     }
 
     private static Future<HttpClientResponse> send(HttpClientRequest request, JsonObject body) {

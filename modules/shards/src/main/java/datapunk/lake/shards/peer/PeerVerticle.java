@@ -38,6 +38,7 @@ public final class PeerVerticle extends VerticleBase {
     private final Map<ShardsApi.Forwarded, Long> forwarded = new HashMap<>();
     private final Map<String, Long> lookups = new TreeMap<>(Map.of("found", 0L, "unknown", 0L, "undecided", 0L));
     private boolean reported;
+    private volatile String accountProblems = "";
 
     /** A verticle for the shards in this store. */
     public PeerVerticle(Bus bus, StateStore states, PeerClient client, ShardChecks checks) {
@@ -81,6 +82,11 @@ public final class PeerVerticle extends VerticleBase {
         return Future.succeededFuture();
     }
 
+    /** Adds what is wrong with this lake's accounts to its health. Thread-safe. */
+    public void setAccountProblems(String problems) {
+        accountProblems = problems;
+    }
+
     private void countLookup(AsyncResult<ShardsApi.Location> result) {
         String outcome = result.map(location -> location.shard().isPresent() ? "found" : "unknown")
                 .otherwise("undecided")
@@ -104,7 +110,8 @@ public final class PeerVerticle extends VerticleBase {
                 results.stream().filter(check -> !list.isSelf(check.shard())).toList();
         String problems = others.stream()
                 .flatMap(check -> ShardStatusJson.findProblem(list, check).stream())
-                .collect(Collectors.joining(" "));
+                .collect(Collectors.joining(" ", accountProblems + " ", ""))
+                .strip();
         String healthy =
                 others.isEmpty() ? "This lake has no shards." : "All " + results.size() + " shards are reachable.";
         return bus.ask(

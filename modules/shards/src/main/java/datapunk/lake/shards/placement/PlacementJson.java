@@ -29,6 +29,9 @@ public final class PlacementJson {
         Placement wanted = switch (String.valueOf(json.getValue(KIND))) {
             case "hash" -> {
                 HashPlacement hash = current instanceof HashPlacement same ? same : HashPlacement.of(shards);
+                for (String shard : json.containsKey(BUCKETS) ? List.<String>of() : shards) {
+                    hash = hash.withShard(shard); // one that was drained gets its share again
+                }
                 requireFields(json, KIND, BUCKETS);
                 if (json.containsKey(BUCKETS) && !describe(hash).equals(json)) {
                     throw PlacementFaults.invalid("The lake assigns the buckets itself. Leave out \"buckets\".");

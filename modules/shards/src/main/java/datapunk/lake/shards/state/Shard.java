@@ -24,6 +24,9 @@ public record Shard(String name, String url, String key) {
             throw invalid(
                     "A shard's name starts with a lowercase letter, and has at most 32 lowercase letters, digits and hyphens.");
         }
+        if (name.equals("moves")) {
+            throw invalid("The name \"moves\" is reserved. Choose another.");
+        }
         URI address;
         try {
             address = EdgeConfig.parseUrl(url);

@@ -93,6 +93,15 @@ public record ShardList(String id, long version, String self, List<Shard> shards
         return shards.stream().filter(shard -> shard.name().equals(name)).findFirst();
     }
 
+    /** The same; fault {@code shard-unknown}. */
+    public Shard require(String name) {
+        return find(name)
+                .orElseThrow(() -> Fault.missing(
+                                "shard-unknown",
+                                "There is no such shard. The shards are: " + String.join(", ", names()) + ".")
+                        .exception());
+    }
+
     /** The coordinator's list as another shard gets it, with only the keys that this shard needs. */
     public ShardList copyFor(Shard recipient) {
         List<Shard> copies = shards.stream()

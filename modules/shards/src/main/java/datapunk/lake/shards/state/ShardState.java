@@ -39,6 +39,11 @@ public record ShardState(
         return new ShardState(revision, key, changed, strategy, lastAccount);
     }
 
+    /** This state with another strategy. */
+    public ShardState with(Placement changed) {
+        return new ShardState(revision, joinKey, list, Optional.of(changed), lastAccount);
+    }
+
     /** The strategy; faults {@code not-sharded} and {@code coordinator-needed}. */
     public Placement requireCoordinator() {
         requireNotJoined();

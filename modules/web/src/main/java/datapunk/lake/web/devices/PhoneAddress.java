@@ -27,4 +27,12 @@ public record PhoneAddress(URI url, Reach reach, Optional<Broker> broker) {
 
     /** The TCP port of the broker, and whether it speaks TLS. */
     public record Broker(int port, boolean tls) {}
+
+    /** The URL for other shards. They cannot use plain HTTP on the network, but those on this machine can use loopback. */
+    public String forShards() {
+        return (reach == Reach.NETWORK && url.getScheme().equals("http")
+                        ? onlyHere(url.getPort()).url()
+                        : url)
+                .toString();
+    }
 }

@@ -164,7 +164,7 @@ public final class ExportRoutes {
         Context context = ctx.vertx().getOrCreateContext();
         HttpServerResponse response =
                 ctx.response().putHeader("Lake-Export", progress.id().toString());
-        var out = new ResponseStream(context, response, progress, () -> requireSignedIn(permit));
+        var out = new ResponseStream(context, response, progress::addBytes, () -> requireSignedIn(permit));
         Thread.ofVirtual()
                 .name("export")
                 .uncaughtExceptionHandler((_, error) -> {
@@ -175,7 +175,8 @@ public final class ExportRoutes {
                     try {
                         content.write(progress, out);
                         requireAccount(permit.owner());
-                        out.end();
+                        // The client may start its next export as soon as it has this one.
+                        out.end(() -> progress.end("done", null));
                     } catch (ClosedChannelException _) {
                         progress.end("cancelled", null);
                         context.runOnContext(_ -> response.reset());

@@ -9,24 +9,31 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.ClosedChannelException;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /** The body of a response, for a virtual thread. Writing blocks while the client is behind. */
-final class ResponseStream extends OutputStream {
+public final class ResponseStream extends OutputStream {
     private static final int CHUNK = 256 * 1024;
 
     private final Context context;
     private final HttpServerResponse response;
-    private final ExportProgress progress;
+    private final LongConsumer onChunk;
     private final Supplier<Future<?>> check;
     private Buffer chunk = Buffer.buffer(CHUNK);
     private Future<Void> sent = Future.succeededFuture();
 
-    /** {@code check} runs on the event loop of the request before each chunk, and fails to end the export. */
-    ResponseStream(Context context, HttpServerResponse response, ExportProgress progress, Supplier<Future<?>> check) {
+    /**
+     * The body of this response.
+     *
+     * @param onChunk receives the size of each chunk
+     * @param check runs on the event loop of the request before each chunk, and fails to end the response
+     */
+    public ResponseStream(
+            Context context, HttpServerResponse response, LongConsumer onChunk, Supplier<Future<?>> check) {
         this.context = context;
         this.response = response;
-        this.progress = progress;
+        this.onChunk = onChunk;
         this.check = check;
     }
 
@@ -44,14 +51,19 @@ final class ResponseStream extends OutputStream {
 
     private void sendIfFull() throws IOException {
         if (chunk.length() >= CHUNK) {
-            send(full -> (response.headWritten() ? response : response.setChunked(true)).write(full));
+            sendChunk();
         }
     }
 
-    /** Sends the rest, and tells the client that the body is complete. */
-    void end() throws IOException {
+    /** Sends what has been written, even if the chunk is not full. */
+    public void sendChunk() throws IOException {
+        send(full -> (response.headWritten() ? response : response.setChunked(true)).write(full));
+    }
+
+    /** Sends the rest, and tells the client that the body is complete. {@code beforeEnd} runs on the event loop. */
+    public void end(Runnable beforeEnd) throws IOException {
         send(last -> {
-            progress.end("done", null); // The client may start its next export as soon as it has this one.
+            beforeEnd.run();
             return response.end(last);
         });
         awaitSent();
@@ -61,7 +73,7 @@ final class ResponseStream extends OutputStream {
         awaitSent();
         Buffer full = chunk;
         chunk = Buffer.buffer(CHUNK);
-        progress.addBytes(full.length());
+        onChunk.accept(full.length());
         sent = Future.future(written -> context.runOnContext(
                 _ -> check.get().compose(_ -> how.apply(full)).onComplete(written)));
     }

@@ -1,6 +1,7 @@
 package datapunk.lake.web.forward;
 
 import datapunk.lake.bus.shards.Peers.Peer;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.shard.ShardStoreApi.Lookup;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.auth.Authenticator;
@@ -24,11 +25,12 @@ import java.util.function.Consumer;
 
 /**
  * Decides which shard answers a request. A credential that no other shard has stays here, where it is checked as on
- * any lake. So does a request that was forwarded before. For one event loop.
+ * any lake. A request is forwarded only once: if its account has moved on, it gets 503. For one event loop.
  */
 public final class ShardRouter {
     private static final int UNAUTHORIZED = 401;
     private static final int MISDIRECTED = 421;
+    private static final int UNAVAILABLE = 503;
 
     private final KnownShards shards;
     private final HomeShards homes;
@@ -113,9 +115,7 @@ public final class ShardRouter {
     }
 
     private boolean mayForward(RoutingContext ctx) {
-        return shards.current().isSharded()
-                && !ShardGate.isFromShard(ctx)
-                && !ctx.request().headers().contains(Authenticator.ACCOUNT_HEADER);
+        return shards.current().isSharded() && !ctx.request().headers().contains(Authenticator.ACCOUNT_HEADER);
     }
 
     private Optional<Lookup> toLookup(RoutingContext ctx, String secret) {
@@ -151,13 +151,18 @@ public final class ShardRouter {
     }
 
     private void forward(RoutingContext ctx, Lookup lookup, Peer shard, Optional<Buffer> read) {
+        if (ShardGate.isFromShard(ctx)) {
+            homes.forget(lookup);
+            ctx.fail(AccountApi.MOVING.exception());
+            return;
+        }
         if (!lookup.hash().isEmpty()) {
             onKnown.accept(ctx.request().connection());
         }
         limits.start(ctx, lookup, shard.name(), () -> proxy.forward(ctx, shard, read))
                 .onComplete(
                         status -> {
-                            if (status == UNAUTHORIZED) {
+                            if (status == UNAUTHORIZED || status == UNAVAILABLE) {
                                 homes.forget(lookup);
                             }
                         },

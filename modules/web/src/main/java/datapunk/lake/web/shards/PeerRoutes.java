@@ -7,6 +7,8 @@ import datapunk.lake.bus.shards.Peers;
 import datapunk.lake.bus.shards.ShardsApi;
 import datapunk.lake.bus.shards.ShardsApi.Document;
 import datapunk.lake.bus.store.shard.ShardStoreApi;
+import datapunk.lake.model.Owner;
+import datapunk.lake.web.api.Params;
 import datapunk.lake.web.problem.JsonBody;
 import datapunk.lake.web.shards.ShardGate.Sender;
 import io.vertx.core.Future;
@@ -16,7 +18,7 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.function.Function;
 
-/** The routes that shards call on each other. None of them returns a member's records. */
+/** The routes that shards call on each other. Only the target of a move can read a member's records. */
 public final class PeerRoutes {
     private static final Document EMPTY = new Document("{}");
 
@@ -32,6 +34,15 @@ public final class PeerRoutes {
         router.route(Peers.PATH + "/*").handler(ShardGate.require(Sender.SHARD));
         router.route(Peers.PATH + "/list").handler(ShardGate.require(Sender.FUTURE_COORDINATOR));
         router.route(Peers.PATH + "/accounts/*").handler(ShardGate.require(Sender.COORDINATOR));
+        router.route(Peers.PATH + "/moves/*").handler(ShardGate.require(Sender.COORDINATOR));
+        router.post(Peers.PATH + "/moves/:id/:step")
+                .handler(JsonBody.receiver())
+                .handler(this::runStep);
+        router.get(Peers.PATH + "/copies/:id/:part").handler(this::sendPart);
+        serve(
+                router.post(Peers.PATH + "/residences").handler(JsonBody.receiver()),
+                ctx -> bus.ask(
+                        ShardsApi.LIST_RESIDENCES, new Document(JsonBody.of(ctx).encode())));
         serve(router.get(Peers.PATH + "/status"), _ -> bus.ask(ShardsApi.DESCRIBE, Done.DONE));
         serve(router.post(Peers.PATH + "/lookup").handler(JsonBody.receiver()), this::lookUp);
         serve(
@@ -47,6 +58,36 @@ public final class PeerRoutes {
 
     private static void serve(Route route, Function<RoutingContext, Future<Document>> action) {
         route.handler(ctx -> ShardRoutes.send(ctx, action.apply(ctx)));
+    }
+
+    private void runStep(RoutingContext ctx) {
+        Owner account = member(ctx);
+        String body = JsonBody.of(ctx).encode();
+        PeerStreams.respond(
+                ctx,
+                "application/x-ndjson",
+                out -> bus.ask(
+                        ShardsApi.RUN_STEP, new ShardsApi.RunStep(account, Params.path(ctx, "step"), body, out)));
+    }
+
+    private void sendPart(RoutingContext ctx) {
+        Owner account = member(ctx);
+        long epoch = new Params(ctx.queryParams()).integer("epoch", -1L, 1, Long.MAX_VALUE);
+        String receiver = ShardGate.senderName(ctx).orElse("");
+        PeerStreams.respond(
+                ctx,
+                "application/octet-stream",
+                out -> bus.ask(
+                        ShardsApi.SEND_PART,
+                        new ShardsApi.SendPart(account, epoch, Params.path(ctx, "part"), receiver, out)));
+    }
+
+    private static Owner member(RoutingContext ctx) {
+        String id = Params.path(ctx, "id");
+        if (!id.matches("[2-9]|[1-9]\\d{1,8}")) {
+            throw Params.malformed("id", "must be the ID of a member.");
+        }
+        return new Owner(Integer.parseInt(id));
     }
 
     private Future<Document> lookUp(RoutingContext ctx) {

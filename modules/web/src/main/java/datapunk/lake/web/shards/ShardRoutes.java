@@ -10,7 +10,6 @@ import datapunk.lake.model.program.CommandName;
 import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.auth.OwnerOnly;
-import datapunk.lake.web.devices.PhoneAddress;
 import datapunk.lake.web.problem.JsonBody;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
@@ -30,15 +29,15 @@ public final class ShardRoutes {
     private final Bus bus;
     private final Owner administrator;
     private final boolean open;
-    private final Supplier<PhoneAddress> address;
+    private final Supplier<String> address;
 
     /**
      * Routes that ask {@code shards} over this bus.
      *
      * @param open whether the lake needs no token, and so cannot have shards
-     * @param address where others find the lake
+     * @param address where other shards find the lake
      */
-    public ShardRoutes(Bus bus, Owner administrator, boolean open, Supplier<PhoneAddress> address) {
+    public ShardRoutes(Bus bus, Owner administrator, boolean open, Supplier<String> address) {
         this.bus = bus;
         this.administrator = administrator;
         this.open = open;
@@ -97,19 +96,8 @@ public final class ShardRoutes {
                 body.getString("key"),
                 Optional.ofNullable(body.getString("coordinatorName")),
                 Optional.ofNullable(body.getString("coordinatorUrl")),
-                findOwnUrl());
+                address.get());
         return bus.ask(ShardsApi.ADD, request).onSuccess(_ -> ctx.response().setStatusCode(CREATED));
-    }
-
-    /** Shards cannot use plain HTTP on the network, but those on this machine can use loopback instead. */
-    private String findOwnUrl() {
-        PhoneAddress own = address.get();
-        return (own.reach() == PhoneAddress.Reach.NETWORK
-                                && own.url().getScheme().equals("http")
-                        ? PhoneAddress.onlyHere(own.url().getPort())
-                        : own)
-                .url()
-                .toString();
     }
 
     private void requireSignIn() {
