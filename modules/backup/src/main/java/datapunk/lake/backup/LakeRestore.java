@@ -294,6 +294,7 @@ public final class LakeRestore {
             }
             progress.at("preparing the database", 0);
             Schema.prepare(database);
+            RestoredSchema.keepShards(connection, data);
             RestoredSchema.adopt(connection, manifest.folderId(), folderId);
         } catch (SQLException e) {
             throw database.explain(e);

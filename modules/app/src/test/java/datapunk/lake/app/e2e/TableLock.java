@@ -5,11 +5,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /** Holds the load of an account shortly before its end, until this is closed. */
-final class TableLock implements AutoCloseable {
+public final class TableLock implements AutoCloseable {
     private final TestDatabase database;
     private final Connection holder;
 
-    TableLock(TestDatabase database) throws SQLException {
+    public TableLock(TestDatabase database) throws SQLException {
         this.database = database;
         holder = database.connect();
         holder.setAutoCommit(false);
@@ -18,7 +18,7 @@ final class TableLock implements AutoCloseable {
         }
     }
 
-    void awaitLoad() {
+    public void awaitLoad() {
         Await.until(
                 "most tables are copied",
                 () -> database.queryText("select count(*) > 0 from pg_stat_activity where datname = current_database()"

@@ -8,6 +8,7 @@ import datapunk.lake.bus.store.shard.Residence;
 import datapunk.lake.shards.peer.PeerClient;
 import datapunk.lake.shards.residence.ResidenceCheck;
 import datapunk.lake.shards.state.ShardList;
+import datapunk.lake.shards.state.StateFile;
 import datapunk.lake.shards.state.StateStore;
 import datapunk.lake.shards.step.LocalSteps;
 import datapunk.lake.shards.step.LocalStorage;
@@ -39,6 +40,7 @@ public final class MoveVerticle extends VerticleBase {
     private final StepCalls calls;
     private final MoveQueue queue;
     private final ResidenceCheck residences;
+    private final StateFile stateFile;
     private final Consumer<String> onProblems;
     private final Map<String, Future<?>> jobs = new HashMap<>();
     private volatile boolean hasOpenMoves;
@@ -58,6 +60,7 @@ public final class MoveVerticle extends VerticleBase {
         this.calls = new StepCalls(client, steps);
         this.queue = new MoveQueue(bus, states, calls);
         this.residences = new ResidenceCheck(bus, states, client);
+        this.stateFile = new StateFile(storage.data());
         this.onProblems = onProblems;
     }
 
@@ -90,6 +93,7 @@ public final class MoveVerticle extends VerticleBase {
     private void tick() {
         boolean looks = ++ticks % IDLE_TICKS == 0;
         ShardList list = states.current().list();
+        saveState();
         if (looks && (hasUnsettled || list.isSharded())) {
             checkResidences();
         }
@@ -106,8 +110,14 @@ public final class MoveVerticle extends VerticleBase {
         });
     }
 
+    private Future<?> saveState() {
+        return stateFile.isOutdated(states.current())
+                ? startUnlessRunning("state-file", () -> stateFile.save(states.current()))
+                : Future.succeededFuture();
+    }
+
     private void runMoves() {
-        startUnlessRunning("moves", queue::runDue);
+        saveState().onComplete(_ -> context.runOnContext(_ -> startUnlessRunning("moves", queue::runDue)));
         startUnlessRunning("clean-ups", () -> hasOpenMoves = queue.finishCleanUps());
     }
 

@@ -56,7 +56,7 @@ public final class ResidenceCheck {
         boolean all = list.others().stream().anyMatch(shard -> isUncompared(shard.name()));
         List<Residence> own = residences.read(all ? Selection.PRESENT : Selection.UNSETTLED, List.of());
         firstSeen.keySet().retainAll(Set.copyOf(own));
-        if (own.isEmpty()) {
+        if (own.stream().allMatch(one -> one.fence() == Fence.SUPERSEDED)) {
             compared.addAll(all ? list.names() : List.of());
             return own;
         }

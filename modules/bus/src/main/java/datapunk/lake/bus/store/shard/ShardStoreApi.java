@@ -42,6 +42,9 @@ public final class ShardStoreApi {
     /** Whether this lake has a credential, valid or not, or a member. */
     public static final Call<Lookup, Known> KNOWS = new Call<>("store.credential.check", Duration.ofSeconds(3));
 
+    /** The file in a coordinator's data folder that has a copy of its state, for restores of older backups. */
+    public static final String STATE_FILE = "shards.json";
+
     /** The state was changed since it was read. */
     public static final Fault CONFLICT = new Fault(
             Fault.Category.CAPACITY, "shards-changed", "The shards were changed at the same time. Try again.");
