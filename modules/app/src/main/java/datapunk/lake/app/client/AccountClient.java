@@ -73,10 +73,15 @@ public final class AccountClient {
     }
 
     private String path(String member) {
+        return PATH + "/" + resolveId(member);
+    }
+
+    /** The ID of the account with this name or ID. */
+    public int resolveId(String member) {
         List<JsonObject> accounts =
                 EditClient.objects(list().getJsonArray("accounts")).toList();
         return AccountName.find(member, accounts, one -> one.getInteger("id"), one -> one.getString("name"))
-                .map(account -> PATH + "/" + account.getInteger("id"))
+                .map(account -> account.getInteger("id"))
                 .orElseThrow(() -> new LakeClientException(
                         "No account has the name or ID \"" + member + "\". List accounts with: "
                                 + CommandName.with("accounts"),

@@ -1,10 +1,12 @@
 package datapunk.lake.app.client;
 
 import io.vertx.core.json.JsonObject;
+import java.util.stream.Collectors;
 
-/** Requests about the shards of a lake. Each change returns the new status. */
+/** Requests about the shards of a lake and the moves between them. Each change of the shards returns their status. */
 public final class ShardClient {
     private static final String PATH = "/api/shards";
+    private static final String MOVES = PATH + "/moves";
 
     private final LakeClient lake;
 
@@ -36,5 +38,35 @@ public final class ShardClient {
     /** Sets the strategy that places new accounts. */
     public JsonObject setStrategy(JsonObject strategy) {
         return lake.send("PUT", PATH + "/strategy", strategy);
+    }
+
+    /** What {@link #startMoves} would do with this request. */
+    public JsonObject plan(JsonObject request) {
+        String query = request.stream()
+                .filter(field -> !field.getKey().equals("rebalance"))
+                .map(field -> field.getKey() + "="
+                        + LakeClient.encoded(field.getValue().toString()))
+                .collect(Collectors.joining("&"));
+        return lake.send("GET", PATH + "/plan" + (query.isEmpty() ? "" : "?" + query), null);
+    }
+
+    /** Queues moves. @param request has {@code account} and {@code shard}, {@code rebalance}, or {@code drain} */
+    public JsonObject startMoves(JsonObject request) {
+        return lake.send("POST", MOVES, request);
+    }
+
+    /** The open and the recent moves. */
+    public JsonObject listMoves() {
+        return lake.send("GET", MOVES, null);
+    }
+
+    /** Aborts a move, and returns the open and the recent ones. */
+    public JsonObject abort(long move) {
+        return lake.send("DELETE", MOVES + "/" + move, null);
+    }
+
+    /** Aborts all moves that have not reached the switch, and returns the open and the recent ones. */
+    public JsonObject abortAll() {
+        return lake.send("DELETE", MOVES, null);
     }
 }

@@ -24,9 +24,17 @@ import picocli.CommandLine.Parameters;
 /** Shows, adds and removes shards, and sets the strategy that places new accounts. */
 @Command(
         name = "shard",
-        description = "Spread accounts over several lakes, by hash, account number or region.",
+        description = "Spread accounts over several lakes, by hash, account number or region, and move them.",
         synopsisSubcommandLabel = "[COMMAND]",
-        subcommands = ShardDemoCommand.class)
+        subcommands = {
+            MoveCommands.ShowPlan.class,
+            MoveCommands.MoveAccount.class,
+            MoveCommands.Rebalance.class,
+            MoveCommands.Drain.class,
+            MoveCommands.ListMoves.class,
+            MoveCommands.Abort.class,
+            ShardDemoCommand.class
+        })
 public final class ShardCommand implements Callable<Integer> {
     private static final Set<String> SERVING = Set.of("up", "degraded");
 
@@ -130,7 +138,7 @@ public final class ShardCommand implements Callable<Integer> {
                 (printer, status) -> printer.printAdded(name, status));
     }
 
-    @Command(name = "remove", description = "Remove a shard that has no members.")
+    @Command(name = "remove", description = "Remove a shard that has no members. To move them away, use drain.")
     void remove(
             @Mixin GlobalOptions options,
             @Parameters(paramLabel = "NAME", description = "The shard's name.") String name) {
@@ -143,7 +151,7 @@ public final class ShardCommand implements Callable<Integer> {
 
     @Command(
             name = "strategy",
-            description = "Show or set how new accounts are placed. Existing accounts stay where they are.",
+            description = "Show or set how new accounts are placed. Existing accounts move only when you rebalance.",
             footer = {
                 "",
                 "Examples:",

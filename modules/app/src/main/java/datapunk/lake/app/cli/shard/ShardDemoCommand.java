@@ -102,6 +102,9 @@ final class ShardDemoCommand implements Callable<Integer>, DemoRun.Demo {
         out.say("In another terminal, list the shards and add a member in Toronto:");
         out.say("  " + coordinator.suggest("shard"));
         out.say("  " + coordinator.suggest("accounts add Ben --home 43.65,-79.38"));
+        out.say("Move a member to another shard, and then see the plan that would move her back:");
+        out.say("  " + coordinator.suggest("shard move Anna america --leave-server-files"));
+        out.say("  " + coordinator.suggest("shard plan"));
         Member remote = members.getLast();
         out.say("Query the data of " + remote.name() + " at the address of " + coordinator.name()
                 + ", which forwards it:");

@@ -131,7 +131,7 @@ final class ShardPrinter {
         JsonObject strategy = status.getJsonObject("strategy");
         printRules(strategy);
         out.say("");
-        out.say("Existing accounts stay where they are. Add a member with: " + suggestMember(strategy));
+        suggestNextSteps(strategy);
     }
 
     void printAdded(String name, JsonObject status) {
@@ -141,11 +141,17 @@ final class ShardPrinter {
         out.say("");
         JsonObject strategy = status.getJsonObject("strategy");
         if (isUsed(name, strategy)) {
-            out.say("Add a member with: " + suggestMember(strategy));
+            suggestNextSteps(strategy);
             out.say("For other strategies, see: " + CommandName.with("shard strategy --help"));
         } else {
             out.say("No rule places accounts on " + name + " yet. See: " + CommandName.with("shard strategy --help"));
         }
+    }
+
+    private void suggestNextSteps(JsonObject strategy) {
+        out.say("Existing accounts stay until you rebalance. See which would move with: "
+                + CommandName.with("shard plan"));
+        out.say("Add a member with: " + suggestMember(strategy));
     }
 
     private static boolean isUsed(String name, JsonObject strategy) {
