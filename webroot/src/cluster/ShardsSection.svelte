@@ -1,21 +1,28 @@
 <script lang="ts">
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert'
   import { command } from '../api/command'
+  import { listMoves } from '../api/moves'
   import type { ShardStatus, Strategy } from '../api/shards'
   import { clock } from '../logic/format'
   import CopyValue from '../parts/CopyValue.svelte'
-  import type { Polled } from '../state/polled.svelte'
+  import { Polled } from '../state/polled.svelte'
   import { w } from '../words'
+  import MoveList from './MoveList.svelte'
+  import RebalancePlan from './RebalancePlan.svelte'
   import ShardTable from './ShardTable.svelte'
   import StrategyFacts from './StrategyFacts.svelte'
 
-  /** The shards of this lake and the placement of new accounts, or how to try shards. */
+  /** The shards of this lake, the placement of accounts and their moves, or how to try shards. */
   let { shards }: { shards: Polled<ShardStatus> } = $props()
   const s = w.shards
   const status = $derived(shards.latest)
   /** It stays the same object while it is unchanged, so that polling does not redraw the map. */
   const strategyJson = $derived(JSON.stringify(status?.strategy ?? null))
   const strategy = $derived(JSON.parse(strategyJson) as Strategy | null)
+  const isCoordinator = $derived(status?.role === 'coordinator')
+  const moves = new Polled(listMoves, 1000)
+
+  $effect(() => (isCoordinator ? moves.poll() : undefined))
 </script>
 
 <div class="sections">
@@ -40,6 +47,16 @@
     <section>
       <h2>{s.strategy}</h2>
       {#if strategy}<StrategyFacts {strategy} />{:else}<p class="dim">{s.onCoordinator}</p>{/if}
+    </section>
+  {/if}
+  {#if isCoordinator}
+    <section>
+      <h2>{s.plan.title}</h2>
+      <div><RebalancePlan onqueued={() => moves.load()} /></div>
+    </section>
+    <section>
+      <h2>{s.moves.title}</h2>
+      <MoveList {moves} />
     </section>
   {/if}
 </div>

@@ -11,7 +11,7 @@
   import { Polled } from '../state/polled.svelte'
   import { w } from '../words'
 
-  /** Shows the cluster and the shards. Changes are made with the command line, which works without a lake process. */
+  /** Shows the cluster and the shards. The cluster is changed with the command line, which works without a lake process. */
   const s = w.settings.cluster
   const cluster = new Polled(clusterStatus)
   const status = $derived(cluster.latest)

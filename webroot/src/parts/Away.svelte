@@ -11,7 +11,7 @@
 </script>
 
 {#if relocation.home && lake.status === 'ready'}
-  <section class="card" role="status" data-testid="moved">
+  <section class="card moved" role="status" data-testid="moved">
     <Signpost size={20} strokeWidth={1.75} aria-hidden="true" />
     <p>{w.shards.account.moved(new URL(relocation.home).host)} <button class="link" onclick={() => relocation.follow().catch((e: unknown) => lake.report(e))}>{w.shards.account.go}</button></p>
   </section>
@@ -34,6 +34,12 @@
     min-height: 48px;
     max-width: calc(100% - 24px);
     padding: var(--s12) var(--s16);
+  }
+
+  /* A message about a refused change may still be at the bottom. */
+  .moved {
+    top: var(--s16);
+    bottom: auto;
   }
 
   @media (max-width: 700px) {
