@@ -100,8 +100,13 @@ public final class LakeProcess implements AutoCloseable {
 
     /** Sends JSON as the owner. @return the answer */
     public JsonObject post(String path, JsonObject body) throws IOException, InterruptedException {
-        return new JsonObject(Buffer.buffer(
-                send("POST", path, key, BodyPublishers.ofString(body.encode())).body()));
+        return post(path, key, body);
+    }
+
+    /** The same with another token. */
+    public JsonObject post(String path, String token, JsonObject body) throws IOException, InterruptedException {
+        return new JsonObject(Buffer.buffer(send("POST", path, token, BodyPublishers.ofString(body.encode()))
+                .body()));
     }
 
     /** Its address, without a slash at the end. */

@@ -6,6 +6,9 @@ import datapunk.lake.servers.ServerSettings;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,6 +70,38 @@ public final class ShardSet implements AutoCloseable {
     /** The lake that places new accounts. */
     public LakeProcess coordinator() {
         return lake(names().getFirst());
+    }
+
+    /** The name of the shard that the coordinator lists for a member. */
+    String findHome(int account) throws IOException, InterruptedException {
+        return coordinator().json("/api/accounts", coordinator().key()).getJsonArray("accounts").stream()
+                .map(JsonObject.class::cast)
+                .filter(listed -> listed.getInteger("id") == account)
+                .findFirst()
+                .orElseThrow()
+                .getString("shard");
+    }
+
+    /** A new connection to the database of a shard. */
+    Connection connect(String name) throws SQLException {
+        PrivatePostgres server = servers.get(names().indexOf(name));
+        return DriverManager.getConnection(
+                "jdbc:postgresql://" + server.host() + ":" + server.port() + "/" + server.database(),
+                server.user(),
+                server.password());
+    }
+
+    /** The numbers that a query returns on a shard. */
+    List<Long> query(String name, String sql) throws SQLException {
+        try (Connection connection = connect(name);
+                var statement = connection.createStatement();
+                var rows = statement.executeQuery(sql)) {
+            List<Long> numbers = new ArrayList<>();
+            while (rows.next()) {
+                numbers.add(rows.getLong(1));
+            }
+            return numbers;
+        }
     }
 
     @Override
