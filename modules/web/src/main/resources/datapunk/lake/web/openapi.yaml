@@ -452,7 +452,7 @@ paths:
       security: [{shardKey: []}]
       parameters:
         - $ref: '#/components/parameters/AccountId'
-        - {name: step, in: path, required: true, schema: {type: string, enum: [inspect, measure, offer, receive, originals, fence, rows, leave, activate, release]}}
+        - {name: step, in: path, required: true, schema: {type: string, enum: [find, inspect, measure, offer, receive, originals, fence, rows, leave, activate, release]}}
       requestBody:
         required: true
         content:

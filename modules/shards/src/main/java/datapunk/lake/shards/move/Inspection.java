@@ -25,11 +25,15 @@ record Inspection(
     static Inspection parse(JsonObject json) {
         return new Inspection(
                 json.getString("layout"),
-                Optional.ofNullable(json.getJsonObject("residence")).map(ResidenceJson::parse),
+                parseResidence(json),
                 json.getLong("originalBytes"),
                 json.getLong("freeBytes"),
                 json.getBoolean("holdsOriginals"),
                 json.getBoolean("holdsDatabase"));
+    }
+
+    static Optional<Residence> parseResidence(JsonObject json) {
+        return Optional.ofNullable(json.getJsonObject("residence")).map(ResidenceJson::parse);
     }
 
     boolean isHome() {

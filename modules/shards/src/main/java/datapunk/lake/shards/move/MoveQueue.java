@@ -176,13 +176,13 @@ final class MoveQueue {
                     Step.DONE, Optional.of("The shard " + name + " was removed before it had deleted its copy."));
         }
         try {
-            Inspection source =
-                    Inspection.parse(new MoveShards(calls, list, move.order()).callSource(StepName.INSPECT));
-            if (source.isHome()) {
+            Optional<Residence> source =
+                    Inspection.parseResidence(new MoveShards(calls, list, move.order()).callSource(StepName.FIND));
+            if (source.filter(Residence::isWritable).isPresent()) {
                 return to.apply(
                         Step.FAILED, Optional.of("The target has lost the account, which is on " + name + " again."));
             }
-            boolean purged = source.residence().map(Residence::purged).orElse(true);
+            boolean purged = source.map(Residence::purged).orElse(true);
             return to.apply(purged ? Step.DONE : Step.CLEANUP, Optional.empty());
         } catch (FaultException e) {
             return to.apply(Step.CLEANUP, Optional.of(e.fault().detail()));

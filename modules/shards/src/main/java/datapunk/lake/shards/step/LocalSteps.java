@@ -96,6 +96,7 @@ public final class LocalSteps {
         var result = new JsonObject();
         try {
             switch (step) {
+                case FIND -> result = find(account);
                 case INSPECT -> result = inspect(account);
                 case MEASURE -> result = source.measure(account);
                 case OFFER -> source.offer(account, epoch, findShard(other).name());
@@ -118,16 +119,20 @@ public final class LocalSteps {
         return states.refresh().await().list().find(name).orElseThrow(ShardStoreApi.CONFLICT::exception);
     }
 
-    private JsonObject inspect(Owner account) throws IOException {
+    private JsonObject find(Owner account) {
         return JsonObject.of(
+                "residence",
+                new Residences(bus)
+                        .find(account.shard())
+                        .map(ResidenceJson::write)
+                        .orElse(null));
+    }
+
+    private JsonObject inspect(Owner account) throws IOException {
+        return find(account)
+                .put(
                         "layout",
                         bus.ask(ResidenceApi.READ_LAYOUT, Done.DONE).await().checksum())
-                .put(
-                        "residence",
-                        new Residences(bus)
-                                .find(account.shard())
-                                .map(ResidenceJson::write)
-                                .orElse(null))
                 .put("originalBytes", storage.originals().countBytes(account))
                 .put("freeBytes", storage.data().toFile().getUsableSpace())
                 .put("holdsOriginals", storage.originals().shared().isEmpty())

@@ -6,6 +6,8 @@ import java.util.stream.Stream;
 
 /** What the coordinator can ask of a shard. Each step can be repeated, and is refused once its epoch is outdated. */
 public enum StepName {
+    /** Reads only the account's residence. */
+    FIND,
     /** Describes the lake, and what it has of the account. */
     INSPECT,
     /** On the source: adds up the account's size, and lists what stands in the way. */
