@@ -42,6 +42,10 @@
     bottom: auto;
   }
 
+  .moved :global(svg) {
+    flex: none;
+  }
+
   @media (max-width: 700px) {
     section {
       inset-inline: var(--s12);

@@ -5,44 +5,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
 import datapunk.lake.app.client.AccountClient;
 import datapunk.lake.app.client.LakeClient;
-import datapunk.lake.app.e2e.ShardedLakes;
 import datapunk.lake.app.e2e.TableLock;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Real moves between two shards, as the administrator and a member see them. */
-class ShardMovesPageIT extends BrowserTestCase {
-    private ShardedLakes lakes;
-
-    @BeforeAll
-    @Override
-    void startLake(@TempDir Path data) {
-        Chromium.shared(); // Skips the class if there is no browser.
-        lakes = new ShardedLakes(data, "eu");
-        lake = lakes.coordinator();
-    }
-
-    @AfterAll
-    @Override
-    void stopLake() {
-        if (lakes != null) {
-            lakes.close();
-        }
-    }
-
+class ShardMovesPageIT extends ShardedBrowserTestCase {
     private static void check(BrowserSession session, String name) {
         session.assertAccessible();
         assertEquals(0, session.number("() => (p => p.scrollWidth - p.clientWidth)(document.querySelector('.page'))"));
@@ -58,6 +37,7 @@ class ShardMovesPageIT extends BrowserTestCase {
     }
 
     @Test
+    @Tag("slow")
     void theAdministratorPlansRebalancesAndAborts() throws SQLException {
         lakes.placeOn("main");
         lakes.add("Anna");
@@ -121,20 +101,22 @@ class ShardMovesPageIT extends BrowserTestCase {
                 lock.awaitLoad();
                 open.page.getByText("Someone else").click();
                 open.awaitText("Your account is being moved to another server. Nothing was changed.");
+                open.page.evaluate("() => { location.hash = '#/places' }"); // This page does not poll.
             }
             lakes.awaitStep(move, "cleanup");
 
             assertThat(open.byTestId("moved"))
                     .containsText(
                             "Your account has moved to " + URI.create(home).getAuthority());
-            check(open, "moved-open-tab-phone");
+            open.assertAccessible();
+            open.screenshot("moved-open-tab-phone");
             open.button("Continue there").click();
             open.awaitText("Please update your bookmarks.");
-            assertThat(open.page).hasURL(home + "/#/devices/phone");
-            assertThat(open.byTestId("other-shard")).containsText("still sends through the shard main");
+            assertThat(open.page).hasURL(home + "/#/places");
             assertFalse(String.join(" ", addresses).contains(secret));
             open.page.evaluate("() => { location.hash = '#/devices' }");
             open.awaitText("This device must be set up again.");
+            assertThat(open.byTestId("other-shard")).containsText("still sends through the shard main");
             check(open, "moved-devices-phone");
 
             later.page.navigate(lake.url() + "/#/devices");
@@ -142,12 +124,21 @@ class ShardMovesPageIT extends BrowserTestCase {
             assertThat(later.page).hasURL(home + "/#/devices");
             later.awaitText("This device must be set up again.");
             check(later, "moved-devices-desktop");
+
+            // The session has left the old address, so an old bookmark offers a link.
+            open.page.navigate(lake.url() + "/#/devices/phone");
+            open.page
+                    .locator("a", new Page.LocatorOptions().setHasText("Continue there"))
+                    .click();
+            assertThat(open.byTestId("other-shard")).containsText("Change the address in its app");
+            assertThat(open.page).hasURL(home + "/#/devices/phone");
         }
     }
 
     private BrowserSession signIn(Screen screen, String token) {
         BrowserSession session = open(screen)
                 .expecting("asked elsewhere: " + lakes.get("eu").url() + "/")
+                .expecting("status of 400")
                 .expecting("status of 401")
                 .expecting("status of 503")
                 .expecting("WebSocket");

@@ -9,38 +9,15 @@ import com.microsoft.playwright.Locator;
 import datapunk.lake.app.client.AccountClient;
 import datapunk.lake.app.e2e.Await;
 import datapunk.lake.app.e2e.LakeUnderTest;
-import datapunk.lake.app.e2e.ShardedLakes;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The Cluster page, the Accounts page and signing in, on two real shards. */
-class ShardsPageIT extends BrowserTestCase {
+class ShardsPageIT extends ShardedBrowserTestCase {
     private static final String REGIONS = """
             {'kind':'region','regions':[{'shard':'eu','countries':['DE','FR']},{'shard':'main','countries':['GB'],
              'area':{'type':'Polygon','coordinates':[[[-25,63],[-13,63],[-13,67],[-25,67],[-25,63]]]}}]}""";
-
-    private ShardedLakes lakes;
-
-    @BeforeAll
-    @Override
-    void startLake(@TempDir Path data) {
-        Chromium.shared(); // Skips the class if there is no browser.
-        lakes = new ShardedLakes(data, "eu");
-        lake = lakes.coordinator();
-    }
-
-    @AfterAll
-    @Override
-    void stopLake() {
-        if (lakes != null) {
-            lakes.close();
-        }
-    }
 
     private String euUrl() {
         return lakes.get("eu").url();

@@ -7,11 +7,13 @@ import datapunk.lake.bus.ingest.IngestApi.ImportFinished;
 import datapunk.lake.bus.ingest.IngestApi.ImportProgress;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.live.Event;
 import datapunk.lake.bus.store.live.Event.Located;
 import datapunk.lake.bus.store.live.EventApi;
 import datapunk.lake.bus.store.live.EventApi.Events;
 import datapunk.lake.bus.store.live.EventJson;
+import datapunk.lake.bus.store.shard.ShardStoreApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.auth.Authenticator;
 import datapunk.lake.web.auth.Caller;
@@ -62,6 +64,7 @@ public final class LiveRoute {
                 bus.subscribe(IngestApi.PROGRESSED, this::progressed),
                 bus.subscribe(IngestApi.FINISHED, this::finished),
                 bus.subscribe(StoreApi.CHANGED, this::changed),
+                bus.subscribe(AccountApi.CHANGED, account -> closeIfMoved(account.owner())),
                 () -> vertx.cancelTimer(timer),
                 () -> vertx.cancelTimer(signedIn));
     }
@@ -113,6 +116,18 @@ public final class LiveRoute {
 
     private void changed(Change change) {
         forEachViewer(change.owner(), viewer -> viewer.changed(change));
+    }
+
+    /** Pages then connect again, are forwarded, and so notice the move. Those of other processes do at the purge. */
+    private void closeIfMoved(Owner owner) {
+        if (viewers.stream().anyMatch(viewer -> viewer.belongsTo(owner))) {
+            bus.ask(ShardStoreApi.KNOWS, new ShardStoreApi.Lookup("", owner.shard()))
+                    .onSuccess(here -> {
+                        if (here.moving()) {
+                            forEachViewer(owner, Viewer::closeAsMoved);
+                        }
+                    });
+        }
     }
 
     /** A page shows only where each device is now. */

@@ -19,6 +19,8 @@ final class Viewer {
     /** Code of RFC 6455 for a connection that is no longer allowed. */
     private static final short POLICY_VIOLATION = 1008;
 
+    private static final short GOING_AWAY = 1001;
+
     private final ServerWebSocket socket;
     private final Owner owner;
     private final Supplier<Future<Boolean>> signedIn;
@@ -94,6 +96,10 @@ final class Viewer {
                 socket.close(POLICY_VIOLATION, "Your session has ended. Sign in again.");
             }
         });
+    }
+
+    void closeAsMoved() {
+        socket.close(GOING_AWAY, "Your account has moved. Connect again.");
     }
 
     private void onMessage(String text) {

@@ -37,7 +37,7 @@ final class MoveCommands {
         private ShardCommand parent = new ShardCommand();
 
         @Override
-        public Integer call() throws InterruptedException {
+        public Integer call() {
             options.json |= parent.wantsJson();
             validate();
             try (var lake = options.requireRunning()) {
@@ -48,7 +48,7 @@ final class MoveCommands {
         void validate() {}
 
         /** Returns whether everything has succeeded. */
-        abstract boolean run(LakeClient lake, Terminal out) throws InterruptedException;
+        abstract boolean run(LakeClient lake, Terminal out);
 
         void print(JsonObject response, Runnable forPeople) {
             if (options.json) {
@@ -75,7 +75,7 @@ final class MoveCommands {
         }
 
         /** Watches the moves in a response, and replaces them there with their final state. */
-        List<Move> watch(JsonObject response, List<Move> moves, Terminal out) throws InterruptedException {
+        List<Move> watch(JsonObject response, List<Move> moves, Terminal out) {
             List<Move> ended = new MoveWatcher(options, out).watch(moves);
             response.put("moves", new JsonArray(ended.stream().map(Move::json).toList()));
             return ended;
@@ -93,7 +93,7 @@ final class MoveCommands {
         abstract MoveRequest describe(LakeClient lake);
 
         @Override
-        boolean run(LakeClient lake, Terminal out) throws InterruptedException {
+        boolean run(LakeClient lake, Terminal out) {
             MoveRequest request = describe(lake);
             if (dryRun) {
                 JsonObject plan = showPlan(lake, out, request);
@@ -204,7 +204,7 @@ final class MoveCommands {
         private boolean watch;
 
         @Override
-        boolean run(LakeClient lake, Terminal out) throws InterruptedException {
+        boolean run(LakeClient lake, Terminal out) {
             JsonObject response = new ShardClient(lake).listMoves();
             List<Move> open =
                     Move.listIn(response).stream().filter(Move::isOpen).toList();

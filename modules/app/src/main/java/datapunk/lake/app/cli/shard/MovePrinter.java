@@ -99,7 +99,8 @@ final class MovePrinter {
         List<String> lines = new ArrayList<>();
         for (JsonObject move : planned) {
             for (JsonObject blocker : listObjects(move, "blockers")) {
-                lines.add(move.getString("name") + ": " + blocker.getString("detail"));
+                lines.addAll(TextFormat.wrap(
+                        move.getString("name") + ": " + blocker.getString("detail"), "", out.width() - 2));
                 if (blocker.getString("code").equals("server-files")) {
                     lines.add("To move without these files, run: "
                             + CommandName.with("shard move " + move.getLong("account") + " " + move.getString("to")

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 
 /** Shows the progress of moves until they have ended, even if the coordinator restarts meanwhile. */
 final class MoveWatcher {
@@ -29,7 +30,7 @@ final class MoveWatcher {
     }
 
     /** Returns the moves as they have ended. */
-    List<Move> watch(List<Move> started) throws InterruptedException {
+    List<Move> watch(List<Move> started) {
         out.say("Ctrl-C only stops watching. " + MovePrinter.suggestAbort(started));
         out.say("");
         String parting = "The moves continue. Watch them with: " + CommandName.with("shard moves --watch");
@@ -38,7 +39,7 @@ final class MoveWatcher {
             report(moves);
             boolean reachable = true;
             while (moves.stream().anyMatch(Move::isOpen)) {
-                Thread.sleep(INTERVAL);
+                LockSupport.parkNanos(INTERVAL.toNanos());
                 Optional<List<Move>> all = read();
                 if (all.isPresent()) {
                     moves = started.stream().map(move -> find(move, all.get())).toList();
