@@ -126,6 +126,10 @@ class ShardMoveCommandIT {
         CommandResult moved = main.run("shard", "move", "Ben", "eu", "--json");
         assertEquals(0, moved.code(), moved::toString);
         assertEquals(
+                1,
+                moved.err().lines().filter("Ben: removing the old copy"::equals).count(),
+                moved::err);
+        assertEquals(
                 "done",
                 new JsonObject(moved.out())
                         .getJsonArray("moves")

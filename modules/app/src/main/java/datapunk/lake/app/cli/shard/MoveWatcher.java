@@ -23,6 +23,8 @@ final class MoveWatcher {
     private final GlobalOptions options;
     private final Terminal out;
     private final Map<Long, String> lastNews = new HashMap<>();
+    private String lastStep = "";
+    private String lastProgress = "";
 
     MoveWatcher(GlobalOptions options, Terminal out) {
         this.options = options;
@@ -88,7 +90,19 @@ final class MoveWatcher {
                 .filter(Move::isOpen)
                 .min(Comparator.comparing(Move::hasArrived)
                         .thenComparing(move -> move.step().equals("queued")))
-                .ifPresent(move -> out.progress(label(move, moves) + move.describeStep()));
+                .ifPresent(move -> showProgress(move, label(move, moves) + move.describeStep()));
+    }
+
+    /** A log gets each step once, and further lines only while the bytes grow. */
+    private void showProgress(Move move, String line) {
+        String step = move.id() + " " + move.step();
+        if (!options.canAsk() && !step.equals(lastStep)) {
+            out.say(line);
+        } else if (options.canAsk() || !line.equals(lastProgress)) {
+            out.progress(line);
+        }
+        lastStep = step;
+        lastProgress = line;
     }
 
     private static String label(Move move, List<Move> moves) {
