@@ -50,7 +50,7 @@ public final class ShardClient {
         return lake.send("GET", PATH + "/plan" + (query.isEmpty() ? "" : "?" + query), null);
     }
 
-    /** Queues moves. @param request has {@code account} and {@code shard}, {@code rebalance}, or {@code drain} */
+    /** Queues moves. The request has {@code account} and {@code shard}, {@code rebalance}, or {@code drain} */
     public JsonObject startMoves(JsonObject request) {
         return lake.send("POST", MOVES, request);
     }

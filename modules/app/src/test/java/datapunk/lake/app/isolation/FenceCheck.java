@@ -18,8 +18,12 @@ import java.util.function.Consumer;
 
 /** Sends every read and write of a member who is fenced, with a point that could not be compacted any more. */
 record FenceCheck(Household household, Account member, Consumer<Read> checkRead) {
-    /** Makes the reads that follow want to write. The fence then comes in the transaction of the next point. */
-    private static final String PREPARE = """
+    private static final Set<Scope> OF_MEMBERS = Set.of(Scope.OWN, Scope.BY_ID, Scope.BY_ID_OR_IGNORED);
+
+    void run() {
+        household.settle(member);
+        // Makes the reads that follow want to write. The fence then comes in the transaction of the next point.
+        household.database().execute("""
             update session set used = now() - interval '2 hours' where shard_key = %1$d;
             update api_key set last_used = null where shard_key = %1$d;
             delete from thumbnail where shard_key = %1$d;
@@ -27,13 +31,7 @@ record FenceCheck(Household household, Account member, Consumer<Read> checkRead)
                 'begin update account set fence = ''leaving'' where shard_key = %1$d; return null; end';
             create trigger fence_now after insert on tail for each row
                 when (new.shard_key = %1$d) execute function fence_now()
-            """;
-
-    private static final Set<Scope> OF_MEMBERS = Set.of(Scope.OWN, Scope.BY_ID, Scope.BY_ID_OR_IGNORED);
-
-    void run() {
-        household.settle(member);
-        household.database().execute(PREPARE.formatted(member.number));
+            """.formatted(member.number));
         sendPoint(member).succeeded();
         household.database().execute("drop function fence_now cascade");
         Map<String, String> before = household.storage.checksums(member);

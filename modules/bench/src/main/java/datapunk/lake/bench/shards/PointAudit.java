@@ -17,12 +17,6 @@ public record PointAudit(long acknowledged, long refused, long lost, long duplic
     private static final int MAX_POLLS = 300;
     private static final String UNFOLDED =
             "select count(*) from tail join account using (shard_key) where fence is null";
-    private static final String NUMBERS = """
-            select extract(epoch from time)::bigint - %2$d from fix
-            where shard_key = %1$d and day >= %2$d / 86400 and time >= to_timestamp(%2$d)
-            """;
-    private static final String REPEATED =
-            "select coalesce(sum(duplicate + superseded), 0) from journal where shard_key = %d";
 
     /** Compares what senders have sent with what is stored, once the shards have compacted it. */
     static PointAudit of(ShardSet shards, List<PointSender> senders)
@@ -35,7 +29,10 @@ public record PointAudit(long acknowledged, long refused, long lost, long duplic
             var anywhere = new BitSet();
             var atHome = new BitSet();
             for (String shard : shards.names()) {
-                for (long number : shards.query(shard, NUMBERS.formatted(sender.account(), PointSender.FIRST_SECOND))) {
+                for (long number : shards.query(shard, """
+            select extract(epoch from time)::bigint - %2$d from fix
+            where shard_key = %1$d and day >= %2$d / 86400 and time >= to_timestamp(%2$d)
+            """.formatted(sender.account(), PointSender.FIRST_SECOND))) {
                     duplicated += anywhere.get((int) number) ? 1 : 0;
                     anywhere.set((int) number);
                     if (shard.equals(home)) {
@@ -44,8 +41,11 @@ public record PointAudit(long acknowledged, long refused, long lost, long duplic
                 }
             }
             lost += sender.acknowledged() - atHome.get(0, sender.acknowledged()).cardinality();
-            duplicated +=
-                    shards.query(home, REPEATED.formatted(sender.account())).getFirst();
+            duplicated += shards.query(
+                            home,
+                            "select coalesce(sum(duplicate + superseded), 0) from journal where shard_key = %d"
+                                    .formatted(sender.account()))
+                    .getFirst();
         }
         return new PointAudit(
                 senders.stream().mapToLong(PointSender::acknowledged).sum(),

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 /** A member's phone. It sends numbered points to the address that it was set up with, and repeats each after a 503. */
 final class PointSender {
     /** The time of point 0 in epoch seconds. Each point is a second later. */
-    static final long FIRST_SECOND = Instant.now().minus(Duration.ofDays(2)).getEpochSecond();
+    static final long FIRST_SECOND = Instant.parse("2025-06-01T06:00:00Z").getEpochSecond();
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 

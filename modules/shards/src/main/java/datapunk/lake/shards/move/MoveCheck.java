@@ -95,7 +95,7 @@ record MoveCheck(Order order, Inspection source, Inspection target, Optional<Jso
                     "server-files",
                     "The account uses files that were imported by path or URL, or a watched folder, such as "
                             + files.getString(0) + ". They cannot move. Upload them and undo those imports, or move"
-                            + " with --leave-server-files: the records then stay, but these files can no longer be"
+                            + " with --leave-server-files: the records then move, but these files can no longer be"
                             + " opened or reread."));
         }
         if (account.getInteger("originalsElsewhere") > 0) {

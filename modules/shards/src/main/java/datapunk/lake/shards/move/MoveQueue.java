@@ -43,7 +43,9 @@ final class MoveQueue {
     }
 
     JsonObject describePlan(MoveRequest request) {
-        return json().describePlan(plan(request));
+        boolean isAlone =
+                request.shard().isEmpty() && !states.refresh().await().list().isSharded();
+        return json().describePlan(isAlone ? new Plan(List.of(), List.of()) : plan(request));
     }
 
     /** Listing the members first corrects the directory. */

@@ -49,7 +49,7 @@ public record ShardState(
         requireNotJoined();
         return strategy.orElseThrow(() -> Fault.user(
                         "not-sharded",
-                        "Strategies and homes choose between shards, and this lake has none. Add one with: "
+                        "Strategies, homes and moves need shards, and this lake has none. Add one with: "
                                 + CommandName.with("shard add"))
                 .exception());
     }

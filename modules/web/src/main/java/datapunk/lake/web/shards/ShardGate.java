@@ -75,7 +75,7 @@ public final class ShardGate implements Handler<RoutingContext> {
         Token shown = Token.of(key);
         Optional<Sender> known = identify(shards.current(), shown);
         if (known.isPresent()) {
-            admit(ctx, known.get());
+            admit(ctx, known.get(), shown);
             return;
         }
         ctx.request().pause();
@@ -84,7 +84,7 @@ public final class ShardGate implements Handler<RoutingContext> {
                 .onComplete(
                         sender -> {
                             ctx.request().resume();
-                            admit(ctx, sender);
+                            admit(ctx, sender, shown);
                         },
                         ctx::fail);
     }
@@ -99,13 +99,12 @@ public final class ShardGate implements Handler<RoutingContext> {
                 .map(_ -> Sender.SHARD);
     }
 
-    private void admit(RoutingContext ctx, Sender sender) {
+    private void admit(RoutingContext ctx, Sender sender, Token shown) {
         ctx.response().putHeader(Peers.ACCEPTED_HEADER, "accepted");
         String address = ctx.request().getHeader(CLIENT_HEADER);
         if (address != null && sender != Sender.FUTURE_COORDINATOR) {
             Client.replaceAddress(ctx, address);
         }
-        Token shown = Token.of(ctx.request().getHeader(Peers.KEY_HEADER));
         shards.current().others().stream()
                 .filter(peer -> shown.same(Token.of(peer.key())))
                 .forEach(peer -> ctx.put(SENDER_NAME, peer.name()));
