@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -145,14 +146,14 @@ class ShardMoveIT {
 
         assertEquals("eu", findShard(anna.member.id()));
         assertEquals(List.of("left", "none"), List.of(readFence("main", 2), readFence("eu", 2)));
+        assertEquals("move-switched", problem(409, lakes.administer("DELETE", "/api/shards/moves/" + annasMove, "")));
+        assertEquals(annasMove, lakes.queueMove(anna.member.id(), "eu"));
+        assertEquals("move-running", problem(409, lakes.requestMove(anna.member.id(), "us")));
         asAnna("eu", anna::assertIntact);
         asAnna("main", anna::assertIntact);
         json(200, send("main", key, "GET", "/api/search/status", ""));
         assertEquals("account-moving", problem(503, send("us", token, "GET", "/api/session", "")));
         assertEquals("Anna", new MemberLake(lakes.get("us")).identify(token));
-        assertEquals("move-switched", problem(409, lakes.administer("DELETE", "/api/shards/moves/" + annasMove, "")));
-        assertEquals(annasMove, lakes.queueMove(anna.member.id(), "eu"));
-        assertEquals("move-running", problem(409, lakes.requestMove(anna.member.id(), "us")));
     }
 
     @Test
@@ -231,9 +232,10 @@ class ShardMoveIT {
         Await.until(
                 "the import has ended",
                 () -> source.queryText("select status from import" + ofImport).equals("done"));
-        source.execute("update import set status = 'waiting', paused = true" + ofImport);
+        source.execute("insert into import select (jsonb_populate_record(import, jsonb_build_object('id', '"
+                + UUID.randomUUID() + "', 'status', 'running', 'place', 'another host'))).* from import" + ofImport);
         assertRefused(409, "import-running", "running or paused", carl);
-        source.execute("update import set status = 'done', paused = false" + ofImport);
+        source.execute("delete from import where place = 'another host'");
         assertRefused(409, "server-files", file, carl);
 
         String anyway = JsonObject.of("account", carl, "shard", "eu", "leaveServerFiles", true)
@@ -242,7 +244,7 @@ class ShardMoveIT {
                 .getJsonArray("moves")
                 .getJsonObject(0)
                 .getLong("id");
-        lakes.awaitStep(move, "cleanup");
+        lakes.awaitStep(move, "cleanup", "done");
         assertEquals(
                 "20 moved",
                 target.queryText("select (select sum(n) from block where shard_key = " + carl
@@ -264,12 +266,14 @@ class ShardMoveIT {
         assertEquals(200, report("main", phone).statusCode());
 
         target.execute(define.formatted("new.name = 'Other'; return new"));
-        long move = lakes.queueMove(dora.id(), "us");
+        MemberLake.Member emil = lakes.addSignedIn("Emil");
+        String emilsPhone = addPhone(emil);
+        long move = lakes.queueMove(emil.id(), "us");
         lakes.awaitMove(
                 move, one -> String.valueOf(one.getValue("problem")).contains("live_device have another checksum"));
         json(200, lakes.administer("DELETE", "/api/shards/moves", ""));
         target.execute("drop trigger spoil on live_device");
-        assertEquals(200, report("main", phone).statusCode());
+        assertEquals(200, report("main", emilsPhone).statusCode());
     }
 
     @Test
@@ -293,7 +297,8 @@ class ShardMoveIT {
 
     @Test
     @Order(7)
-    void theSourceKeepsNothingAndTheTargetCanRereadAndUndo() throws Throwable {
+    @Tag("slow")
+    void theSourceKeepsNothing() throws Throwable {
         lakes.awaitStep(annasMove, "done");
 
         TestDatabase source = lakes.coordinator().database();
@@ -303,8 +308,13 @@ class ShardMoveIT {
         assertEquals("0", source.queryText("select num_nonnulls(name, token_hash) from account where shard_key = 2"));
         assertTrue(Files.notExists(folder.resolve("main/uploads/2")));
         assertTrue(Files.notExists(folder.resolve("main/search/2")));
+        asAnna("main", anna::assertIntact);
+    }
+
+    @Test
+    @Order(8)
+    void aMovedImportCanBeRereadAndUndone() throws Throwable {
         asAnna("main", lake -> {
-            anna.assertIntact(lake);
             lakes.get("eu")
                     .database()
                     .execute("update reading set reader_version = reader_version - 1 where shard_key = 2");
@@ -318,7 +328,7 @@ class ShardMoveIT {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     @Tag("slow")
     void drainingEmptiesAShardAndAnAccountCanReturn() {
         String phone = addPhone(anna.member);
