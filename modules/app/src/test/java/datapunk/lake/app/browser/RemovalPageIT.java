@@ -1,7 +1,6 @@
 package datapunk.lake.app.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Locator;
 import datapunk.lake.app.client.LakeClient;
@@ -11,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -102,7 +102,7 @@ class RemovalPageIT extends BrowserTestCase {
 
             session.go("#/mail").awaitText("Honey").click();
             delete(session, "Your own file still contains it.");
-            assertEquals("#/mail", session.hash());
+            assertThat(session.page).hasURL(Pattern.compile("#/mail$"));
         }
     }
 }
