@@ -78,6 +78,7 @@ class Lake {
     if (code && !(await this.#enter(code))) return
     // A session that this browser already has here may be somebody else's.
     if (invitation.needsToken) return this.#endSession()
+    if (this.status === 'signed-out') relocation.home = undefined
     const refreshed = this.refresh()
     try {
       this.session = await api.session()
@@ -88,6 +89,8 @@ class Lake {
     }
     // Only a page that has just loaded leaves by itself, because nothing typed can be lost yet.
     if (relocation.home && this.status === 'connecting' && (await relocation.follow().then(() => true, () => false))) return
+    // A secret that was handed over still passes some requests for a few seconds, while others are already refused.
+    if (relocation.home && this.status === 'signed-out') return
     // Nothing that was loaded for another account may stay in this page.
     if (accountStorage.account !== this.session.account.id) {
       accountStorage.switchTo(this.session.account.id)
@@ -153,7 +156,6 @@ class Lake {
 
   #endSession(isDisabled = false): void {
     this.isDisabled = isDisabled
-    relocation.home = undefined
     generations.reset()
     this.#closeSocket?.()
     this.#closeSocket = undefined
