@@ -277,6 +277,7 @@ public final class LakeRestore {
         Manifest manifest = backup.manifest();
         var database = new Database(address);
         try (Connection connection = database.openChecked()) {
+            var shards = RestoredSchema.readShards(data); // first, so that a fault leaves the database empty
             connection.setAutoCommit(true);
             int oldest = Math.max(manifest.postgres(), DumpContents.oldestClient(backup.database()));
             PostgresClient client = PostgresClient.of(connection, address, oldest);
@@ -294,7 +295,7 @@ public final class LakeRestore {
             }
             progress.at("preparing the database", 0);
             Schema.prepare(database);
-            RestoredSchema.keepShards(connection, data);
+            RestoredSchema.keepShards(connection, shards);
             RestoredSchema.adopt(connection, manifest.folderId(), folderId);
         } catch (SQLException e) {
             throw database.explain(e);

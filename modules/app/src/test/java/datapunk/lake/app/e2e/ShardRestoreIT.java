@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.app.e2e.LakeProgram.CommandResult;
 import datapunk.lake.app.e2e.ShardProcesses.Sender;
 import datapunk.lake.testkit.TestServers;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -78,7 +80,7 @@ class ShardRestoreIT {
 
     /** The backup is even from before the coordinator had shards. */
     @Test
-    void aRestoredSourceAcceptsNoWriteUntilItKnowsWhoHasMoved() {
+    void aRestoredSourceAcceptsNoWriteUntilItKnowsWhoHasMoved() throws IOException {
         String backup = backUp("main");
         lakes.join("eu");
         moveAnna();
@@ -86,7 +88,15 @@ class ShardRestoreIT {
         CommandResult refused = lakes.run("main", "restore", backup, "--account", "Anna");
         assertTrue(refused.err().contains("Anna has moved to another shard"), refused::toString);
 
-        restore("main", backup);
+        lakes.useDatabase("main", TestServers.database());
+        Path list = folder.resolve("main/shards.json");
+        String intact = Files.readString(list);
+        Files.writeString(list, intact.substring(0, 40));
+        CommandResult damaged = lakes.run("main", "restore", backup);
+        assertTrue(damaged.code() != 0 && damaged.err().contains("Delete that file"), damaged::toString);
+        Files.writeString(list, intact);
+
+        lakes.succeed("main", "restore", backup);
         lakes.kill("eu");
         lakes.start("main");
 

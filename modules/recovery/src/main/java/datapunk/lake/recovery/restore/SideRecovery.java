@@ -139,7 +139,7 @@ public final class SideRecovery {
                 String before = ManagedStanza.find(history.stanza())
                         .map(ManagedStanza::folderId)
                         .orElse(lake.folderId());
-                RestoredSchema.keepShards(connection, lake.data());
+                RestoredSchema.keepShards(connection, RestoredSchema.readShards(lake.data()));
                 RestoredSchema.adopt(connection, before, lake.folderId());
                 return contents.fixes();
             } catch (SQLException e) {
