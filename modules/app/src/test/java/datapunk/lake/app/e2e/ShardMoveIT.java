@@ -277,6 +277,39 @@ class ShardMoveIT {
     }
 
     @Test
+    @Order(5)
+    void aClaimFromBeforeTheClockWasSetBackDelaysNoMove() {
+        TestDatabase coordinator = lakes.coordinator().database();
+        int finn = lakes.addSignedIn("Finn").id();
+        coordinator.execute(
+                "insert into shard_move (batch, account, source, target, reason, leave_files, bytes, history, runner, due)"
+                        + " values (99, " + finn
+                        + ", 'main', 'us', 'move', false, 0, jsonb_build_object('queued', now()), gen_random_uuid(), now() + interval '1 hour')");
+
+        lakes.move(finn, "us");
+
+        assertEquals("us", findShard(finn));
+    }
+
+    @Test
+    @Order(6)
+    @Tag("slow")
+    void aMoveSoonAfterAnAbortWaitsForTheTargetToDeleteItsCopy() throws Exception {
+        int gina = lakes.addSignedIn("Gina").id();
+        try (var lock = new TableLock(lakes.get("us").database())) {
+            long move = lakes.queueMove(gina, "us");
+            lakes.awaitStep(move, "rows"); // the deletion of an earlier copy can wait for the lock too
+            lock.awaitLoad();
+            json(200, lakes.administer("DELETE", "/api/shards/moves/" + move, ""));
+        }
+        Await.until("the target deletes its copy", () -> readFence("us", gina).equals("gone"));
+
+        lakes.move(gina, "us");
+
+        assertEquals("us", findShard(gina));
+    }
+
+    @Test
     @Order(6)
     void badRequestsAreRefused() {
         assertEquals("account-is-administrator", problem(409, lakes.requestMove(1, "eu")));

@@ -4,6 +4,7 @@ import static datapunk.lake.app.e2e.MemberLake.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.testkit.SeaweedServer;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +42,35 @@ class ShardStorageIT {
             assertTrue(refused.getString("problem").contains("in the same place"), refused::encode);
             assertEquals("1", lakes.get("alias-shard").database().queryText("select count(*) from account"));
             assertEquals(originals, list(shared.resolve("2")));
+
+            lakes.move(2, "main");
+            assertEquals(originals, list(folder.resolve("main/uploads/2")));
+            anna.assertIntact(lakes.coordinator());
+        }
+    }
+
+    @Test
+    void originalsMoveIntoABucketAndOutAgain() throws Exception {
+        try (var server = new SeaweedServer(Files.createDirectories(folder.resolve("seaweed")));
+                var lakes = new ShardedLakes(folder)) {
+            var anna = new RestorableMember(lakes.coordinator(), "Anna", folder);
+            lakes.startStandalone(
+                    "cloud",
+                    Map.of(
+                            "LAKE_ORIGINALS_URL",
+                            "s3://" + server.createBucket() + "/uploads",
+                            "LAKE_S3_ENDPOINT",
+                            "http://127.0.0.1:" + server.port(),
+                            "AWS_ACCESS_KEY_ID",
+                            SeaweedServer.ACCESS_KEY,
+                            "AWS_SECRET_ACCESS_KEY",
+                            SeaweedServer.SECRET_KEY));
+            json(201, lakes.join("cloud"));
+            Set<String> originals = list(folder.resolve("main/uploads/2"));
+
+            lakes.awaitStep(lakes.move(2, "cloud"), "done");
+            assertTrue(Files.notExists(folder.resolve("cloud/uploads/2")));
+            anna.assertIntact(lakes.coordinator());
 
             lakes.move(2, "main");
             assertEquals(originals, list(folder.resolve("main/uploads/2")));

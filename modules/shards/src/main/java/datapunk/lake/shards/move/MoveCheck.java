@@ -21,6 +21,11 @@ record MoveCheck(Order order, Inspection source, Inspection target, Optional<Jso
     static final String IMPORT_RUNNING = "import-running";
 
     private static final String UNAVAILABLE = "account-unavailable";
+
+    /** This passes within seconds, as after an abort, so a move can be queued and wait for it. */
+    static final Fault EARLIER_COPY = new Fault(
+            Fault.Category.CAPACITY, UNAVAILABLE, "The target is still deleting an earlier copy of the account.");
+
     private static final long RESERVED_BYTES = 256L << 20;
 
     /** Asks both shards, and changes nothing. Blocks. */
@@ -61,7 +66,10 @@ record MoveCheck(Order order, Inspection source, Inspection target, Optional<Jso
         if (account.isEmpty()) {
             return List.of(
                     source.residence().filter(own -> !own.deleted()).isPresent()
-                            ? waitFor("The account is read-only on " + order.source() + " at the moment.")
+                            ? new Fault(
+                                    Fault.Category.CAPACITY,
+                                    UNAVAILABLE,
+                                    "The account is read-only on " + order.source() + " at the moment.")
                             : Fault.user(UNAVAILABLE, "The account is not on " + order.source() + ", or was deleted."));
         }
         List<Fault> blockers = new ArrayList<>(findBlockers(order, account.get()));
@@ -117,12 +125,8 @@ record MoveCheck(Order order, Inspection source, Inspection target, Optional<Jso
         }
         return Optional.of(
                 there.deleted() || there.fence() == Fence.LEFT
-                        ? waitFor("An earlier copy of the account is still being deleted on " + order.target() + ".")
+                        ? EARLIER_COPY
                         : Fault.user(UNAVAILABLE, "The shard " + order.target() + " has another copy of the account."));
-    }
-
-    private static Fault waitFor(String detail) {
-        return new Fault(Fault.Category.CAPACITY, UNAVAILABLE, detail);
     }
 
     private static String toMegabytes(long bytes) {

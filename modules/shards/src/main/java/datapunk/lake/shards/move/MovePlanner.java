@@ -127,7 +127,9 @@ final class MovePlanner {
 
     private void add(String name, MoveCheck check) {
         Order asked = check.order();
-        List<Fault> blockers = check.findBlockers(promisedBytes.getOrDefault(asked.target(), 0L));
+        List<Fault> blockers = check.findBlockers(promisedBytes.getOrDefault(asked.target(), 0L)).stream()
+                .filter(blocker -> !blocker.equals(MoveCheck.EARLIER_COPY))
+                .toList();
         if (blockers.isEmpty()) {
             promisedBytes.merge(asked.target(), check.estimateSpace(), Long::sum);
         }

@@ -155,17 +155,15 @@ final class MoveQueue {
                 .moves();
     }
 
-    /** Finishes the moves whose source has deleted its copy, and returns whether any move was open. */
-    boolean finishCleanUps() {
-        List<Move> open = read(false);
-        for (Move move : open) {
+    /** Finishes the moves whose source has deleted its copy. */
+    void finishCleanUps() {
+        for (Move move : read(false)) {
             Progress progress = move.progress().step() == Step.CLEANUP ? checkCleanUp(move) : move.progress();
             if (!progress.equals(move.progress())) {
                 bus.ask(MoveStoreApi.RECORD, new MoveStoreApi.RecordMove(move.id(), Optional.empty(), progress, false))
                         .await();
             }
         }
-        return !open.isEmpty();
     }
 
     private Progress checkCleanUp(Move move) {

@@ -6,6 +6,7 @@ import datapunk.lake.bus.shards.ShardsApi;
 import datapunk.lake.bus.shards.ShardsApi.Document;
 import datapunk.lake.bus.store.shard.Residence;
 import datapunk.lake.shards.peer.PeerClient;
+import datapunk.lake.shards.peer.PeerVerticle;
 import datapunk.lake.shards.residence.ResidenceCheck;
 import datapunk.lake.shards.state.ShardList;
 import datapunk.lake.shards.state.StateFile;
@@ -28,10 +29,6 @@ import java.util.logging.Logger;
 /** Answers the calls about moves, runs them on the coordinator, and checks this lake's fenced accounts. */
 public final class MoveVerticle extends VerticleBase {
     private static final Logger LOG = Logger.getLogger(MoveVerticle.class.getName());
-    private static final long TICK_MILLIS = 1_000;
-
-    /** While nothing is moving, only every so many ticks look for work. */
-    private static final int IDLE_TICKS = 5;
 
     private final Bus bus;
     private final StateStore states;
@@ -43,9 +40,7 @@ public final class MoveVerticle extends VerticleBase {
     private final StateFile stateFile;
     private final Consumer<String> onProblems;
     private final Map<String, Future<?>> jobs = new HashMap<>();
-    private volatile boolean hasOpenMoves;
     private volatile boolean hasUnsettled = true;
-    private long ticks;
 
     /**
      * A verticle for the shards in this store.
@@ -77,7 +72,9 @@ public final class MoveVerticle extends VerticleBase {
         bus.answer(ShardsApi.SEND_PART, asked -> workers.run(() -> steps.send(asked)));
         bus.answer(
                 ShardsApi.LIST_RESIDENCES, asked -> describe(() -> residences.respond(new JsonObject(asked.json()))));
-        return checkResidences().otherwiseEmpty().onSuccess(_ -> vertx.setPeriodic(TICK_MILLIS, _ -> tick()));
+        return checkResidences()
+                .otherwiseEmpty()
+                .onSuccess(_ -> vertx.setPeriodic(PeerVerticle.CHECK_MILLIS, _ -> tick()));
     }
 
     @Override
@@ -91,13 +88,13 @@ public final class MoveVerticle extends VerticleBase {
     }
 
     private void tick() {
-        boolean looks = ++ticks % IDLE_TICKS == 0;
         ShardList list = states.current().list();
         saveState();
-        if (looks && (hasUnsettled || list.isSharded())) {
+        if (hasUnsettled || list.isSharded()) {
             checkResidences();
         }
-        if (hasOpenMoves || (looks && list.isCoordinator())) {
+        // A coordinator that has removed its last shard may still have a clean-up to finish.
+        if (list.isCoordinator() || (list.version() > 0 && !list.isSharded())) {
             runMoves();
         }
     }
@@ -118,7 +115,7 @@ public final class MoveVerticle extends VerticleBase {
 
     private void runMoves() {
         saveState().onComplete(_ -> context.runOnContext(_ -> startUnlessRunning("moves", queue::runDue)));
-        startUnlessRunning("clean-ups", () -> hasOpenMoves = queue.finishCleanUps());
+        startUnlessRunning("clean-ups", queue::finishCleanUps);
     }
 
     /** Faults are shown with the move, or by the health of the database, and the next tick tries again. */
