@@ -7,6 +7,8 @@ import datapunk.lake.app.cli.diagnostics.LogsCommand;
 import datapunk.lake.app.cli.diagnostics.ProfileCommand;
 import datapunk.lake.app.cli.edit.EditCommand;
 import datapunk.lake.app.cli.export.ExportCommand;
+import datapunk.lake.app.cli.geofences.FamilyCommand;
+import datapunk.lake.app.cli.geofences.GeofencesCommand;
 import datapunk.lake.app.cli.imports.ImportCommand;
 import datapunk.lake.app.cli.imports.ImportsCommand;
 import datapunk.lake.app.cli.imports.PauseCommands;
@@ -46,6 +48,8 @@ import picocli.CommandLine.ScopeType;
             WatchCommand.class,
             ImmichCommand.class,
             DevicesCommand.class,
+            GeofencesCommand.class,
+            FamilyCommand.class,
             PauseCommands.Pause.class,
             PauseCommands.Resume.class,
             RereadCommand.class,

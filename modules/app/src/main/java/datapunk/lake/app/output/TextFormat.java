@@ -1,9 +1,13 @@
 package datapunk.lake.app.output;
 
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Formats numbers and durations, and fits text into lines. */
 public final class TextFormat {
@@ -49,6 +53,14 @@ public final class TextFormat {
         return UNPRINTABLE.matcher(text).replaceAll("?");
     }
 
+    /** The JSON on one line, with escapes for all characters that a terminal would act on. */
+    public static String printableJson(JsonObject json) {
+        return UNPRINTABLE
+                .matcher(json.encode())
+                .replaceAll(found ->
+                        "\\\\u" + HexFormat.of().toHexDigits(found.group().charAt(0)));
+    }
+
     /** The text on one line of at most this width, without control characters. */
     public static String line(String text, int width) {
         String plain = printable(text);
@@ -75,5 +87,22 @@ public final class TextFormat {
         }
         lines.add(line.toString());
         return lines;
+    }
+
+    /** The rows as indented lines with aligned columns. There must be at least one row. */
+    public static List<String> table(List<List<String>> rows) {
+        int[] widths = IntStream.range(0, rows.getFirst().size())
+                .map(column -> rows.stream()
+                        .mapToInt(row -> row.get(column).length())
+                        .max()
+                        .orElseThrow())
+                .toArray();
+        return rows.stream()
+                .map(row -> IntStream.range(0, widths.length)
+                        .mapToObj(column -> "  " + row.get(column)
+                                + " ".repeat(widths[column] - row.get(column).length()))
+                        .collect(Collectors.joining())
+                        .stripTrailing())
+                .toList();
     }
 }

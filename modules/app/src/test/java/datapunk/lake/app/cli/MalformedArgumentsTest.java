@@ -30,6 +30,15 @@ class MalformedArgumentsTest {
             devices journals phone --before 31.3.2026                | Invalid date "31.3.2026"
             devices forget phone 2026-02-30 --yes                    | Invalid date "2026-02-30"
             devices add phone --days 0                               | Invalid --days "0"
+            geofences add Home                                       | exactly one of --place, --at and --file
+            geofences add Home --at 1,2 --place Home                 | exactly one of --place, --at and --file
+            geofences add Home --at -122.4,37.8                      | latitude first
+            geofences add Home --at 1,2 --radius NaN                 | Invalid --radius "NaN"
+            geofences add --file home.geojson --radius 50            | cannot be combined
+            geofences change home                                    | Specify --name, --at, --radius or --file.
+            geofences visits home --from 2020-01-02 --to 2020-01-01  | must not be before --from
+            geofences visits home --limit 1001                       | Invalid --limit "1001"
+            geofences visits home --zone Mars                        | Invalid time zone "Mars"
             cache set tiles bytes=much                               | Invalid bytes "much"
             import file --zone Mars/Olympus                          | Mars/Olympus
             search                                                   | Specify a query or a filter.

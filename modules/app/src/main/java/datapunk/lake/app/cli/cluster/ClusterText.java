@@ -9,7 +9,6 @@ import datapunk.lake.bus.cluster.ClusterStatus.Quorum;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** The status of a cluster for a terminal. */
 final class ClusterText {
@@ -22,7 +21,7 @@ final class ClusterText {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("Host", "Address", "Role", "Timeline", "Lag", "etcd", "Redis"));
         status.nodes().forEach(node -> rows.add(row(node)));
-        lines.addAll(table(rows));
+        lines.addAll(TextFormat.table(rows));
         lines.add("");
         lines.add("  Durability: " + quorum.durability() + " (copies: " + quorum.copies() + ", required: "
                 + quorum.required() + ")");
@@ -82,21 +81,5 @@ final class ClusterText {
             case "read_only" -> "read-only";
             case String code -> code.replace('_', ' ');
         };
-    }
-
-    private static List<String> table(List<List<String>> rows) {
-        int[] widths = IntStream.range(0, rows.getFirst().size())
-                .map(column -> rows.stream()
-                        .mapToInt(row -> row.get(column).length())
-                        .max()
-                        .orElseThrow())
-                .toArray();
-        return rows.stream()
-                .map(row -> IntStream.range(0, widths.length)
-                        .mapToObj(column -> "  " + row.get(column)
-                                + " ".repeat(widths[column] - row.get(column).length()))
-                        .collect(Collectors.joining())
-                        .stripTrailing())
-                .toList();
     }
 }

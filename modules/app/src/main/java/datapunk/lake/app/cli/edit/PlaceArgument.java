@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Resolves a place given by its name, its id or coordinates. */
-final class PlaceArgument {
+public final class PlaceArgument {
     static final String HELP = "Place name or ID, or LAT,LON such as 55.6867,12.4921.";
 
     private static final int MOST_LISTED = 10;
@@ -25,7 +25,7 @@ final class PlaceArgument {
     }
 
     /** The place with this name or id, as {@code /api/places} lists it. */
-    static JsonObject place(EditClient client, String argument) {
+    public static JsonObject place(EditClient client, String argument) {
         List<JsonObject> places = client.all("places").stream()
                 .filter(p -> p.getString("id").equals(argument)
                         || p.getString("name").equalsIgnoreCase(argument))

@@ -2,13 +2,13 @@ package datapunk.lake.app.cli.search;
 
 import datapunk.lake.app.cli.options.DateArgument;
 import datapunk.lake.app.cli.options.UsageException;
+import datapunk.lake.app.cli.options.ZoneArgument;
 import datapunk.lake.bus.search.SearchRequest;
 import io.vertx.core.json.JsonObject;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -68,16 +68,9 @@ final class SearchOptions {
     @Option(names = "--after", paramLabel = "CURSOR", description = "Show the next page, as the previous one says.")
     private @Nullable String after;
 
-    /** The zone of dates and times. The API takes only named zones, so a system zone such as GMT+1 becomes UTC. */
+    /** The zone of dates and times. */
     ZoneId zone() {
-        String name = Objects.requireNonNullElse(zone, ZoneId.systemDefault().getId());
-        if (ZoneId.getAvailableZoneIds().contains(name)) {
-            return ZoneId.of(name);
-        }
-        if (zone == null) {
-            return ZoneId.of("UTC");
-        }
-        throw new UsageException("Invalid time zone \"" + zone + "\". Use a name such as Europe/Berlin.");
+        return ZoneArgument.parse(zone);
     }
 
     /** The parameters of {@code /api/search} that were given, without the zone. */
