@@ -10,11 +10,12 @@
 </script>
 
 <div>
-  {#each dots as { id, name, position } (id)}
+  {#each dots as { id, name, position, staleAge } (id)}
     {@const [x, y] = offsetIn(view, lonLat(position))}
-    <span class:other={name} style:translate="{x}px {y}px" role="img" aria-label={name ?? w.live.youAreHere} data-testid={name ? 'other-dot' : 'now-dot'}>
-      {#key position.time}<i></i>{/key}
-      {#if name}<b class="small">{name}</b>{/if}
+    {@const label = name && staleAge ? `${name}, ${staleAge}` : name}
+    <span class:other={name} class:stale={staleAge} style:translate="{x}px {y}px" role="img" aria-label={label ?? w.live.youAreHere} data-testid={name ? 'other-dot' : 'now-dot'}>
+      {#if !staleAge}{#key position.time}<i></i>{/key}{/if}
+      {#if name}<b class="small">{label}</b>{/if}
     </span>
   {/each}
 </div>
@@ -41,6 +42,12 @@
   .other {
     background: var(--ground);
     box-shadow: inset 0 0 0 3px var(--text);
+  }
+
+  .stale {
+    border: 2px dashed var(--dim);
+    box-shadow: none;
+    color: var(--dim);
   }
 
   i {

@@ -45,6 +45,11 @@
     events.idle?.(is)
   }
 
+  function simple() {
+    isSimple = true
+    events.simple?.()
+  }
+
   function reload() {
     retry = undefined
     hasLoaded = false
@@ -59,7 +64,7 @@
   }
 
   onMount(() => {
-    const opened = openMap(el, start, scene, { ...events, idle, failed, drawn: (view) => (drawn = view), simple: () => (isSimple = true) }, label, streets.load())
+    const opened = openMap(el, start, scene, { ...events, idle, failed, drawn: (view) => (drawn = view), simple }, label, streets.load())
     map = opened
     return () => {
       map = undefined

@@ -4,7 +4,7 @@ import type { View } from '../logic/url'
 import type { PlacedTile } from './canvastiles'
 import { FONT, placeLabels } from './labels'
 import { MODE_LINES, STOPS, wayWidth } from './modes'
-import { pathsOf, type Scene, type Tiles, valueOf } from './scene'
+import { AREA, pathsOf, type Scene, type Tiles, valueOf } from './scene'
 
 type Context = CanvasRenderingContext2D
 
@@ -93,6 +93,7 @@ export function paintScene(g: Context, scene: Scene, view: View, w: number, h: n
   }
   const [text, ground] = [valueOf('--text'), valueOf('--ground')]
   g.lineJoin = 'round'
+  paintAreas(g, scene.areas, screen)
   for (const l of scene.lines) {
     g.globalAlpha = l.opacity
     line(l.path, valueOf(l.colour), l.width)
@@ -122,6 +123,19 @@ export function paintScene(g: Context, scene: Scene, view: View, w: number, h: n
     g.stroke()
   }
   paintNames(g, scene, view, w, h)
+}
+
+function paintAreas(g: Context, areas: Scene['areas'], screen: (at: LonLat) => [number, number]): void {
+  g.fillStyle = g.strokeStyle = valueOf(AREA.colour)
+  g.lineWidth = 1.2
+  for (const rings of areas) {
+    g.beginPath()
+    for (const ring of rings) ring.forEach((at, i) => g[i ? 'lineTo' : 'moveTo'](...screen(at)))
+    g.globalAlpha = AREA.opacity
+    g.fill('evenodd')
+    g.globalAlpha = 1
+    g.stroke()
+  }
 }
 
 function paintNames(g: Context, scene: Scene, view: View, width: number, height: number): void {

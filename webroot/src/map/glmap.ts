@@ -8,7 +8,7 @@ import type { View } from '../logic/url'
 import { STREETS, streetTiles } from '../streets/tiles'
 import { FONT, placeLabels } from './labels'
 import { labelSource, PART, ROOM, SOURCES, styleOf } from './layers'
-import { isLakeUrl, type LakeMap, type MapEvents, pathsOf, type Scene } from './scene'
+import { DRAWING_PREFIX, isLakeUrl, type LakeMap, type MapEvents, pathsOf, type Scene } from './scene'
 import { worldFile } from './world'
 
 ml.setWorkerUrl(workerUrl)
@@ -23,8 +23,17 @@ const reducedMotion = () => matchMedia('(prefers-reduced-motion: reduce)').match
 /** Loads the second script that MapLibre starts by itself, so that it is there even if the lake is away then. */
 export const loadWorker = async (): Promise<void> => void (await (await fetch(workerUrl)).arrayBuffer())
 
+/** Carries the layers of the drawing library over into a new style. */
+const keepDrawing: ml.TransformStyleFunction = (before, next) => ({
+  ...next,
+  sources: { ...next.sources, ...Object.fromEntries(Object.entries(before?.sources ?? {}).filter(([id]) => id.startsWith(DRAWING_PREFIX))) },
+  layers: [...next.layers, ...(before?.layers.filter(({ id }) => id.startsWith(DRAWING_PREFIX)) ?? [])],
+})
+
+export type GlMap = LakeMap & { library: ml.Map }
+
 /** The WebGL map. Throws when the browser has no WebGL 2. @param label what screen readers call it */
-export function glMap(el: HTMLElement, view: View, first: Scene, events: MapEvents, label: string): LakeMap {
+export function glMap(el: HTMLElement, view: View, first: Scene, events: MapEvents, label: string): GlMap {
   let scene = first
   const map = new ml.Map({
     container: el,
@@ -124,11 +133,12 @@ export function glMap(el: HTMLElement, view: View, first: Scene, events: MapEven
   Object.assign(window, { lakeMap: map })
 
   return {
+    library: map,
     paint(next) {
       const before = scene
       scene = next
       if (before.theme !== next.theme || before.streets !== next.streets || before.names !== next.names || before.tiles?.show !== next.tiles?.show) {
-        map.setStyle(styleOf(next))
+        map.setStyle(styleOf(next), map.getLayersOrder().some((id) => id.startsWith(DRAWING_PREFIX)) ? { transformStyle: keepDrawing } : {})
         labelled = ''
         relabel()
         return

@@ -6,7 +6,7 @@ import type { StreetMaps } from '../streets/maps'
 import { besideStreets, streetStyle } from '../streets/style'
 import { LABEL_GAP, type Side } from './labels'
 import { MODE_LINES, STOPS } from './modes'
-import { type Disc, type Line, type Marks, type Scene, type Tiles, valueOf, type Way } from './scene'
+import { AREA, type Disc, type Line, type Marks, type Scene, type Tiles, valueOf, type Way } from './scene'
 import { worldFile } from './world'
 
 type Layer = Record<string, unknown>
@@ -24,6 +24,7 @@ const feature = (type: string, coordinates: unknown, properties: Record<string, 
 
 /** The changeable parts of a scene as GeoJSON, by the name of their source. */
 export const SOURCES: { [name: string]: (s: Scene) => GeoJSONSourceSpecification } = {
+  areas: (s) => collection(s.areas.map((rings) => feature('Polygon', rings, {}))),
   lines: (s) => collection(s.lines.map((l: Line) => feature('LineString', l.path, { colour: valueOf(l.colour), width: l.width, opacity: l.opacity }))),
   ways: (s) => collection([
     ...s.ways.map((w: Way) => feature('LineString', w.path, { mode: w.mode, thin: w.thin })),
@@ -51,7 +52,7 @@ const marks = (m: Marks): unknown[] => [
 ]
 
 /** Which part of a scene each source shows: it is made again only when this is another object. */
-export const PART: Record<string, (s: Scene) => unknown> = { lines: (s) => s.lines, ways: (s) => s.ways, discs: (s) => s.discs, marks: (s) => s.marks }
+export const PART: Record<string, (s: Scene) => unknown> = { areas: (s) => s.areas, lines: (s) => s.lines, ways: (s) => s.ways, discs: (s) => s.discs, marks: (s) => s.marks }
 
 const world = (id: string, type: string, layer: string, paint: Layer, rest: Layer = {}): Layer => ({ id, type, source: 'world', 'source-layer': layer, paint, ...rest })
 
@@ -162,6 +163,8 @@ export function styleOf(scene: Scene): StyleSpecification {
     world('countries', 'line', 'border', { 'line-color': c('--border'), 'line-width': 0.8 }, { filter: ['==', ['get', 'admin'], 2] }),
     ...(streets.layers as never[]),
     ...(scene.tiles ? tiles(scene.tiles) : []),
+    { id: 'area', type: 'fill', source: 'areas', paint: { 'fill-color': c(AREA.colour), 'fill-opacity': AREA.opacity } },
+    { id: 'area-edge', type: 'line', source: 'areas', layout: ROUND, paint: { 'line-color': c(AREA.colour), 'line-width': 1.2 } },
     { id: 'line', type: 'line', source: 'lines', layout: ROUND, paint: { 'line-color': ['get', 'colour'], 'line-width': ['get', 'width'], 'line-opacity': ['get', 'opacity'] } },
     ...ways(),
     ...(streets.labels as never[]),

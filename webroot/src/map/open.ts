@@ -1,12 +1,8 @@
 import type { View } from '../logic/url'
 import { STREETS_FROM } from '../streets/maps'
 import { canvasMap } from './canvasmap'
+import type { GlMap } from './glmap'
 import type { LakeMap, MapEvents, Scene } from './scene'
-
-interface Events extends MapEvents {
-  /** This browser has no WebGL 2: the map stays as simple as it began. */
-  simple(): void
-}
 
 function stage(el: HTMLElement): HTMLElement {
   const made = document.createElement('div')
@@ -22,10 +18,10 @@ const isWhole = (s: Scene, v: View): boolean => !s.names && !s.tiles && v.zoom <
  * Opens a map that is there at once: it is drawn with Canvas 2D until the library for WebGL has loaded and drawn the same.
  * `ready`: when the streets are known, so that the library does not draw the world twice.
  */
-export function openMap(el: HTMLElement, start: View, first: Scene, events: Events, label: string, ready: Promise<void>): LakeMap {
+export function openMap(el: HTMLElement, start: View, first: Scene, events: MapEvents, label: string, ready: Promise<void>): LakeMap {
   let [view, scene, isGone, isSimple] = [start, first, false, false]
   const [below, above] = [stage(el), stage(el)]
-  let gl: LakeMap | undefined
+  let gl: GlMap | undefined
   let loading: Promise<void> | undefined
   const simple = canvasMap(above, start, withoutTiles(first), {
     ...events,
@@ -63,7 +59,7 @@ export function openMap(el: HTMLElement, start: View, first: Scene, events: Even
   function staySimple(): void {
     isSimple = true
     below.remove()
-    events.simple()
+    events.simple?.()
     simple.paint(scene)
   }
 
@@ -78,6 +74,7 @@ export function openMap(el: HTMLElement, start: View, first: Scene, events: Even
     // The pointer has left what it was on; the new map tells where it is.
     events.hovered?.(undefined)
     if (hadFocus) below.querySelector('canvas')?.focus()
+    events.upgraded?.(gl.library)
     events.idle?.(true)
   }
 

@@ -1,3 +1,4 @@
+import type { Map as MapLibre } from 'maplibre-gl'
 import type { Position } from '../api/devices'
 import type { Bounds, Mode } from '../api/types'
 import type { LonLat, Padding } from '../logic/geo'
@@ -50,6 +51,8 @@ export interface Dot {
   id: string
   position: Position
   name?: string
+  /** How long ago the position was reported, in words, if it is no longer current. */
+  staleAge?: string
 }
 
 /** The dot of the person, if it is known where they are. */
@@ -72,6 +75,8 @@ export interface Tiles {
 /** All that is drawn over the world. Parts that stay the same object are not drawn again. */
 export interface Scene {
   theme: Theme
+  /** Filled polygons, each with its outline first and then its holes. */
+  areas: LonLat[][][]
   lines: Line[]
   ways: Way[]
   /** Ends of ways after which nothing is known. */
@@ -85,7 +90,7 @@ export interface Scene {
   streets?: StreetMaps | undefined
 }
 
-export const EMPTY_SCENE: Omit<Scene, 'theme'> = { lines: [], ways: [], ends: [], discs: [], marks: NO_MARKS, names: false }
+export const EMPTY_SCENE: Omit<Scene, 'theme'> = { areas: [], lines: [], ways: [], ends: [], discs: [], marks: NO_MARKS, names: false }
 
 /** The lines of a scene that labels avoid. */
 export const pathsOf = (scene: Scene): LonLat[][] => [...scene.lines, ...scene.ways].map((line) => line.path)
@@ -100,6 +105,10 @@ export interface MapEvents {
   hovered?(disc: string | undefined): void
   /** A part of the map could not be loaded. `status` is that of the answer, if there was one. */
   failed?(status?: number): void
+  /** MapLibre has taken over from the first, simple map. */
+  upgraded?(map: MapLibre): void
+  /** This browser has no WebGL 2: the map stays as simple as it began. */
+  simple?(): void
 }
 
 /** A map of the lake. `canvasMap` draws it at once, `glMap` better; `openMap` begins with the first and goes on with the second. */
@@ -112,6 +121,12 @@ export interface LakeMap {
   zoomBy(steps: number): void
   destroy(): void
 }
+
+/** The start of the names of the sources and layers that the drawing library adds to a map. */
+export const DRAWING_PREFIX = 'drawing'
+
+/** The colour of areas, and the opacity of their fill. */
+export const AREA = { colour: '--days4', opacity: 0.16 } as const
 
 /** Whether a URL belongs to the API of the lake, unlike those of the world. */
 export const isLakeUrl = (url: string): boolean => url.startsWith(`${location.origin}/api/`)
