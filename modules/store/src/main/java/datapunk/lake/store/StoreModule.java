@@ -12,7 +12,9 @@ import datapunk.lake.store.change.PgHintSubscriber;
 import datapunk.lake.store.consumer.IndexVerticle;
 import datapunk.lake.store.event.EventVerticle;
 import datapunk.lake.store.export.ExportVerticle;
+import datapunk.lake.store.family.FamilyVerticle;
 import datapunk.lake.store.feed.FeedVerticle;
+import datapunk.lake.store.geofence.GeofenceVerticle;
 import datapunk.lake.store.indexes.StoreIndexesVerticle;
 import datapunk.lake.store.live.DeviceRows;
 import datapunk.lake.store.live.DeviceVerticle;
@@ -112,15 +114,13 @@ public final class StoreModule implements LakeModule {
                 .onSuccess(deployments::add)
                 .compose(id -> deploy(watch))
                 .compose(id -> deploy(new DutyVerticle(bus, database)))
-                .compose(id -> vertx.deployVerticle(changes))
-                .onSuccess(deployments::add)
+                .compose(id -> deploy(changes))
                 .compose(id -> vertx.deployVerticle(
                         new FeedVerticle(bus, database.pool(vertx, Purpose.SEARCH, FEED_CONNECTIONS), throttle)))
                 .onSuccess(deployments::add)
                 .compose(id -> deploy(new PhotoFilesVerticle(bus, queryPool)))
                 .compose(id -> deploy(new ExportVerticle(bus, queryPool, connections, threads)))
-                .compose(id -> vertx.deployVerticle(new EventVerticle(bus, eventPool, writes)))
-                .onSuccess(deployments::add)
+                .compose(id -> deploy(new EventVerticle(bus, eventPool, writes)))
                 .compose(id ->
                         vertx.deployVerticle(new IndexVerticle(bus, threads, writer::updateIndex, changes::publish)))
                 .onSuccess(deployments::add)
@@ -137,8 +137,9 @@ public final class StoreModule implements LakeModule {
                 .onSuccess(deployments::add)
                 .compose(id -> deploy(new PurgeVerticle(bus, pool, connections, threads, writer::releaseImports)))
                 .compose(id -> deploy(new TransferVerticle(bus, connections, threads, places)))
-                .compose(id -> vertx.deployVerticle(new TailVerticle(bus, tail, journals)))
-                .onSuccess(deployments::add)
+                .compose(id -> deploy(new TailVerticle(bus, tail, journals)))
+                .compose(id -> deploy(new GeofenceVerticle(bus, pool, queryPool, connections, threads)))
+                .compose(id -> deploy(new FamilyVerticle(bus, pool, writes)))
                 .compose(id -> vertx.deployVerticle(new DeviceVerticle(
                         bus, new DeviceRows(pool, tailPool, writes), new JournalRows(pool), journals)))
                 .onSuccess(deployments::add);

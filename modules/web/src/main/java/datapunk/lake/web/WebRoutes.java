@@ -38,6 +38,8 @@ import datapunk.lake.web.forward.HomeShards;
 import datapunk.lake.web.forward.ShardProxy;
 import datapunk.lake.web.forward.ShardRouter;
 import datapunk.lake.web.gallery.GalleryRoutes;
+import datapunk.lake.web.geofence.FamilyRoutes;
+import datapunk.lake.web.geofence.GeofenceRoutes;
 import datapunk.lake.web.indexes.IndexRoutes;
 import datapunk.lake.web.live.LiveRoute;
 import datapunk.lake.web.mail.MailRoutes;
@@ -228,6 +230,8 @@ final class WebRoutes {
         new RemovalRoutes(bus).add(router);
         MappingRoute.add(router, bus);
         new FolderRoutes(bus).add(router);
+        new GeofenceRoutes(bus).add(router);
+        new FamilyRoutes(bus).add(router);
         new WebhookRoutes(bus, new WebhookClient(vertx, WebConfig.OWNER)).add(router);
         new StreetMapRoutes(vertx, config.maps(), uploads, WebConfig.OWNER).add(router);
         tileServer.add(router);

@@ -48,6 +48,8 @@ tags:
     description: Importing files and undoing imports.
   - name: events
     description: Subscriptions and webhooks.
+  - name: geofences
+    description: Geofences and the family map.
   - name: maps
     description: Street maps and tile servers.
   - name: session
@@ -3216,22 +3218,166 @@ paths:
       responses:
         '200': {$ref: '#/components/responses/Folders'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/geofences:
+    get:
+      tags: [geofences]
+      operationId: listGeofences
+      x-access: member
+      summary: List geofences by name, with the devices inside.
+      parameters:
+        - {name: format, in: query, schema: {type: string, enum: [json, geojson], default: json}}
+      responses:
+        '200':
+          description: The geofences. In GeoJSON, a circle is a point with the property `radius`.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Geofences'}
+            application/geo+json:
+              schema: {type: object}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      tags: [geofences]
+      operationId: addGeofence
+      x-access: member
+      summary: Create a geofence from coordinates, a place or GeoJSON.
+      description: |
+        The body can also be a GeoJSON geometry, Feature or FeatureCollection of up to 8 MB. A collection is added whole
+        or not at all. Features use the properties `name`, `radius` and `geofence` (the ID); a top-level `name` and
+        `radius` apply where these are missing. Errors: `geofence-invalid` (400) with the cause, `too-many-geofences`
+        (400), `place-unknown` (404) and `geofence-exists` (409) if the name or ID is taken.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/GeofenceInput'}
+      responses:
+        '201':
+          description: The geofence, or a list for a FeatureCollection.
+          content:
+            application/json:
+              schema: {oneOf: [{$ref: '#/components/schemas/Geofence'}, {$ref: '#/components/schemas/Geofences'}]}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/geofences/{id}:
+    get:
+      tags: [geofences]
+      operationId: getGeofence
+      x-access: member
+      summary: Get a geofence.
+      parameters:
+        - $ref: '#/components/parameters/GeofenceId'
+      responses:
+        '200':
+          description: The geofence.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Geofence'}
+        default: {$ref: '#/components/responses/Problem'}
+    patch:
+      tags: [geofences]
+      operationId: changeGeofence
+      x-access: member
+      summary: Rename, move or reshape a geofence. This emits no events.
+      parameters:
+        - $ref: '#/components/parameters/GeofenceId'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/GeofenceInput'}
+      responses:
+        '200':
+          description: The changed geofence.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Geofence'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [geofences]
+      operationId: removeGeofence
+      x-access: member
+      summary: Delete a geofence.
+      parameters:
+        - $ref: '#/components/parameters/GeofenceId'
+      responses:
+        '200':
+          description: The deleted geofence. Post it again to undo the deletion.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Geofence'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/geofences/{id}/visits:
+    get:
+      tags: [geofences]
+      operationId: listGeofenceVisits
+      x-access: member
+      summary: List the visits to a geofence in the whole timeline, with the time inside.
+      parameters:
+        - $ref: '#/components/parameters/GeofenceId'
+        - $ref: '#/components/parameters/From'
+        - $ref: '#/components/parameters/To'
+        - {name: zone, in: query, description: The time zone of the months., schema: {type: string, default: UTC}}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: offset, in: query, schema: {type: integer, minimum: 0, default: 0}}
+      responses:
+        '200':
+          description: The totals of the period, and one page of its visits. Visits are cut off at the ends of the period.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/GeofenceVisits'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/family:
+    get:
+      tags: [geofences]
+      operationId: getFamily
+      x-access: member
+      summary: Get the current positions of the accounts that share theirs.
+      responses:
+        '200':
+          description: The family map. It has no members unless the caller shares too.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Family'}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      tags: [geofences]
+      operationId: setFamilySharing
+      x-access: member
+      summary: Start or stop sharing your current position with the other accounts of this lake.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [sharing]
+              additionalProperties: false
+              properties:
+                sharing: {type: boolean}
+                device: {type: [string, 'null'], description: 'One of your own live devices. Default: the one with the newest point.'}
+      responses:
+        '200':
+          description: The family map.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Family'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/events:
     get:
       tags: [events]
       operationId: subscribe
       x-access: member
-      summary: Stream points, finished imports and changed days, as Server-Sent Events or over a WebSocket.
+      summary: Stream points, geofence crossings, finished imports and changed days, as Server-Sent Events or over a WebSocket.
       description: |
         The first message is `hello`, and a `heartbeat` follows every 15 seconds. Every message has an ID from which the
         stream can be resumed. `gap` means that the requested ID is not in the event log. `device` and `bbox` filter
-        `position` events only.
+        `position`, `enter` and `leave` events only, and `geofence` the last two.
       parameters:
         - name: type
           in: query
-          description: 'Comma-separated event types: `position`, `import`, `days`. Default: all, or `position` if `device` or `bbox` is set.'
+          description: 'Comma-separated event types: `position`, `enter`, `leave`, `import`, `days`. Default: all; `enter` and `leave` if `geofence` is set; otherwise `position` if `device` or `bbox` is set.'
           schema: {type: string}
         - {name: device, in: query, description: Comma-separated IDs of live devices., schema: {type: string}}
+        - {name: geofence, in: query, description: Comma-separated IDs of geofences., schema: {type: string}}
         - $ref: '#/components/parameters/Box'
         - {name: after, in: query, description: The last event ID received. Use 0 for all retained events., schema: {type: integer, minimum: 0}}
         - {name: Last-Event-ID, in: header, description: Overrides `after`., schema: {type: integer, minimum: 0}}
@@ -3277,7 +3423,8 @@ paths:
               additionalProperties: false
               properties:
                 url: {type: string, description: A user name and password in the URL are sent as Basic authentication.}
-                type: {type: array, items: {type: string, enum: [position, import, days]}}
+                type: {type: array, items: {type: string, enum: [position, import, days, enter, leave]}}
+                geofence: {type: array, items: {type: string}}
                 device: {type: array, items: {type: string}}
                 bbox: {type: array, items: {type: number}, description: 'West, south, east, north.'}
       responses:
@@ -3294,10 +3441,10 @@ paths:
       x-access: member
       summary: Delete a webhook.
       parameters:
-        - {name: id, in: path, required: true, description: 'The folder''s path, as listed.', schema: {type: string, format: uuid}}
+        - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
       responses:
         '204':
-          description: The device was removed.
+          description: The webhook was removed.
         default: {$ref: '#/components/responses/Problem'}
   /api/webhooks/{id}/test:
     post:
@@ -4154,6 +4301,7 @@ components:
       required: true
       schema: {$ref: '#/components/schemas/DataKind'}
     DeviceId: {name: id, in: path, required: true, schema: {type: string}}
+    GeofenceId: {name: id, in: path, required: true, schema: {type: string}}
     ImportId:
       name: id
       in: path
@@ -4517,13 +4665,110 @@ components:
               index: {type: integer}
               reason: {type: string}
               field: {type: string}
+    GeofenceInput:
+      type: object
+      description: A circle by `lon` and `lat` or by `place`, or a `geometry`.
+      properties:
+        id: {type: string, pattern: '^[a-z0-9-]{1,100}$', description: 'Default: made from the name.'}
+        name: {type: string, minLength: 1, maxLength: 100, description: 'Unique. Default: the name of the place.'}
+        lon: {type: number}
+        lat: {type: number}
+        place: {type: string, description: An ID from `/api/places`. Only for a new geofence.}
+        radius: {type: number, minimum: 10, maximum: 500000, description: 'Metres. Default for a new circle: 100.'}
+        geometry: {type: object, description: 'A GeoJSON Point, Polygon or MultiPolygon. An edge of more than 180 degrees takes the short way.'}
+    Geofence:
+      type: object
+      required: [id, name, shape, bbox, created, inside]
+      properties:
+        id: {type: string, description: It never changes.}
+        name: {type: string}
+        shape: {type: string, enum: [circle, polygon]}
+        lon: {type: number}
+        lat: {type: number}
+        radius: {type: number, description: Metres.}
+        geometry: {type: object, description: A GeoJSON Polygon or MultiPolygon. Longitudes continue beyond ±180 across the antimeridian.}
+        bbox: {type: array, items: {type: number}, description: 'West, south, east, north. West is less than east.'}
+        created: {type: string, format: date-time}
+        inside:
+          type: array
+          description: The live devices that are inside.
+          items:
+            type: object
+            required: [device, name, own, since]
+            properties:
+              device: {type: string}
+              name: {type: string}
+              own: {type: boolean}
+              since: {type: [string, 'null'], format: date-time, description: Null if it was inside when the geofence was drawn.}
+    Geofences:
+      type: object
+      required: [geofences]
+      properties:
+        geofences: {type: array, items: {$ref: '#/components/schemas/Geofence'}}
+    GeofenceVisits:
+      type: object
+      required: [count, seconds, first, last, months, visits]
+      properties:
+        count: {type: integer}
+        seconds: {type: integer, description: The total time inside.}
+        first: {type: [string, 'null'], format: date-time}
+        last: {type: [string, 'null'], format: date-time}
+        months:
+          type: array
+          description: A visit counts in the month in which it began. Its time is split between the months.
+          items:
+            type: object
+            required: [month, count, seconds]
+            properties:
+              month: {type: string, example: 2019-07}
+              count: {type: integer}
+              seconds: {type: integer}
+        visits:
+          type: array
+          description: Newest first.
+          items:
+            type: object
+            required: [start, end, seconds, timeZone, ongoing]
+            properties:
+              start: {type: string, format: date-time}
+              end: {type: string, format: date-time}
+              seconds: {type: integer}
+              timeZone: {type: string}
+              ongoing: {type: boolean, description: Whether one of your own devices is still inside.}
+    Family:
+      type: object
+      required: [sharing, device, members]
+      properties:
+        sharing: {type: boolean}
+        device: {type: [string, 'null']}
+        members:
+          type: array
+          items:
+            type: object
+            required: [account, name, self, position, battery]
+            properties:
+              account: {type: integer}
+              name: {type: string}
+              self: {type: boolean}
+              battery: {type: [number, 'null'], description: Percent.}
+              position:
+                type: [object, 'null']
+                required: [lon, lat, accuracy, time, ageSeconds]
+                properties:
+                  lon: {type: number}
+                  lat: {type: number}
+                  accuracy: {type: [number, 'null'], description: Metres.}
+                  time: {type: string, format: date-time}
+                  ageSeconds: {type: integer, description: By the server's clock.}
     Event:
       type: object
       description: The fields depend on `type`. Unknown values are omitted.
       required: [type, id]
       properties:
-        type: {type: string, enum: [position, import, days, hello, heartbeat, gap]}
+        type: {type: string, enum: [position, import, days, enter, leave, hello, heartbeat, gap]}
         id: {type: integer, description: Increases in commit order.}
+        geofence: {type: string}
+        geofenceName: {type: string}
         device: {type: string}
         name: {type: string}
         own: {type: boolean}
@@ -4558,6 +4803,7 @@ components:
         secret: {type: string}
         type: {type: array, items: {type: string}}
         device: {type: array, items: {type: string}}
+        geofence: {type: array, items: {type: string}}
         bbox: {type: array, items: {type: number}}
         delivered: {type: integer}
         waiting: {type: integer, description: Number of pending events of any type.}

@@ -76,6 +76,7 @@ record Belongings(Account member, TestDatabase database) {
         member.put("sessionId", member.own("GET /api/sessions").at("/sessions/0/id"));
         member.put("session", signIn(member));
         addCorrections();
+        addGeofences();
         addLiveData();
         addRows(folder, place);
     }
@@ -121,6 +122,15 @@ record Belongings(Account member, TestDatabase database) {
                 .filter(element -> element.encode().contains(text))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("Nothing has " + text + ": " + reply));
+    }
+
+    /** Every account has the geofence {@code home}, and only this member has the other one. */
+    private void addGeofences() {
+        member.own("POST /api/geofences", "{'id':'home','name':'Home of {word}','lon':{lon},'lat':{lat}}");
+        member.put(
+                "geofence",
+                member.own("POST /api/geofences", "{'name':'Town {number}','lon':{lon},'lat':{lat},'radius':5000}")
+                        .at("/id"));
     }
 
     /** Only this member has a device with the ID of the tracker. */

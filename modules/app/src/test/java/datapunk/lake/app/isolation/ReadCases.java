@@ -100,6 +100,11 @@ final class ReadCases {
             GET /api/live/devices/{id=phone} | {word}
             GET /api/live/devices/{tracker}/journals | latitude-invalid
             GET /api/live/devices/{tracker}/journals/{journal}/rejects | {word}
+            GET /api/geofences | {word}
+            GET /api/geofences?format=geojson | {word}
+            GET /api/geofences/{geofence} | {lat}
+            GET /api/geofences/{id=home} | {word}
+            GET /api/geofences/{geofence}/visits | 2019-04
             GET /api/folders | {word}
             GET /api/webhooks | {word}
             HEAD /api/uploads/{upload} | upload-offset=[{uploaded}]
@@ -136,6 +141,7 @@ final class ReadCases {
                 impersonal("GET /api/media/status", 200, "It counts only unfinished work, and none is left."),
                 impersonal("POST /api/export/link", 200, "It is random; see ExportArchiveIT."),
                 impersonal("GET /api/export/progress", 200, "It changes with each export; see ExportIT."),
+                impersonal("GET /api/family", 200, "It is empty until the account opts in; see FamilyIT."),
                 impersonal("GET /api/maps", 200, maps),
                 impersonal("GET /api/maps/{name=town.pmtiles}", 404, maps),
                 impersonal("GET /api/tile-server/{z=0}/{x=0}/{y=0}", 404, maps),

@@ -28,6 +28,7 @@ final class WriteCases {
         all.addDevices("{tracker}", "{journal}", BY_ID);
         all.addDevices("{id=tablet}", "{tabletJournal}", OWN);
         all.addSettings();
+        all.addGeofences();
         all.addEdits();
         all.addUploads();
         all.addImports();
@@ -97,6 +98,17 @@ final class WriteCases {
         add(BY_ID, "POST /api/webhooks/{webhook}/test", "", "webhook");
         add(BY_ID, "DELETE /api/webhooks/{webhook}", "", "webhook");
         add(BY_ID, "DELETE /api/folders?path={folder}", "", "watched_folder");
+    }
+
+    private void addGeofences() {
+        add(OWN, "POST /api/geofences", "{'name':'Work','lon':{lon},'lat':{lat}}", "geofence");
+        add(BY_ID, "POST /api/geofences", "{'name':'Place','place':'{place}'}", "geofence");
+        add(BY_ID, "PATCH /api/geofences/{geofence}", "{'radius':200}", "geofence");
+        add(BY_ID, "DELETE /api/geofences/{geofence}", "", "geofence");
+        add(OWN, "PATCH /api/geofences/{id=home}", "{'radius':200}", "geofence");
+        add(OWN, "DELETE /api/geofences/{id=home}", "", "geofence");
+        // Opting in is meant to reveal a position; see FamilyIT.
+        add(OWN, "PUT /api/family", "{'sharing':false}", "");
     }
 
     private void addEdits() {

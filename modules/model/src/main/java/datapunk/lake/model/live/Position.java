@@ -21,4 +21,7 @@ public record Position(
         double altitude,
         double speed,
         double course,
-        Locality locality) {}
+        Locality locality) {
+    /** A position further ahead of the clock than this, in milliseconds, does not tell where the device is now. */
+    public static final long MAX_CLOCK_LEAD = 300_000;
+}

@@ -62,6 +62,13 @@ final class EventRows {
     private static Optional<Event> event(Row row) {
         return Event.Type.of(text(row, "type")).map(type -> switch (type) {
             case POSITION -> located(row);
+            case ENTER, LEAVE ->
+                new Event.Crossed(
+                        row.getLong("event_id"),
+                        type == Event.Type.ENTER,
+                        text(row, "geofence"),
+                        text(row, "geofence_name"),
+                        located(row));
             case IMPORT ->
                 new ImportEnded(
                         row.getLong("event_id"),

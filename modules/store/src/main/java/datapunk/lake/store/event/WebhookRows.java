@@ -56,7 +56,8 @@ final class WebhookRows {
                         filter.typeCodes().toArray(String[]::new),
                         filter.devices().toArray(String[]::new),
                         filter.edges().toArray(Double[]::new),
-                        MOST_WEBHOOKS)
+                        MOST_WEBHOOKS,
+                        filter.geofences().toArray(String[]::new))
                 .map(added -> added.stream().findAny().orElseThrow(full::exception));
     }
 
@@ -150,6 +151,7 @@ final class WebhookRows {
                         .flatMap(code -> Event.Type.of(code).stream())
                         .collect(Collectors.toSet()),
                 Set.of(row.getArrayOfStrings("devices")),
-                box.length == 0 ? Optional.empty() : Optional.of(new Area.Box(box[0], box[1], box[2], box[3])));
+                box.length == 0 ? Optional.empty() : Optional.of(new Area.Box(box[0], box[1], box[2], box[3])),
+                Set.of(row.getArrayOfStrings("geofences")));
     }
 }

@@ -16,6 +16,7 @@ import datapunk.lake.model.Fix;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.live.App;
 import datapunk.lake.model.live.MessageSettings;
+import datapunk.lake.model.live.Slugs;
 import datapunk.lake.model.live.SpeedUnit;
 import datapunk.lake.model.table.DayTable;
 import datapunk.lake.pg.Queries;
@@ -27,7 +28,6 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.pgclient.PgException;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.Row;
-import java.text.Normalizer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -42,7 +42,6 @@ import org.jspecify.annotations.Nullable;
 /** The table {@code live_device}. Failures are faults. */
 public final class DeviceRows {
     private static final int MOST_DEVICES = 1000;
-    private static final int LONGEST_ID = 32;
 
     /** Others may take the same id at the same moment; one of them succeeds each time. */
     private static final int ATTEMPTS = 100;
@@ -65,12 +64,7 @@ public final class DeviceRows {
 
     /** The beginning of the id of a device with this name. */
     static String idOf(String name) {
-        String plain = Normalizer.normalize(name, Normalizer.Form.NFKD)
-                .toLowerCase(Locale.ROOT)
-                .replaceAll("[\\p{M}'’]", "")
-                .replaceAll("[^a-z0-9]+", "-");
-        String id = plain.substring(0, Math.min(plain.length(), LONGEST_ID)).replaceAll("^-|-$", "");
-        return id.isEmpty() ? "device" : id;
+        return Slugs.of(name, "device");
     }
 
     Future<Device> add(AddDevice asked) {
@@ -126,11 +120,7 @@ public final class DeviceRows {
                                 .exception();
                     }
                     Set<String> taken = known.stream().map(Map.Entry::getKey).collect(Collectors.toSet());
-                    String wanted = idOf(profile.name());
-                    String id = wanted;
-                    for (int n = 2; taken.contains(id); n++) {
-                        id = wanted + "-" + n;
-                    }
+                    String id = Slugs.makeUnique(idOf(profile.name()), taken);
                     return writes.list(
                             statement,
                             DeviceRows::device,

@@ -52,6 +52,7 @@ final class Fold {
     private final Set<Locality> localities = new HashSet<>();
     private final Map<Long, Sender> senders = new TreeMap<>();
     private final SenderRoom senderRoom;
+    private final FoldCrossings crossings;
     private boolean rejectedAny;
     private long firstHeld = Long.MAX_VALUE;
 
@@ -61,6 +62,7 @@ final class Fold {
         this.shard = shard;
         this.change = change;
         this.senderRoom = new SenderRoom(statements, shard);
+        this.crossings = new FoldCrossings(connection, shard);
         this.writer = new ObservationWriter(connection, shard, change.builder());
     }
 
@@ -92,6 +94,7 @@ final class Fold {
         }
         writer.writeLocalities(localities);
         writeSenders();
+        crossings.write(change.events());
         for (PendingFixes fixes : pending) {
             change.add(fixes);
         }
@@ -213,7 +216,9 @@ final class Fold {
         Counts counts = writer.add(List.of(new Contribution<>(kept, journal.id(), Set.of())), fixes)
                 .getFirst();
         if (!kept.isEmpty()) {
-            for (var seen : news.sightings(kept, cells, deliveries.getLast().received())) {
+            long now = deliveries.getLast().received();
+            crossings.add(journal, kept, cells, news.newestAt(now), now + LatestNews.AHEAD);
+            for (var seen : news.sightings(kept, cells, now)) {
                 change.events().located(seen.device(), journal.day(), seen.position(), seen.battery());
             }
             pending.add(fixes);

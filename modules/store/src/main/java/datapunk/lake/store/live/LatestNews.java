@@ -21,7 +21,7 @@ import java.util.function.ToIntFunction;
 /** The last that a fold knows of a device, from which follows what is new. Times are UTC milliseconds. */
 final class LatestNews {
     /** A position so far ahead of the clock is kept, but does not tell where the device is now. */
-    static final long AHEAD = 300_000;
+    static final long AHEAD = Position.MAX_CLOCK_LEAD;
 
     /** Of a queue that a phone empties, only the end is news. */
     private static final int MOST_SIGHTINGS = 10;
@@ -44,6 +44,11 @@ final class LatestNews {
         return newest;
     }
 
+    /** The time after which a position is new. One that lies ahead is from before the clock was set back. */
+    long newestAt(long now) {
+        return newest > now + 2 * AHEAD ? 0 : newest;
+    }
+
     /** Notes messages. @param received ascending @return the longest time before one of them */
     long longestSilence(long[] received) {
         long longest = 0;
@@ -57,8 +62,7 @@ final class LatestNews {
     /** Notes observations. @param cells localities by level-16 cell @return the new positions, oldest first */
     List<Sighting> sightings(Observations observations, Map<Long, Locality> cells, long now) {
         List<Sighting> found = new ArrayList<>();
-        // A time that lies ahead is from before the clock was set back.
-        long known = newest > now + 2 * AHEAD ? 0 : newest;
+        long known = newestAt(now);
         for (FeedFixes stated : observations.fixes()) {
             FixTable fixes = stated.fixes().normalized();
             for (int row = fixes.size() - 1;
@@ -113,7 +117,7 @@ final class LatestNews {
         return ZOrder.parent(ZOrder.codeOf(lon, lat), Gazetteer.LEVEL);
     }
 
-    private static double scaled(int value, double perUnit) {
+    static double scaled(int value, double perUnit) {
         return value == DayTable.NONE ? Double.NaN : value / perUnit;
     }
 }

@@ -58,7 +58,8 @@ public final class Schema {
             "V043_shards",
             "V044_fence",
             "V045_moves",
-            "V046_moved_clients");
+            "V046_moved_clients",
+            "V047_geofences");
 
     private Schema() {}
 

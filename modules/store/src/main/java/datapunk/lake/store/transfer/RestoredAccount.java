@@ -12,8 +12,16 @@ import java.util.Set;
  */
 public final class RestoredAccount {
     private static final String LOCKS = "original_lock";
-    private static final Set<String> ACCESS =
-            Set.of(CopyLayout.ACCOUNT, "api_key", "event", "event_log", "session", "sign_in_code", "webhook", LOCKS);
+    private static final Set<String> ACCESS = Set.of(
+            CopyLayout.ACCOUNT,
+            "api_key",
+            "event",
+            "event_log",
+            "family_member",
+            "session",
+            "sign_in_code",
+            "webhook",
+            LOCKS);
 
     private final Statements backup;
     private final Statements lake;

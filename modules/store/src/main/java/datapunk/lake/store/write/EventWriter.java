@@ -3,6 +3,7 @@ package datapunk.lake.store.write;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.live.Event;
 import datapunk.lake.bus.store.live.Event.DaysChanged;
+import datapunk.lake.geo.geofence.CrossingDetector.Crossing;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.live.Position;
@@ -10,12 +11,16 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.sql.SQLException;
 import java.time.LocalDate;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +42,12 @@ public final class EventWriter {
     private final List<JsonObject> rows = new ArrayList<>();
     private final List<Removal> removals = new ArrayList<>();
 
+    /** A backlog can have very many, so their rows are built only as they are written. */
+    private final Deque<Supplier<JsonObject>> crossings = new ArrayDeque<>();
+
+    /** Those that the log could not keep anyway. They still take IDs, so that webhooks count them as missed. */
+    private int droppedCrossings;
+
     EventWriter(Statements statements, Owner owner) {
         this.statements = statements;
         this.shard = owner.shard();
@@ -48,8 +59,23 @@ public final class EventWriter {
 
     /** Adds the newest position of a device. @param received day of its journal @param battery percent, or NaN */
     public void located(String device, LocalDate received, Position position, double battery) {
-        add(Event.Type.POSITION)
-                .put("device", device)
+        putPosition(add(Event.Type.POSITION), device, received, position, battery);
+    }
+
+    /** Adds a crossing, with the point that decided it. The other parameters are those of {@link #located}. */
+    public void addCrossing(Crossing crossing, String device, LocalDate received, Position position, double battery) {
+        if (crossings.size() == MOST_KEPT) {
+            crossings.removeFirst();
+            droppedCrossings++;
+        }
+        Event.Type type = crossing.entered() ? Event.Type.ENTER : Event.Type.LEAVE;
+        crossings.add(() ->
+                putPosition(newRow(type).put("geofence", crossing.geofence()), device, received, position, battery));
+    }
+
+    private static JsonObject putPosition(
+            JsonObject row, String device, LocalDate received, Position position, double battery) {
+        return row.put("device", device)
                 .put("received", received.toString())
                 .put("time", position.time())
                 .put("locality", position.locality().id())
@@ -91,18 +117,24 @@ public final class EventWriter {
     }
 
     private JsonObject add(Event.Type type) {
-        rows.add(JsonObject.of("shard_key", shard, "type", type.code()));
+        rows.add(newRow(type));
         return rows.getLast();
+    }
+
+    private JsonObject newRow(Event.Type type) {
+        return JsonObject.of("shard_key", shard, "type", type.code());
     }
 
     /** Takes out the positions that a device has sent. @param day only those of this journal, if given */
     public void forgetJournals(String device, Optional<LocalDate> day) {
         removals.add(() -> statements.update("events_forget_journals", shard, device, day));
+        removals.add(() -> statements.update("presence_forget_journals", shard, device, day));
     }
 
     /** Takes out the positions of a time, UTC milliseconds. */
     void forgetTime(long start, long end) {
         removals.add(() -> statements.update("events_forget_time", shard, start, end));
+        removals.add(() -> statements.update("presence_forget_time", shard, start, end));
     }
 
     /** Takes out what devices have sent of these kinds. */
@@ -125,6 +157,12 @@ public final class EventWriter {
         }
         for (int from = 0; from < rows.size(); from += RING) {
             append(rows.subList(from, Math.min(rows.size(), from + RING)));
+        }
+        if (droppedCrossings > 0) {
+            statements.returnsRow("event_ids", shard, droppedCrossings, RING, MOST_KEPT);
+        }
+        for (var some : crossings.stream().gather(Gatherers.windowFixed(RING)).toList()) {
+            append(some.stream().map(Supplier::get).toList());
         }
     }
 

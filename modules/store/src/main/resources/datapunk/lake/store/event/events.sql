@@ -1,7 +1,8 @@
 -- At most $3 events after the id $2, in a ring of $4. The id 0 stands before the first event of an account.
 select case when $2::bigint = 0 and asked = start then 0 else event_id(l, start) end as after,
        event_id(l, up_to) as up_to, up_to < l.last as more, event_id(l, e.id) as event_id,
-       e.*, d.name, d.own, o.country_code, o.country, o.region_code, o.region, o.zone, o.town, i.*
+       e.*, d.name, d.own, o.country_code, o.country, o.region_code, o.region, o.zone, o.town, i.*,
+       coalesce(g.name, e.geofence) as geofence_name
 from event_log l
 cross join lateral (select case when $2::bigint = 0 then l.began when $2 is null then l.last
                                 else event_number(l, $2) end as asked) a
@@ -10,6 +11,7 @@ cross join lateral (select least(l.last, start + $3::int) as up_to) u
 left join event e on e.shard_key = l.shard_key and e.id > start and e.id <= up_to
     and e.slot = any (array(select unnest(array[n, n % $4::int]) from generate_series(start + 1, up_to) n))
 left join live_device d on d.shard_key = e.shard_key and d.id = e.device
+left join geofence g on g.shard_key = e.shard_key and g.id = e.geofence
 left join locality o on o.id = e.locality
 left join lateral (
     select m.status, coalesce(sum(f.stored), 0) as stored, coalesce(sum(f.duplicate), 0) as duplicate,

@@ -11,6 +11,8 @@ delete from session;
 delete from sign_in_code;
 -- The backup may hold keys that were revoked since.
 delete from api_key;
+-- Members may have left the family map since.
+delete from family_member;
 -- Ids of events that were given since the backup are not given again, and nothing old is posted once more.
 delete from event;
 update webhook w set missed = missed + l.last - mark from event_log l where l.shard_key = w.shard_key;

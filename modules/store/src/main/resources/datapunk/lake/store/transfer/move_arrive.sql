@@ -1,5 +1,5 @@
 -- Adapts a copied account to this lake. Its originals are now at this lake's place. Paths belong to the source, so
--- their place becomes one that no process reads.
+-- their place becomes one that no process reads. The members here are other people, so it is not on their family map.
 with asked (shard_key, epoch, place) as (
     values (?::int, ?::bigint, ?::text)
 ), imports as (
@@ -10,6 +10,8 @@ with asked (shard_key, epoch, place) as (
     from asked a where s.shard_key = a.shard_key
 ), folders as (
     delete from watched_folder f using asked a where f.shard_key = a.shard_key
+), family as (
+    delete from family_member f using asked a where f.shard_key = a.shard_key
 ), files as (
     delete from watched_file f using asked a where f.shard_key = a.shard_key
 ), old_locks as (

@@ -134,7 +134,8 @@ class EventLogIT {
     }
 
     private WebhookId addWebhook() throws Exception {
-        var filter = new EventFilter(Set.of(Event.Type.POSITION), Set.of("a"), Optional.of(new Area.Box(1, 2, 3, 4)));
+        var filter = new EventFilter(
+                Set.of(Event.Type.POSITION), Set.of("a"), Optional.of(new Area.Box(1, 2, 3, 4)), Set.of("home"));
         var hook = new Webhook(lake.owner, UUID.randomUUID(), URI.create("http://example.org"), "secret", filter);
         assertEquals(hook, got(BUS.ask(WebhookApi.ADD, hook)).webhook());
         return new WebhookId(lake.owner, hook.id());

@@ -5,11 +5,13 @@ import datapunk.lake.bus.store.LifePart;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.export.ExportApi;
+import datapunk.lake.bus.store.geofence.GeofenceApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.objects.originals.OriginalStore;
 import datapunk.lake.web.export.RecordFormat;
 import datapunk.lake.web.export.RecordShape;
+import datapunk.lake.web.geofence.GeofenceJson;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -52,6 +54,7 @@ final class AccountArchive {
         for (LifePart part : TIMELINE) {
             zip.add("timeline-" + part.code() + ".ndjson", "derived", out -> writeList(part, out));
         }
+        writeGeofences();
         if (originals.isPresent()) {
             originals.get().write();
         }
@@ -69,6 +72,17 @@ final class AccountArchive {
         for (int number = 1; number == 1 || !page.lines().isEmpty(); number++) {
             zip.add(String.format(Locale.ROOT, "edits-%04d.ndjson", number), "edits", page.lines());
             page = readEdits(page.next());
+        }
+    }
+
+    private void writeGeofences() throws IOException {
+        GeofenceApi.Geofences all = bus.ask(GeofenceApi.LIST, new GeofenceApi.ListGeofences(owner, Optional.empty()))
+                .await();
+        if (!all.geofences().isEmpty()) {
+            zip.add(
+                    "geofences.ndjson",
+                    "derived",
+                    List.of(GeofenceJson.encodeGeoJson(all.geofences()).toString()));
         }
     }
 

@@ -16,32 +16,39 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Reads {@code type}, {@code device} and {@code bbox}; the first two are lists, with commas or repeated. */
+/** Reads {@code type}, {@code device}, {@code geofence} and {@code bbox}; all but the last are lists, with commas or repeated. */
 final class FilterParser {
-    static final List<String> NAMES = List.of("type", "device", "bbox");
+    static final List<String> NAMES = List.of("type", "device", "geofence", "bbox");
 
-    private static final int MOST_DEVICES = 200;
-    private static final Pattern DEVICE = Pattern.compile("[a-z0-9-]{1,100}");
+    private static final int MOST_IDS = 200;
+    private static final Pattern ID = Pattern.compile("[a-z0-9-]{1,100}");
 
     private FilterParser() {}
 
-    /** Without a type, a device or box asks for positions, and nothing at all for everything. */
+    /** Without a type, a geofence asks for crossings, a device or box for positions, and nothing for everything. */
     static EventFilter of(MultiMap query) {
-        Set<String> devices = list(query, "device");
-        if (devices.size() > MOST_DEVICES || !devices.stream().allMatch(DEVICE.asMatchPredicate())) {
-            throw Params.malformed(
-                    "device", "must contain at most " + MOST_DEVICES + " IDs from GET /api/live/devices.");
-        }
+        Set<String> devices = readIds(query, "device", "/api/live/devices");
+        Set<String> geofences = readIds(query, "geofence", "/api/geofences");
         if (query.contains("polygon")) {
             throw Params.malformed("polygon", "is not supported for events. Use bbox.");
         }
         Optional<Area.Box> box = AreaParser.of(new Params(query)).map(Area.Box.class::cast);
         Set<Event.Type> types =
                 list(query, "type").stream().map(FilterParser::type).collect(Collectors.toSet());
-        if (types.isEmpty()) {
+        if (types.isEmpty() && !geofences.isEmpty()) {
+            types = Set.of(Event.Type.ENTER, Event.Type.LEAVE);
+        } else if (types.isEmpty()) {
             types = devices.isEmpty() && box.isEmpty() ? Set.of(Event.Type.values()) : Set.of(Event.Type.POSITION);
         }
-        return new EventFilter(types, devices, box);
+        return new EventFilter(types, devices, box, geofences);
+    }
+
+    private static Set<String> readIds(MultiMap query, String name, String source) {
+        Set<String> ids = list(query, name);
+        if (ids.size() > MOST_IDS || !ids.stream().allMatch(ID.asMatchPredicate())) {
+            throw Params.malformed(name, "must contain at most " + MOST_IDS + " IDs from GET " + source + ".");
+        }
+        return ids;
     }
 
     /** The same from fields that are arrays or texts. */
@@ -60,7 +67,8 @@ final class FilterParser {
 
     private static Event.Type type(String code) {
         return Event.Type.of(code)
-                .orElseThrow(() -> Params.malformed("type", "must be one or more of position, import and days."));
+                .orElseThrow(() ->
+                        Params.malformed("type", "must be one or more of position, import, days, enter and leave."));
     }
 
     private static Set<String> list(MultiMap query, String name) {

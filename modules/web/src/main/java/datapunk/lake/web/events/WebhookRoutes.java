@@ -29,7 +29,8 @@ import java.util.UUID;
 public final class WebhookRoutes {
     private static final int BODY_LIMIT = 32 * 1024;
     private static final Fault MALFORMED = Fault.user(
-            "body-malformed", "Send {\"url\": \"https://…\"}. The optional fields are type, device and bbox.");
+            "body-malformed",
+            "Send {\"url\": \"https://…\"}. The optional fields are type, device, geofence and bbox.");
 
     private final Bus bus;
     private final WebhookClient client;
@@ -125,6 +126,7 @@ public final class WebhookRoutes {
                 .put("url", Poster.withoutCredentials(hook.url()))
                 .put("type", hook.filter().typeCodes())
                 .put("device", hook.filter().devices().stream().sorted().toList())
+                .put("geofence", hook.filter().geofences().stream().sorted().toList())
                 .put("bbox", hook.filter().edges())
                 .put("delivered", status.delivered())
                 .put("waiting", status.waiting())

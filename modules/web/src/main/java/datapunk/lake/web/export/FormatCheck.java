@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Refuses a {@code format} that the route would otherwise ignore. The timeline's lists check theirs themselves. */
+/** Refuses a {@code format} that the route would otherwise ignore. Lists that have formats check them themselves. */
 public final class FormatCheck implements Handler<RoutingContext> {
     private static final List<String> EXPORTED =
             Stream.of(LifePart.values()).map(part -> "/api/" + part.code()).toList();
@@ -37,7 +37,7 @@ public final class FormatCheck implements Handler<RoutingContext> {
 
     private static boolean isExported(String path) {
         String route = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
-        return route.equals("/api/export") || EXPORTED.contains(route);
+        return route.equals("/api/export") || route.equals("/api/geofences") || EXPORTED.contains(route);
     }
 
     private static RuntimeException malformed(String sentence) {

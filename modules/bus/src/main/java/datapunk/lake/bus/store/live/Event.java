@@ -19,6 +19,7 @@ public sealed interface Event {
     default Type type() {
         return switch (this) {
             case Located _ -> Type.POSITION;
+            case Crossed crossed -> crossed.entered() ? Type.ENTER : Type.LEAVE;
             case ImportEnded _ -> Type.IMPORT;
             case DaysChanged _ -> Type.DAYS;
         };
@@ -28,7 +29,9 @@ public sealed interface Event {
     enum Type {
         POSITION,
         IMPORT,
-        DAYS;
+        DAYS,
+        ENTER,
+        LEAVE;
 
         /** The type with this code, if there is one. */
         public static Optional<Type> of(String code) {
@@ -53,6 +56,15 @@ public sealed interface Event {
      */
     record Located(long id, String device, String name, boolean own, Position position, double battery)
             implements Event {}
+
+    /**
+     * A device has entered or left a geofence.
+     *
+     * @param geofence its ID
+     * @param geofenceName its name when the event is read, or its ID if it was removed since
+     * @param at the device, and the point that decided it
+     */
+    record Crossed(long id, boolean entered, String geofence, String geofenceName, Located at) implements Event {}
 
     /** An import has ended. Status and counts are those of its ledger when the event is read. */
     record ImportEnded(long id, UUID importId, Ledger.Status status, Ledger.Counts counts) implements Event {}

@@ -8,20 +8,28 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which events somebody wants. Devices and box narrow the positions only.
+ * Which events somebody wants. Devices and box narrow positions and crossings, and geofences narrow crossings.
  *
  * @param devices ids; empty for all
  * @param box its edges belong to it; longitudes may go on beyond ±180
+ * @param geofences IDs; empty for all
  */
-public record EventFilter(Set<Event.Type> types, Set<String> devices, Optional<Area.Box> box) {
+public record EventFilter(Set<Event.Type> types, Set<String> devices, Optional<Area.Box> box, Set<String> geofences) {
     public EventFilter {
         types = Set.copyOf(types);
         devices = Set.copyOf(devices);
+        geofences = Set.copyOf(geofences);
     }
 
     /** Whether an event is wanted. */
     public boolean accepts(Event event) {
-        return types.contains(event.type()) && (!(event instanceof Located located) || isWatched(located));
+        return types.contains(event.type())
+                && switch (event) {
+                    case Located located -> isWatched(located);
+                    case Event.Crossed crossed ->
+                        (geofences.isEmpty() || geofences.contains(crossed.geofence())) && isWatched(crossed.at());
+                    case Event.ImportEnded _, Event.DaysChanged _ -> true;
+                };
     }
 
     /** The codes of the types, in the order of their declaration. */

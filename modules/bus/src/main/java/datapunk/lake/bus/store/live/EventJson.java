@@ -18,6 +18,8 @@ public final class EventJson {
         JsonObject json = JsonObject.of("type", event.type().code(), "id", event.id());
         switch (event) {
             case Located located -> put(json, located);
+            case Event.Crossed crossed ->
+                put(json.put("geofence", crossed.geofence()).put("geofenceName", crossed.geofenceName()), crossed.at());
             case ImportEnded ended -> put(json, ended);
             case DaysChanged changed -> put(json, changed);
         }

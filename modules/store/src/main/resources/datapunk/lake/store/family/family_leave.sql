@@ -1,0 +1,1 @@
+delete from family_member where shard_key = $1

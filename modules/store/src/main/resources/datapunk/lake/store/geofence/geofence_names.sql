@@ -1,0 +1,1 @@
+select id, name from geofence where shard_key = ?

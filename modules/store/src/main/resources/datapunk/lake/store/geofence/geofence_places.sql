@@ -1,0 +1,1 @@
+select lon, lat, name from place where shard_key = ?

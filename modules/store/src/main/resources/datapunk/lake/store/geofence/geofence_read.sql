@@ -1,0 +1,1 @@
+select name, st_asewkb(shape, 'XDR'), radius from geofence where shard_key = ? and id = ?

@@ -1,0 +1,10 @@
+-- After daily logs were deleted. Unless the device has a later one, it is no longer known where it is.
+with asked (shard, sender, log_day) as (values (?::int, ?::text, ?::date)), later as (
+    select from journal, asked where shard_key = shard and device = sender and day > log_day
+), removed as (
+    delete from geofence_presence using asked where shard_key = shard and device = sender and not exists (table later)
+)
+update geofence_presence set since = null
+from asked
+where shard_key = shard and device = sender and exists (table later)
+  and since < (log_day - date '1970-01-01' + 2) * 86400000::bigint

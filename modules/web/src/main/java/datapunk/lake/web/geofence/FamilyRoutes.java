@@ -1,0 +1,106 @@
+package datapunk.lake.web.geofence;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.store.family.FamilyApi;
+import datapunk.lake.model.Owner;
+import datapunk.lake.model.live.Position;
+import datapunk.lake.web.auth.Caller;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.BodyHandler;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the family map, and lets an account opt in and out. */
+public final class FamilyRoutes {
+    private static final int BODY_LIMIT = 4096;
+    private static final Fault MALFORMED = Fault.user(
+            "body-malformed",
+            "Send {\"sharing\": true} or {\"sharing\": false}. The optional field device is a device ID.");
+
+    private final Bus bus;
+
+    /** Routes that call the store over this bus. */
+    public FamilyRoutes(Bus bus) {
+        this.bus = bus;
+    }
+
+    /** Adds the routes. */
+    public void add(Router router) {
+        router.get("/api/family")
+                .handler(ctx -> send(
+                        ctx,
+                        bus.ask(
+                                FamilyApi.READ,
+                                new FamilyApi.ReadFamily(Caller.of(ctx).owner()))));
+        router.put("/api/family")
+                .handler(BodyHandler.create(false).setBodyLimit(BODY_LIMIT))
+                .handler(ctx -> send(ctx, bus.ask(FamilyApi.SET_SHARING, parse(ctx))));
+    }
+
+    /** Unknown fields are refused: a misspelt device would share another one's position. */
+    private static FamilyApi.SetSharing parse(RoutingContext ctx) {
+        try {
+            if (Json.decodeValue(Objects.requireNonNullElse(ctx.body().asString(), "")) instanceof JsonObject json
+                    && Set.of("sharing", "device").containsAll(json.fieldNames())
+                    && json.getValue("sharing") instanceof Boolean sharing) {
+                Optional<String> device = switch (json.getValue("device")) {
+                    case null -> Optional.empty();
+                    case String id when id.matches("[a-z0-9-]{1,100}") -> Optional.of(id);
+                    default -> throw MALFORMED.exception();
+                };
+                return new FamilyApi.SetSharing(Caller.of(ctx).owner(), sharing, device);
+            }
+        } catch (DecodeException e) {
+            throw MALFORMED.exception();
+        }
+        throw MALFORMED.exception();
+    }
+
+    private static void send(RoutingContext ctx, Future<FamilyApi.Family> found) {
+        Owner caller = Caller.of(ctx).owner();
+        found.compose(family -> {
+                    ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+                    return ctx.json(new JsonObject()
+                            .put("sharing", family.sharing())
+                            .put("device", family.device().orElse(null))
+                            .put(
+                                    "members",
+                                    family.members().stream()
+                                            .map(member -> describe(member, caller))
+                                            .toList()));
+                })
+                .onFailure(ctx::fail);
+    }
+
+    private static JsonObject describe(FamilyApi.Member member, Owner caller) {
+        return new JsonObject()
+                .put("account", member.account().shard())
+                .put("name", member.name())
+                .put("self", member.account().equals(caller))
+                .put("position", member.position().map(FamilyRoutes::describe).orElse(null))
+                .put("battery", nullIfUnknown(member.battery()));
+    }
+
+    private static JsonObject describe(Position position) {
+        return new JsonObject()
+                .put("lon", position.lon())
+                .put("lat", position.lat())
+                .put("accuracy", nullIfUnknown(position.accuracy()))
+                .put("time", Instant.ofEpochMilli(position.time()).toString())
+                .put("ageSeconds", Math.max(0, System.currentTimeMillis() - position.time()) / 1000);
+    }
+
+    private static @Nullable Double nullIfUnknown(double value) {
+        return Double.isFinite(value) ? value : null;
+    }
+}

@@ -1,0 +1,122 @@
+package datapunk.lake.web.geofence;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.store.geofence.Geofence;
+import datapunk.lake.model.Shape;
+import datapunk.lake.web.api.Params;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import org.locationtech.jts.geom.Coordinate;
+import org.locationtech.jts.geom.Geometry;
+import org.locationtech.jts.geom.GeometryFactory;
+import org.locationtech.jts.geom.LinearRing;
+import org.locationtech.jts.geom.Point;
+import org.locationtech.jts.geom.Polygon;
+
+/** Reads and writes the GeoJSON geometries (RFC 7946) that can be geofences. */
+final class GeoJsonShapes {
+    private static final GeometryFactory FACTORY = new GeometryFactory();
+
+    private GeoJsonShapes() {}
+
+    /** Reads a Point, Polygon or MultiPolygon. Altitudes are not used. */
+    static Shape read(@Nullable Object geometry) {
+        if (!(geometry instanceof JsonObject json) || !(json.getValue("type") instanceof String type)) {
+            throw invalid("The geometry must be a GeoJSON object with a type and coordinates.");
+        }
+        Object coordinates = json.getValue("coordinates");
+        return Shape.of(
+                switch (type) {
+                    case "Point" -> FACTORY.createPoint(readPosition(coordinates));
+                    case "Polygon" -> readPolygon(coordinates);
+                    case "MultiPolygon" ->
+                        FACTORY.createMultiPolygon(readArray(coordinates).stream()
+                                .map(GeoJsonShapes::readPolygon)
+                                .toArray(Polygon[]::new));
+                    default ->
+                        throw invalid("A geofence must be a Point, Polygon or MultiPolygon, not a " + Params.brief(type)
+                                + ".");
+                });
+    }
+
+    private static Polygon readPolygon(@Nullable Object coordinates) {
+        LinearRing[] rings =
+                readArray(coordinates).stream().map(GeoJsonShapes::readRing).toArray(LinearRing[]::new);
+        return FACTORY.createPolygon(rings[0], Arrays.copyOfRange(rings, 1, rings.length));
+    }
+
+    private static LinearRing readRing(@Nullable Object coordinates) {
+        Coordinate[] ring =
+                readArray(coordinates).stream().map(GeoJsonShapes::readPosition).toArray(Coordinate[]::new);
+        if (!ring[0].equals2D(ring[ring.length - 1])) {
+            throw invalid("A ring of the polygon is not closed. Repeat its first position, [" + ring[0].x + ", "
+                    + ring[0].y + "], at its end.");
+        }
+        if (ring.length < 4) {
+            throw invalid("A ring of the polygon has fewer than three different vertices.");
+        }
+        return FACTORY.createLinearRing(ring);
+    }
+
+    private static Coordinate readPosition(@Nullable Object coordinates) {
+        if (coordinates instanceof JsonArray position
+                && position.size() >= 2
+                && position.getValue(0) instanceof Number lon
+                && position.getValue(1) instanceof Number lat) {
+            return new Coordinate(lon.doubleValue(), lat.doubleValue());
+        }
+        throw invalid("A position must be two numbers, [longitude, latitude]. Check how the arrays are nested.");
+    }
+
+    private static JsonArray readArray(@Nullable Object coordinates) {
+        if (coordinates instanceof JsonArray array && !array.isEmpty()) {
+            return array;
+        }
+        throw invalid("The coordinates of a polygon must be an array of rings, and a ring an array of positions.");
+    }
+
+    static FaultException invalid(String cause) {
+        return Fault.user(Geofence.INVALID, cause).exception();
+    }
+
+    /** Writes the field {@code geometry}. */
+    static void write(JsonGenerator out, Geometry geometry) throws IOException {
+        out.writeObjectFieldStart("geometry");
+        out.writeStringField("type", geometry.getGeometryType());
+        out.writeFieldName("coordinates");
+        writeCoordinates(out, geometry);
+        out.writeEndObject();
+    }
+
+    private static void writeCoordinates(JsonGenerator out, Geometry geometry) throws IOException {
+        out.writeStartArray();
+        switch (geometry) {
+            case Point point -> {
+                out.writeNumber(point.getX());
+                out.writeNumber(point.getY());
+            }
+            case LinearRing ring -> {
+                for (Coordinate vertex : ring.getCoordinates()) {
+                    out.writeArray(new double[] {vertex.x, vertex.y}, 0, 2);
+                }
+            }
+            case Polygon polygon -> {
+                writeCoordinates(out, polygon.getExteriorRing());
+                for (int i = 0; i < polygon.getNumInteriorRing(); i++) {
+                    writeCoordinates(out, polygon.getInteriorRingN(i));
+                }
+            }
+            default -> {
+                for (int i = 0; i < geometry.getNumGeometries(); i++) {
+                    writeCoordinates(out, geometry.getGeometryN(i));
+                }
+            }
+        }
+        out.writeEndArray();
+    }
+}
