@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 
 /**
@@ -47,6 +48,7 @@ public final class JournalWriter {
     private final WorkerExecutor threads;
     private final WriteConnections connections;
     private final boolean hint;
+    private final LongAdder crossings = new LongAdder();
     private final Function<Change, Future<Void>> publish;
 
     /** Writes through these connections. @param hint whether every commit notifies other processes */
@@ -62,7 +64,12 @@ public final class JournalWriter {
         T run(Connection connection, TransactionChange change) throws SQLException;
     }
 
-    private record Committed<T>(T result, Change change) {}
+    private record Committed<T>(T result, Change change, int crossings) {}
+
+    /** The number of geofence crossings that it has committed. */
+    long countCrossings() {
+        return crossings.sum();
+    }
 
     /** Folds the tail up to the row of this number, portion by portion. */
     Future<Done> fold(Owner owner, long end) {
@@ -200,6 +207,7 @@ public final class JournalWriter {
                 .guard(() -> threads.executeBlocking(() -> connections.transaction(c -> commit(c, owner, work)), false))
                 .recover(error -> Future.failedFuture(SqlFaults.of(error)))
                 .<Committed<T>>map(Objects::requireNonNull)
+                .onSuccess(done -> crossings.add(done.crossings()))
                 .compose(done -> publish.apply(done.change()).map(_ -> done.result()));
     }
 
@@ -213,6 +221,7 @@ public final class JournalWriter {
                 result,
                 logged.isPresent()
                         ? logged.get()
-                        : Change.everything(owner, statements(c).queryLong("generation", owner.shard())));
+                        : Change.everything(owner, statements(c).queryLong("generation", owner.shard())),
+                change.events().countCrossings());
     }
 }

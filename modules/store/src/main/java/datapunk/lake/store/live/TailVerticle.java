@@ -170,6 +170,7 @@ public final class TailVerticle extends VerticleBase {
                                 "lake_tail_held_rows",
                                 backlogs.stream().mapToLong(Tail.Backlog::held).sum()),
                         Metric.of("lake_folds_total", folds),
+                        Metric.of("lake_geofence_crossings_total", writer.countCrossings()),
                         Metric.of("lake_fold_seconds_total", foldNanos / 1e9)));
     }
 }

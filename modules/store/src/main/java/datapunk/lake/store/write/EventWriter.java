@@ -73,6 +73,11 @@ public final class EventWriter {
                 putPosition(newRow(type).put("geofence", crossing.geofence()), device, received, position, battery));
     }
 
+    /** The number of crossings that were added. */
+    public int countCrossings() {
+        return crossings.size() + droppedCrossings;
+    }
+
     private static JsonObject putPosition(
             JsonObject row, String device, LocalDate received, Position position, double battery) {
         return row.put("device", device)
