@@ -10,6 +10,8 @@ import datapunk.lake.bus.LakeModule;
 import datapunk.lake.bus.ingest.LiveApi;
 import datapunk.lake.bus.monitor.MonitorApi;
 import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.geofence.Geofence;
+import datapunk.lake.bus.store.geofence.GeofenceApi;
 import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.bus.store.live.DeviceApi;
 import datapunk.lake.bus.store.live.DeviceKeys;
@@ -19,6 +21,7 @@ import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.edge.EdgeModule;
 import datapunk.lake.ingest.IngestModule;
 import datapunk.lake.model.Owner;
+import datapunk.lake.model.Shape;
 import datapunk.lake.model.live.App;
 import datapunk.lake.model.live.Message;
 import datapunk.lake.model.live.MessageSettings;
@@ -33,6 +36,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -106,11 +110,23 @@ final class Lake implements AutoCloseable {
         return new Phone(ask(DeviceApi.ADD, new DeviceApi.AddDevice(owner, profile, kept)), key);
     }
 
-    /** Hands a message in as another receiver does. */
-    void receive(Phone phone, String body) throws Exception {
+    /** Adds a circle of 100 m around the position of {@link #point}. */
+    void addGeofence(Owner owner, String name) throws Exception {
+        var draft = new Geofence.Draft(
+                Optional.empty(),
+                Optional.of(name),
+                Optional.of(Shape.point(12.57, 55.67)),
+                Optional.empty(),
+                OptionalDouble.empty());
+        ask(GeofenceApi.ADD, new GeofenceApi.AddGeofences(owner, List.of(draft)));
+    }
+
+    /** Hands a message in as another receiver does, and returns the body of the reply. */
+    String receive(Phone phone, String body) throws Exception {
         var message = new Message(body.getBytes(UTF_8), "", Map.of(), "", App.OTHER, System.currentTimeMillis());
-        ask(LiveApi.RECEIVE, new LiveApi.Receive(phone.device(), message, Optional.empty()));
+        LiveApi.Receipt receipt = ask(LiveApi.RECEIVE, new LiveApi.Receive(phone.device(), message, Optional.empty()));
         devices(phone.device().owner());
+        return receipt.reply().body();
     }
 
     List<DeviceStatus> devices(Owner owner) throws Exception {

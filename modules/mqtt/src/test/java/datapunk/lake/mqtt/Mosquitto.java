@@ -57,7 +57,8 @@ final class Mosquitto implements AutoCloseable {
 
     /** The payload of the first message whose line holds all these texts. */
     JsonObject json(String... texts) throws Exception {
-        return new JsonObject(await(texts).split("\\|")[2]);
+        String payload = await(texts).split("\\|", 3)[2];
+        return new JsonObject(payload.substring(0, payload.length() - 1));
     }
 
     List<String> topics() {

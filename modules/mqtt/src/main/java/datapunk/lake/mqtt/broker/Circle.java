@@ -7,6 +7,7 @@ import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.bus.store.live.DeviceStatus;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.live.Position;
+import datapunk.lake.mqtt.flow.GeofenceStates;
 import datapunk.lake.mqtt.flow.Roster;
 import datapunk.lake.mqtt.topic.FriendTopics;
 import datapunk.lake.mqtt.topic.OutTopics;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +36,11 @@ final class Circle {
     /** Bytes of retained messages, above which the device with the most of them loses its oldest. */
     private static final int MOST_RETAINED = 2 << 20;
 
+    /** Geofences whose messages a subscriber's outbox takes at once, with room to spare. */
+    private static final int MOST_GEOFENCES = 1000;
+
     private final Roster roster;
+    private final Optional<GeofenceStates> geofences;
     private final Optional<OutTopics> out;
     private final Set<Subscriber> subscribers = new CopyOnWriteArraySet<>();
     private final Map<String, SequencedMap<String, Shared>> retained = new HashMap<>();
@@ -54,7 +60,15 @@ final class Circle {
 
     Circle(Vertx vertx, Bus bus, Owner owner, Optional<OutTopics> out) {
         this.out = out;
-        this.roster = new Roster(vertx, bus, owner, this::listed, () -> forgetDeleted(bus, owner));
+        this.geofences = out.map(topics -> new GeofenceStates(bus, owner, topics, MOST_GEOFENCES));
+        this.roster = new Roster(vertx, bus, owner, this::listed, () -> prepareList(bus, owner));
+    }
+
+    private Future<?> prepareList(Bus bus, Owner owner) {
+        List<Future<?>> steps = new ArrayList<>();
+        steps.add(forgetDeleted(bus, owner));
+        geofences.ifPresent(states -> steps.add(states.read()));
+        return Future.join(steps);
     }
 
     private Future<?> forgetDeleted(Bus bus, Owner owner) {
@@ -157,14 +171,27 @@ final class Circle {
     Map<String, String> describedFor(Subscriber subscriber) {
         Map<String, String> described = new LinkedHashMap<>();
         out.ifPresent(topics -> described.put(topics.status(), "online"));
+        Set<String> visible = new HashSet<>();
         for (Friend friend : friends.values()) {
             Device device = friend.status().device();
             if (subscriber.mayLocate(device)) {
+                visible.add(device.id());
                 described.putAll(friend.out());
                 described.putAll(subscriber.isOf(device) ? Map.of() : friend.toApps());
             }
         }
+        findOwnDevice(subscriber).ifPresent(device -> {
+            geofences.ifPresent(states -> described.putAll(states.describe(visible)));
+        });
         described.keySet().removeAll(cards(subscriber));
         return described;
+    }
+
+    /** The subscriber's device, unless somebody else carries it. */
+    private Optional<Device> findOwnDevice(Subscriber subscriber) {
+        return friends.values().stream()
+                .map(friend -> friend.status().device())
+                .filter(device -> subscriber.isOf(device) && device.profile().own())
+                .findAny();
     }
 }

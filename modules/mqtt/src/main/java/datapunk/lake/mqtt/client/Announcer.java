@@ -7,6 +7,7 @@ import datapunk.lake.bus.store.live.DeviceStatus;
 import datapunk.lake.bus.store.live.EventApi;
 import datapunk.lake.bus.store.live.EventJson;
 import datapunk.lake.model.Owner;
+import datapunk.lake.mqtt.flow.GeofenceStates;
 import datapunk.lake.mqtt.flow.Roster;
 import datapunk.lake.mqtt.topic.OutTopics;
 import datapunk.lake.mqtt.topic.Told;
@@ -18,11 +19,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Publishes the devices and events of an account over one connection. What was published before is read back from the
- * broker, so it goes on after a restart or in another process, and removes devices that have gone in between.
+ * Publishes the devices, geofences and events of an account over one connection. What was published before is read back from the
+ * broker, so it goes on after a restart or in another process, and removes what has gone in between.
  */
 final class Announcer {
     private final Bus bus;
@@ -30,6 +32,7 @@ final class Announcer {
     private final OutTopics topics;
     private final Uplink uplink;
     private final Progress progress;
+    private final GeofenceStates geofences;
     private final Told told = new Told();
     private Future<?> describing = Future.succeededFuture(Done.DONE);
     private boolean reading;
@@ -53,6 +56,7 @@ final class Announcer {
         this.topics = topics;
         this.uplink = uplink;
         this.progress = progress;
+        this.geofences = new GeofenceStates(bus, owner, topics, Integer.MAX_VALUE);
     }
 
     /** Opens the connection, and publishes until it ends. */
@@ -64,7 +68,7 @@ final class Announcer {
         uplink.open(own, this::found)
                 .compose(_ -> uplink.publish(topics.status(), "online", true))
                 .onSuccess(_ -> {
-                    var roster = new Roster(vertx, bus, owner, this::describe);
+                    var roster = new Roster(vertx, bus, owner, this::describe, geofences::read);
                     Runnable unsubscribe = bus.subscribe(EventApi.HAPPENED, _ -> readEvents());
                     uplink.ended().onSuccess(_ -> {
                         roster.close();
@@ -87,6 +91,11 @@ final class Announcer {
         if (describing.isComplete()) {
             Map<String, String> wanted = new LinkedHashMap<>();
             devices.forEach(device -> wanted.putAll(topics.describe(device)));
+            if (!geofences.isEmpty()) {
+                devices.forEach(device -> wanted.putAll(topics.describeCrossings(device)));
+                wanted.putAll(geofences.describe(
+                        devices.stream().map(status -> status.device().id()).collect(Collectors.toSet())));
+            }
             told.changesTo(wanted).forEach((topic, payload) -> describing = uplink.publish(topic, payload, true));
         }
         if (behind) {

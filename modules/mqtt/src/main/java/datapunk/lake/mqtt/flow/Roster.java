@@ -3,6 +3,7 @@ package datapunk.lake.mqtt.flow;
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Done;
 import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.geofence.GeofenceApi;
 import datapunk.lake.bus.store.live.DeviceApi;
 import datapunk.lake.bus.store.live.DeviceStatus;
 import datapunk.lake.bus.store.live.TailApi;
@@ -29,12 +30,12 @@ public final class Roster {
     private @Nullable Promise<Done> next;
     private int ticksLeft;
 
-    /** Begins on the caller's event loop. @param listener gets each list, never an older one after a newer */
-    public Roster(Vertx vertx, Bus bus, Owner owner, Consumer<List<DeviceStatus>> listener) {
-        this(vertx, bus, owner, listener, () -> Future.succeededFuture(Done.DONE));
-    }
-
-    /** The same, with a step that is completed before each list is read. */
+    /**
+     * Begins on the caller's event loop.
+     *
+     * @param listener gets each list, never an older one after a newer
+     * @param before a step that is completed before each list is read
+     */
     public Roster(
             Vertx vertx, Bus bus, Owner owner, Consumer<List<DeviceStatus>> listener, Supplier<Future<?>> before) {
         this.before = before;
@@ -45,7 +46,8 @@ public final class Roster {
         this.ends = List.of(
                 () -> vertx.cancelTimer(timer),
                 bus.subscribe(StoreApi.CHANGED, change -> changed(change.owner())),
-                bus.subscribe(DeviceApi.CHANGED, change -> changed(change.owner())));
+                bus.subscribe(DeviceApi.CHANGED, change -> changed(change.owner())),
+                bus.subscribe(GeofenceApi.CHANGED, change -> changed(change.owner())));
     }
 
     private void changed(Owner whose) {

@@ -1,5 +1,6 @@
 package datapunk.lake.mqtt.topic;
 
+import datapunk.lake.bus.store.geofence.GeofenceApi;
 import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.bus.store.live.DeviceStatus;
 import datapunk.lake.bus.store.live.Event;
@@ -9,17 +10,23 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Where the lake publishes its devices and events.
+ * Where the lake publishes its devices, geofences and events.
  *
  * @param prefix first levels of its topics
  * @param discovery first levels of those at which Home Assistant looks for devices, if it is to be told
  * @param node what this lake is called there
  */
 public record OutTopics(String prefix, Optional<String> discovery, String node) {
+    /** Turns a crossing into what an event entity expects: an {@code event_type}, and attributes. */
+    private static final String CROSSING_TEMPLATE =
+            "{{ {'event_type': value_json.type, 'geofence': value_json.geofence,"
+                    + " 'geofence_name': value_json.geofenceName, 'time': value_json.time} | to_json }}";
+
     public OutTopics {
         check("lake.mqtt.out", prefix, "lake");
         discovery.ifPresent(given -> check("lake.mqtt.discovery", given, "homeassistant"));
@@ -45,13 +52,17 @@ public record OutTopics(String prefix, Optional<String> discovery, String node) 
 
     /** The topic of an event. */
     public String of(Event event) {
-        return prefix + "/events/" + event.type().code()
-                + (event instanceof Event.Located located ? "/" + located.device() : "");
+        String subject = switch (event) {
+            case Event.Located located -> "/" + located.device();
+            case Event.Crossed crossed -> "/" + crossed.at().device() + "/" + crossed.geofence();
+            case Event.ImportEnded _, Event.DaysChanged _ -> "";
+        };
+        return prefix + "/events/" + event.type().code() + subject;
     }
 
     /** All that {@link #describe} may publish, now or in an earlier run. */
     public List<TopicFilter> described() {
-        return Stream.concat(Stream.of(state("+")), discovery.map(at -> config(at, "+", "+")).stream())
+        return Stream.concat(Stream.of(state("+"), occupancy("+")), discovery.map(at -> config(at, "+", "+")).stream())
                 .map(text -> TopicFilter.parse(text).orElseThrow())
                 .toList();
     }
@@ -66,6 +77,10 @@ public record OutTopics(String prefix, Optional<String> discovery, String node) 
 
     private String state(String device) {
         return prefix + "/devices/" + device;
+    }
+
+    private String occupancy(String geofence) {
+        return prefix + "/geofences/" + geofence;
     }
 
     private String config(String at, String component, String device) {
@@ -107,6 +122,54 @@ public record OutTopics(String prefix, Optional<String> discovery, String node) 
         return messages;
     }
 
+    /** The retained messages that describe a geofence, by topic. Only the devices with these IDs count as inside. */
+    public Map<String, String> describe(GeofenceApi.Occupancy geofence, Set<String> devices) {
+        List<GeofenceApi.Occupant> inside = geofence.inside().stream()
+                .filter(occupant -> devices.contains(occupant.device()))
+                .toList();
+        JsonObject state = JsonObject.of(
+                "name", geofence.name(),
+                "occupied", inside.stream().anyMatch(GeofenceApi.Occupant::own),
+                "devices",
+                        inside.stream()
+                                .map(GeofenceApi.Occupant::device)
+                                .sorted()
+                                .toList());
+        Map<String, String> messages = new LinkedHashMap<>();
+        discovery.ifPresent(
+                at -> messages.put(config(at, "binary_sensor", geofence.geofence()), describeSensor(geofence)));
+        messages.put(occupancy(geofence.geofence()), state.encode());
+        return messages;
+    }
+
+    private String describeSensor(GeofenceApi.Occupancy geofence) {
+        return entity(node + "_" + geofence.geofence() + "_occupancy", node, "Geofences")
+                .put("name", geofence.name())
+                .put("device_class", "occupancy")
+                .put("state_topic", occupancy(geofence.geofence()))
+                .put("value_template", "{{ 'ON' if value_json.occupied else 'OFF' }}")
+                .put("json_attributes_topic", occupancy(geofence.geofence()))
+                .put("json_attributes_template", "{{ {'devices': value_json.devices} | to_json }}")
+                .encode();
+    }
+
+    /** The retained message that announces the crossings of a device as an event entity, once it has a position. */
+    public Map<String, String> describeCrossings(DeviceStatus status) {
+        Device device = status.device();
+        return discovery
+                .filter(_ -> status.position().isPresent())
+                .map(at -> Map.of(
+                        config(at, "event", device.id()),
+                        entity(device, "crossing")
+                                .put("name", "Geofence")
+                                .put("event_types", List.of(Event.Type.ENTER.code(), Event.Type.LEAVE.code()))
+                                // Only the topics of crossings have this many levels.
+                                .put("state_topic", prefix + "/events/+/" + device.id() + "/+")
+                                .put("value_template", CROSSING_TEMPLATE)
+                                .encode()))
+                .orElse(Map.of());
+    }
+
     /** Without a topic for its state, Home Assistant finds the zone by the coordinates. */
     private String tracker(Device device) {
         return entity(device, "position")
@@ -128,14 +191,12 @@ public record OutTopics(String prefix, Optional<String> discovery, String node) 
 
     private JsonObject entity(Device device, String what) {
         String id = node + "_" + device.id();
-        return JsonObject.of("unique_id", id + "_" + what, "availability_topic", status())
-                .put(
-                        "device",
-                        JsonObject.of(
-                                "identifiers",
-                                List.of(id),
-                                "name",
-                                device.profile().name()))
+        return entity(id + "_" + what, id, device.profile().name());
+    }
+
+    private JsonObject entity(String id, String deviceId, String deviceName) {
+        return JsonObject.of("unique_id", id, "availability_topic", status())
+                .put("device", JsonObject.of("identifiers", List.of(deviceId), "name", deviceName))
                 .put("origin", JsonObject.of("name", "Datapunk Lake"));
     }
 }
