@@ -41,9 +41,7 @@ final class GeofenceText {
 
     static List<String> describeAdded(JsonObject response) {
         JsonArray added = response.getJsonArray("geofences", JsonArray.of(response));
-        return added.isEmpty()
-                ? List.of("The file has no features, so no geofence was added.")
-                : objects(added).map(geofence -> "Added " + summarize(geofence)).toList();
+        return objects(added).map(geofence -> "Added " + summarize(geofence)).toList();
     }
 
     static List<String> describe(JsonObject geofence) {
