@@ -22,7 +22,7 @@ public final class CrossingDetector {
     public static final double MARGIN = 30;
 
     /** The accuracy of a point that reports none, in metres. */
-    public static final double ASSUMED_ACCURACY = 20;
+    private static final double ASSUMED_ACCURACY = 20;
 
     private final Map<String, GeofenceArea> areas;
     private final STRtree index = new STRtree();
@@ -80,11 +80,10 @@ public final class CrossingDetector {
                 return List.of();
             }
             newest = time;
-            double error = accuracy > 0 ? accuracy : ASSUMED_ACCURACY;
             List<Crossing> crossings = new ArrayList<>();
             for (String id : inside) {
                 GeofenceArea area = areas.get(id);
-                if (area != null && !area.contains(lon, lat) && !area.isNearBoundary(lon, lat, MARGIN + error)) {
+                if (area != null && isWellOutside(area, lon, lat, accuracy)) {
                     crossings.add(new Crossing(id, false));
                 }
             }
@@ -92,7 +91,7 @@ public final class CrossingDetector {
             index.query(new Envelope(lon, lon, lat, lat), item -> {
                 String id = (String) item;
                 GeofenceArea area = areas.get(id);
-                if (area != null && !inside.contains(id) && isWellInside(area, lon, lat, error)) {
+                if (area != null && !inside.contains(id) && isWellInside(area, lon, lat, accuracy)) {
                     inside.add(id);
                     crossings.add(new Crossing(id, true));
                 }
@@ -101,7 +100,18 @@ public final class CrossingDetector {
         }
     }
 
-    private static boolean isWellInside(GeofenceArea area, double lon, double lat, double error) {
+    /** Whether a point is enough to leave an area. Its accuracy is in metres; 0 or less, or NaN, if unknown. */
+    public static boolean isWellOutside(GeofenceArea area, double lon, double lat, double accuracy) {
+        return !area.contains(lon, lat) && !area.isNearBoundary(lon, lat, MARGIN + assumeIfUnknown(accuracy));
+    }
+
+    /** Whether a point is enough to enter an area. */
+    public static boolean isWellInside(GeofenceArea area, double lon, double lat, double accuracy) {
+        double error = assumeIfUnknown(accuracy);
         return area.contains(lon, lat) && (error <= MARGIN || !area.isNearBoundary(lon, lat, error - MARGIN));
+    }
+
+    private static double assumeIfUnknown(double accuracy) {
+        return accuracy > 0 ? accuracy : ASSUMED_ACCURACY;
     }
 }

@@ -17,10 +17,14 @@ final class PolygonArea implements GeofenceArea {
 
     private final Geometry polygons;
     private final IndexedPointInAreaLocator locator;
+    private final List<Coordinate[]> rings;
 
     PolygonArea(Geometry polygons) {
         this.polygons = polygons;
         this.locator = new IndexedPointInAreaLocator(polygons);
+        List<?> lines = LinearComponentExtracter.getLines(polygons);
+        this.rings =
+                lines.stream().map(ring -> ((Geometry) ring).getCoordinates()).toList();
     }
 
     /** Parts on both sides of the antimeridian get one narrow box, not one around the world. */
@@ -49,12 +53,15 @@ final class PolygonArea implements GeofenceArea {
     @Override
     public boolean isNearBoundary(double lon, double lat, double metres) {
         double metresPerLon = METRES_PER_DEGREE * Math.cos(Math.toRadians(lat));
-        List<?> rings = LinearComponentExtracter.getLines(polygons);
-        for (Object ring : rings) {
-            Coordinate[] vertices = ((Geometry) ring).getCoordinates();
+        double south = lat - metres / METRES_PER_DEGREE;
+        double north = lat + metres / METRES_PER_DEGREE;
+        for (Coordinate[] vertices : rings) {
             for (int i = 1; i < vertices.length; i++) {
                 Coordinate from = vertices[i - 1];
                 Coordinate to = vertices[i];
+                if (Math.max(from.y, to.y) < south || Math.min(from.y, to.y) > north) {
+                    continue;
+                }
                 double near = lon + GeofenceShapes.shiftTowards((from.x + to.x) / 2, lon);
                 double distance = Distance.pointToSegment(
                         ORIGIN,

@@ -20,9 +20,12 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.YearMonth;
 import java.time.ZoneId;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Computes the visits to a geofence from the stays and moves. So they reach back to the first import, count each time
@@ -64,29 +67,49 @@ final class VisitHistory {
     }
 
     private static void scanTimeline(LakeSnapshot snapshot, VisitFinder finder) {
-        OffsetDateTime after = OffsetDateTime.MIN;
-        for (boolean more = true; more; ) {
-            more = false;
-            for (Row row : snapshot.rows(VisitHistory.class, "timeline_page", after)) {
-                after = row.getOffsetDateTime("t_start");
-                more = true;
-                addRow(row, finder);
+        List<Row> page = readPage(snapshot, OffsetDateTime.MIN);
+        while (!page.isEmpty()) {
+            Set<Interval> nearStays = page.stream()
+                    .filter(row -> row.getBoolean("follows_points"))
+                    .map(VisitHistory::readStay)
+                    .filter(finder::needsPoints)
+                    .collect(Collectors.toCollection(LinkedHashSet::new));
+            var points = new StayPoints(
+                    snapshot,
+                    nearStays.stream()
+                            .map(stay -> new Period(stay.start(), stay.end()))
+                            .toList());
+            for (Row row : page) {
+                if (row.getString("mode") != null) {
+                    addMove(row, finder);
+                } else if (nearStays.contains(readStay(row))) {
+                    finder.addStay(readStay(row), points);
+                } else {
+                    finder.addStay(readStay(row));
+                }
             }
+            page = readPage(snapshot, page.getLast().getOffsetDateTime("t_start"));
         }
     }
 
-    private static void addRow(Row row, VisitFinder finder) {
-        long start = row.getOffsetDateTime("t_start").toInstant().toEpochMilli();
-        long end = row.getOffsetDateTime("t_end").toInstant().toEpochMilli();
+    private static List<Row> readPage(LakeSnapshot snapshot, OffsetDateTime after) {
+        return snapshot.rows(VisitHistory.class, "timeline_page", after).stream()
+                .toList();
+    }
+
+    private static Interval readStay(Row row) {
+        int[] position = readInts(row, "path");
+        return new Interval(
+                StayPoints.toMillis(row, "t_start"), StayPoints.toMillis(row, "t_end"), position[0], position[1]);
+    }
+
+    private static void addMove(Row row, VisitFinder finder) {
+        long start = StayPoints.toMillis(row, "t_start");
+        long end = StayPoints.toMillis(row, "t_end");
         int[] path = readInts(row, "path");
-        String mode = row.getString("mode");
-        if (mode == null) {
-            finder.addStay(start, end, path[0], path[1]);
-            return;
-        }
         int[] seconds = readInts(row, "seconds");
         int count = path.length / 2;
-        boolean isFlight = TravelMode.ofCode(mode) == TravelMode.PLANE;
+        boolean isFlight = TravelMode.ofCode(row.getString("mode")) == TravelMode.PLANE;
         for (int i = 0; i < count; i++) {
             long offset = seconds.length == count ? 1000L * seconds[i] : (end - start) * i / Math.max(1, count - 1);
             finder.addRoutePoint(Math.min(end, start + offset), path[2 * i], path[2 * i + 1], isFlight);
