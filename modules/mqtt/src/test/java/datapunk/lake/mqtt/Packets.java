@@ -27,8 +27,8 @@ import java.net.SocketException;
 /** A client that sends exactly the packets that a test names. */
 final class Packets implements AutoCloseable {
     final Socket socket;
-    private final EmbeddedChannel encoder = new EmbeddedChannel(MqttEncoder.INSTANCE);
-    private final EmbeddedChannel decoder = new EmbeddedChannel(new MqttDecoder());
+    /** One channel for both directions, so that the decoder knows the version of MQTT that was sent. */
+    private final EmbeddedChannel codec = new EmbeddedChannel(MqttEncoder.INSTANCE, new MqttDecoder());
 
     Packets(int port) throws IOException {
         socket = new Socket("127.0.0.1", port);
@@ -59,8 +59,8 @@ final class Packets implements AutoCloseable {
 
     void send(MqttMessage... packets) throws IOException {
         var all = new ByteArrayOutputStream();
-        encoder.writeOutbound((Object[]) packets);
-        for (ByteBuf bytes; (bytes = encoder.readOutbound()) != null; bytes.release()) {
+        codec.writeOutbound((Object[]) packets);
+        for (ByteBuf bytes; (bytes = codec.readOutbound()) != null; bytes.release()) {
             all.write(ByteBufUtil.getBytes(bytes));
         }
         all.writeTo(socket.getOutputStream());
@@ -71,11 +71,11 @@ final class Packets implements AutoCloseable {
         try {
             var bytes = new byte[4096];
             for (int n;
-                    decoder.inboundMessages().isEmpty()
+                    codec.inboundMessages().isEmpty()
                             && (n = socket.getInputStream().read(bytes)) > 0; ) {
-                decoder.writeInbound(Unpooled.copiedBuffer(bytes, 0, n));
+                codec.writeInbound(Unpooled.copiedBuffer(bytes, 0, n));
             }
-            return decoder.readInbound();
+            return codec.readInbound();
         } catch (SocketException reset) {
             return null;
         }

@@ -107,8 +107,17 @@ final class DevicesCommand implements Callable<Integer> {
                     String app,
             @Option(names = "--someone-else", description = "Exclude this device from your timeline.")
                     boolean someoneElse,
+            @Option(
+                            names = "--friends",
+                            description =
+                                    "In OwnTracks, show your other devices that have this option, and your family.")
+                    boolean friends,
             @Mixin KeyOptions key) {
-        JsonObject device = key.json().put("name", name).put("app", app).put("own", !someoneElse);
+        JsonObject device = key.json()
+                .put("name", name)
+                .put("app", app)
+                .put("own", !someoneElse)
+                .put("friends", friends);
         return print(options, lake -> lake.devices("POST", "", device), (out, made) -> out.setup(made, key.mqtt));
     }
 

@@ -1,41 +1,77 @@
 package datapunk.lake.formats.live;
 
 import datapunk.lake.formats.AttributesBuilder;
+import datapunk.lake.model.Owner;
 import datapunk.lake.model.live.Position;
 import datapunk.lake.model.live.SpeedUnit;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
 
-/** Another device, as OwnTracks is told of it. @param id of the device @param battery percent, or NaN */
-public record Friend(String id, String name, Position position, double battery) {
+/**
+ * Another device or a member of the family, as OwnTracks is told of it.
+ *
+ * @param initials the tracker ID that it gets unless another friend has that already
+ * @param battery percent, or NaN
+ */
+public record Friend(String topic, String initials, String name, Position position, double battery) {
+    private static final String DEVICES = "owntracks/lake/";
+    private static final String FAMILY = "owntracks/lake-family/";
+    private static final Pattern FAMILY_TOPIC = Pattern.compile(FAMILY + "\\d+(/.*)?", Pattern.DOTALL);
+
+    /** A device of the same account. */
+    public static Friend ofDevice(String id, String name, Position position, double battery) {
+        return new Friend(DEVICES + id, id.substring(0, Math.min(2, id.length())), name, position, battery);
+    }
+
+    /**
+     * A member of the family. The tracker ID is unique, because it has the number of the account, and a capital letter
+     * unlike those of devices.
+     */
+    public static Friend ofMember(Owner account, String name, Position position, double battery) {
+        char first = Character.toUpperCase(name.charAt(0));
+        String initial = first >= 'A' && first <= 'Z' ? String.valueOf(first) : "F";
+        return new Friend(FAMILY + account.shard(), initial + account.shard(), name, position, battery);
+    }
+
+    /** Whether this is the device with this ID. */
+    public boolean isDevice(String id) {
+        return topic.equals(DEVICES + id);
+    }
+
+    /** Whether a topic is that of a member of the family. */
+    static boolean isOfFamily(String topic) {
+        return FAMILY_TOPIC.matcher(topic).matches();
+    }
+
     /** A card and a location for each. Over HTTP the apps tell friends apart by their initials, so all differ. */
     static String messages(List<Friend> friends) {
         var messages = new StringJoiner(",", "[", "]");
         Set<String> taken = new HashSet<>();
         for (Friend friend : friends) {
-            String initials = friend.id.substring(0, Math.min(2, friend.id.length()));
-            for (int number = 2; !taken.add(initials); number++) {
-                initials = friend.id.substring(0, 1) + number;
+            String trackerId = friend.initials;
+            for (int number = 2; !taken.add(trackerId); number++) {
+                trackerId = friend.initials.substring(0, 1) + number;
             }
-            AttributesBuilder card = friend.message("card", initials);
+            AttributesBuilder card = friend.message("card", trackerId);
             card.put("name", friend.name);
-            messages.add(card.build()).add(friend.location(initials).build());
+            messages.add(card.build()).add(friend.location(trackerId).build());
         }
         return messages.toString();
     }
 
-    private AttributesBuilder message(String type, String initials) {
+    private AttributesBuilder message(String type, String trackerId) {
         var message = new AttributesBuilder();
         message.put("_type", type);
-        message.put("tid", initials);
-        message.put("topic", "owntracks/lake/" + id);
+        message.put("tid", trackerId);
+        message.put("topic", topic);
         return message;
     }
 
-    private AttributesBuilder location(String initials) {
-        AttributesBuilder location = message("location", initials);
+    private AttributesBuilder location(String trackerId) {
+        AttributesBuilder location = message("location", trackerId);
         location.putJson("tst", Long.toString(position.time() / 1000));
         location.putJson("lat", Double.toString(position.lat()));
         location.putJson("lon", Double.toString(position.lon()));

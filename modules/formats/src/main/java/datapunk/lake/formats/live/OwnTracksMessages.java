@@ -43,17 +43,24 @@ final class OwnTracksMessages {
     private static void plain(JsonTree message, Elements elements) {
         String type = type(message);
         String sender = sender(message, elements.message());
-        if (MessageParser.COMMANDS.contains(type)) {
-            // Only that it came is kept: quarantine would keep its passwords too.
-            elements.record(ItemRecord.of(Elements.FEED, ObservationKind.DEVICE_STATE, elements.next(sender))
-                    .key(type, sender)
-                    .title(type)
-                    .build());
+        if (Friend.isOfFamily(elements.message().topic())
+                || Friend.isOfFamily(message.get("topic").text().orElse(""))) {
+            noteArrival("family-echo", sender, elements);
+        } else if (MessageParser.COMMANDS.contains(type)) {
+            noteArrival(type, sender, elements);
         } else if (type.equals("waypoints") && message.get(type) instanceof JsonTree.ArrayNode(var waypoints)) {
             waypoints.forEach(each -> parse(each.with("_type", new JsonTree.TextNode("waypoint")), sender, elements));
         } else {
             parse(message, sender, elements);
         }
+    }
+
+    /** Keeps only that a message came. Quarantine would keep its passwords, or somebody else's position, too. */
+    private static void noteArrival(String type, String sender, Elements elements) {
+        elements.record(ItemRecord.of(Elements.FEED, ObservationKind.DEVICE_STATE, elements.next(sender))
+                .key(type, sender)
+                .title(type)
+                .build());
     }
 
     private static void parse(JsonTree message, String sender, Elements elements) {

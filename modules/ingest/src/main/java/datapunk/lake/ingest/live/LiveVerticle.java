@@ -4,6 +4,7 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.ingest.LiveApi;
 import datapunk.lake.bus.ingest.LiveApi.Recovered;
 import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.family.FamilyApi;
 import datapunk.lake.bus.store.live.DeviceApi;
 import datapunk.lake.bus.store.live.TailApi;
 import io.vertx.core.Future;
@@ -47,6 +48,7 @@ public final class LiveVerticle extends VerticleBase {
             friends.forget();
             quarantine.reread(changed.owner(), Optional.empty());
         });
+        bus.subscribe(FamilyApi.CHANGED, _ -> friends.forget());
         vertx.setPeriodic(GATEWAYS_MILLIS, _ -> gateways.forget());
         vertx.setPeriodic(FRIENDS_MILLIS, _ -> friends.forget());
         vertx.setPeriodic(

@@ -2,7 +2,10 @@ package datapunk.lake.mqtt.broker;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.deletion.DeletionApi;
+import datapunk.lake.bus.store.family.FamilyApi;
 import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.bus.store.live.DeviceStatus;
 import datapunk.lake.model.Owner;
@@ -30,7 +33,8 @@ import java.util.stream.Stream;
 
 /**
  * The devices of one account that have {@code friends}. Where they are comes from the store, so it is right after a
- * restart, after a deletion, and for those that send over HTTP. All else that they retain is in memory.
+ * restart, after a deletion, and for those that send over HTTP. All else that they retain is in memory. The
+ * account's own devices also see its geofences, and the family while the account shares.
  */
 final class Circle {
     /** Bytes of retained messages, above which the device with the most of them loses its oldest. */
@@ -45,6 +49,7 @@ final class Circle {
     private final Set<Subscriber> subscribers = new CopyOnWriteArraySet<>();
     private final Map<String, SequencedMap<String, Shared>> retained = new HashMap<>();
     private Map<String, Friend> friends = Map.of();
+    private List<FamilyApi.Member> family = List.of();
 
     /** A device and the messages that describe it, by topic. */
     private record Friend(DeviceStatus status, Map<String, String> toApps, Map<String, String> out) {
@@ -62,12 +67,23 @@ final class Circle {
         this.out = out;
         this.geofences = out.map(topics -> new GeofenceStates(bus, owner, topics, MOST_GEOFENCES));
         this.roster = new Roster(vertx, bus, owner, this::listed, () -> prepareList(bus, owner));
+        bus.subscribe(FamilyApi.CHANGED, _ -> roster.expedite());
+        bus.subscribe(AccountApi.CHANGED, _ -> roster.expedite());
+        bus.subscribe(StoreApi.CHANGED, change -> {
+            if (family.stream().anyMatch(member -> member.account().equals(change.owner()))) {
+                roster.expedite();
+            }
+        });
     }
 
     private Future<?> prepareList(Bus bus, Owner owner) {
         List<Future<?>> steps = new ArrayList<>();
         steps.add(forgetDeleted(bus, owner));
         geofences.ifPresent(states -> steps.add(states.read()));
+        steps.add(bus.ask(FamilyApi.READ, new FamilyApi.ReadFamily(owner))
+                .onSuccess(read -> family = read.members().stream()
+                        .filter(member -> !member.account().equals(owner))
+                        .toList()));
         return Future.join(steps);
     }
 
@@ -182,6 +198,9 @@ final class Circle {
         }
         findOwnDevice(subscriber).ifPresent(device -> {
             geofences.ifPresent(states -> described.putAll(states.describe(visible)));
+            if (subscriber.mayLocate(device)) { // else it expects all positions to be encrypted on their way
+                family.forEach(member -> described.putAll(FriendTopics.describe(member)));
+            }
         });
         described.keySet().removeAll(cards(subscriber));
         return described;

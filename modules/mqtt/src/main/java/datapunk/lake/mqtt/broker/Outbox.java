@@ -9,6 +9,7 @@ import io.vertx.mqtt.MqttEndpoint;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.Set;
 
 /** The messages on their way to one client. It gets only a few at once, and is left if it falls far behind. */
@@ -65,6 +66,17 @@ final class Outbox {
         waiting.add(letter);
         bytes += OVERHEAD + letter.payload().length;
         send();
+    }
+
+    /** Drops the messages on a topic that have not been sent yet. */
+    void withdraw(String topic) {
+        for (Iterator<Letter> each = waiting.iterator(); each.hasNext(); ) {
+            Letter letter = each.next();
+            if (letter.topic().equals(topic)) {
+                each.remove();
+                bytes -= OVERHEAD + letter.payload().length;
+            }
+        }
     }
 
     private void send() {

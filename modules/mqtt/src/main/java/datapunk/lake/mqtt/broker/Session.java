@@ -6,9 +6,11 @@ import io.netty.handler.codec.mqtt.MqttSubscriptionOption;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.Set;
 
 /** What the broker remembers of a client, if it wishes also from one connection to the next. */
 final class Session {
@@ -18,6 +20,17 @@ final class Session {
 
     /** Fingerprints of the messages of QoS 2 that are kept and not yet released, by packet id. */
     private final SequencedMap<Integer, Integer> unreleased = new LinkedHashMap<>();
+
+    /** The family's topics that were sent. An app may miss a removal while it is offline, so they stay in here. */
+    private final Set<String> familyTopics = new LinkedHashSet<>();
+
+    Set<String> familyTopics() {
+        return Collections.unmodifiableSet(familyTopics);
+    }
+
+    void rememberFamilyTopic(String topic) {
+        familyTopics.add(topic);
+    }
 
     Map<TopicFilter, MqttSubscriptionOption> subscriptions() {
         return Collections.unmodifiableMap(subscriptions);

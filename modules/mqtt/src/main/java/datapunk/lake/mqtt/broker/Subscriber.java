@@ -3,6 +3,7 @@ package datapunk.lake.mqtt.broker;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import datapunk.lake.bus.store.live.Device;
+import datapunk.lake.mqtt.topic.FriendTopics;
 import datapunk.lake.mqtt.topic.Told;
 import datapunk.lake.mqtt.topic.TopicFilter;
 import io.netty.handler.codec.mqtt.MqttProperties;
@@ -52,12 +53,22 @@ final class Subscriber {
     void begin() {
         endpoint.subscribeHandler(asked -> whenFresh(() -> subscribe(asked)));
         endpoint.unsubscribeHandler(this::unsubscribe);
-        circle.ifPresent(friends -> {
-            wire.ended().onSuccess(_ -> friends.leave(this));
-            if (!session.subscriptions().isEmpty()) {
-                whenFresh(() -> sendRetained(session.subscriptions()));
-            }
-        });
+        circle.ifPresent(friends -> wire.ended().onSuccess(_ -> friends.leave(this)));
+        if (!session.subscriptions().isEmpty()) {
+            whenFresh(() -> {
+                removeFormerFamily();
+                sendRetained(session.subscriptions());
+            });
+        }
+    }
+
+    /** Takes those members off the app's map whom it has seen in this session and may no longer see. */
+    private void removeFormerFamily() {
+        Map<String, String> current =
+                circle.map(friends -> friends.describedFor(this)).orElse(Map.of());
+        List.copyOf(session.familyTopics()).stream()
+                .filter(topic -> !current.containsKey(topic))
+                .forEach(topic -> offer(letter(topic, ""), false));
     }
 
     boolean isReady() {
@@ -74,9 +85,11 @@ final class Subscriber {
         return encrypted || other.profile().settings().secret().isEmpty();
     }
 
-    /** Passes on what was published on this connection. */
+    /** Passes on what was published on this connection, unless it is on a topic of the family. */
     void share(Device sender, Publication publication) {
-        circle.ifPresent(friends -> friends.share(this, Shared.of(sender, publication)));
+        if (!FriendTopics.isOfFamily(publication.message().topic())) {
+            circle.ifPresent(friends -> friends.share(this, Shared.of(sender, publication)));
+        }
     }
 
     private void whenFresh(Runnable then) {
@@ -177,6 +190,11 @@ final class Subscriber {
 
     private void send(Outbox.Letter letter, List<MqttSubscriptionOption> options, boolean retain) {
         if (!options.isEmpty()) {
+            if (FriendTopics.isOfFamily(letter.topic())) {
+                // A slow client must get neither a trail nor the position of somebody who has left.
+                outbox.withdraw(letter.topic());
+                session.rememberFamilyTopic(letter.topic());
+            }
             boolean acknowledged =
                     letter.acknowledged() && options.stream().anyMatch(option -> option.qos() != MqttQoS.AT_MOST_ONCE);
             outbox.add(new Outbox.Letter(letter.topic(), letter.payload(), acknowledged, retain));

@@ -52,8 +52,13 @@ public final class Roster {
 
     private void changed(Owner whose) {
         if (whose.equals(owner)) {
-            ticksLeft = 0;
+            expedite();
         }
+    }
+
+    /** Reads the next list within half a second. */
+    public void expedite() {
+        ticksLeft = 0;
     }
 
     private void tick() {

@@ -1,16 +1,24 @@
 package datapunk.lake.mqtt.topic;
 
+import datapunk.lake.bus.store.family.FamilyApi;
 import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.bus.store.live.DeviceStatus;
+import datapunk.lake.model.live.Position;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
-/** How a device appears to its friends: always under its id, whichever topic it has chosen itself. */
+/**
+ * How a device appears to its friends: always under its id, whichever topic it has chosen itself. A member of the family
+ * appears under the number of the account.
+ */
 public final class FriendTopics {
     private static final double KMH = 3.6;
     private static final int BASE_LEVELS = 3;
+    private static final String FAMILY = "owntracks/lake-family/";
+    private static final Pattern FAMILY_TOPIC = Pattern.compile(FAMILY + "\\d+(/.*)?", Pattern.DOTALL);
 
     private FriendTopics() {}
 
@@ -31,33 +39,57 @@ public final class FriendTopics {
                 : Optional.of(base(sender) + subject);
     }
 
+    /** Whether a topic is one on which only the lake publishes, about a member of the family. */
+    public static boolean isOfFamily(String topic) {
+        return FAMILY_TOPIC.matcher(topic).matches();
+    }
+
     /** The card and the last position of a device as OwnTracks reads them, by topic; none without a position. */
     public static Map<String, String> describe(DeviceStatus status) {
+        Device device = status.device();
+        return status.position()
+                .map(position -> {
+                    JsonObject location = locate(
+                            device.id().substring(0, Math.min(2, device.id().length())), position);
+                    putWhole(location, "alt", position.altitude());
+                    putWhole(location, "vel", position.speed() * KMH);
+                    putWhole(location, "cog", position.course());
+                    status.battery().ifPresent(battery -> putWhole(location, "batt", battery.percent()));
+                    return withCard(base(device), device.profile().name(), location);
+                })
+                .orElse(Map.of());
+    }
+
+    /** The same for a member of the family. The location names its topic, so that an echo is recognised anywhere. */
+    public static Map<String, String> describe(FamilyApi.Member member) {
+        int account = member.account().shard();
+        char first = Character.toUpperCase(member.name().charAt(0));
+        return member.position()
+                .map(position -> {
+                    JsonObject location =
+                            locate((first >= 'A' && first <= 'Z' ? first : 'F') + Integer.toString(account), position);
+                    putWhole(location, "batt", member.battery());
+                    return withCard(FAMILY + account, member.name(), location.put("topic", FAMILY + account));
+                })
+                .orElse(Map.of());
+    }
+
+    private static JsonObject locate(String initials, Position position) {
+        JsonObject location = JsonObject.of("_type", "location", "tid", initials)
+                .put("tst", Math.floorDiv(position.time(), 1000))
+                .put("lat", position.lat())
+                .put("lon", position.lon());
+        putWhole(location, "acc", position.accuracy());
+        return location;
+    }
+
+    private static Map<String, String> withCard(String topic, String name, JsonObject location) {
         Map<String, String> messages = new LinkedHashMap<>();
-        status.position().ifPresent(position -> {
-            Device device = status.device();
-            String initials = device.id().substring(0, Math.min(2, device.id().length()));
-            JsonObject location = JsonObject.of("_type", "location", "tid", initials)
-                    .put("tst", Math.floorDiv(position.time(), 1000))
-                    .put("lat", position.lat())
-                    .put("lon", position.lon());
-            putWhole(location, "acc", position.accuracy());
-            putWhole(location, "alt", position.altitude());
-            putWhole(location, "vel", position.speed() * KMH);
-            putWhole(location, "cog", position.course());
-            status.battery().ifPresent(battery -> putWhole(location, "batt", battery.percent()));
-            messages.put(
-                    base(device) + "/info",
-                    JsonObject.of(
-                                    "_type",
-                                    "card",
-                                    "tid",
-                                    initials,
-                                    "name",
-                                    device.profile().name())
-                            .encode());
-            messages.put(base(device), location.encode());
-        });
+        messages.put(
+                topic + "/info",
+                JsonObject.of("_type", "card", "tid", location.getString("tid"), "name", name)
+                        .encode());
+        messages.put(topic, location.encode());
         return messages;
     }
 
