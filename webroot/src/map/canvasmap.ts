@@ -35,7 +35,7 @@ export function canvasMap(el: HTMLElement, start: View, first: Scene, events: Ma
     const thisDraw = ++latestDraw
     events.idle?.(false)
     const [w, h, d] = [el.clientWidth, el.clientHeight, devicePixelRatio]
-    const [world, data] = await Promise.all([tiles.world(view, w, h), scene.tiles ? tiles.data(view, w, h, scene.tiles.url) : [], FONT_LOADED])
+    const [world, data] = await Promise.all([tiles.world(view, w, h), scene.tiles ? tiles.data(view, w, h, scene.tiles) : [], FONT_LOADED])
     if (thisDraw !== latestDraw || !g) return
     canvas.width = w * d
     canvas.height = h * d

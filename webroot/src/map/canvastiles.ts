@@ -3,6 +3,7 @@ import { PbfReader } from 'pbf'
 import { lakeHeaders, noteHeaders } from '../api/http'
 import { toWorld, worldSize } from '../logic/geo'
 import type { View } from '../logic/url'
+import { maxZoomOf, type Tiles } from './scene'
 import { worldFile } from './world'
 
 /** A tile and its square on the screen, in pixels. `tile` is undefined if it is empty or failed to load. */
@@ -14,7 +15,6 @@ export interface PlacedTile {
 }
 
 const MAX_WORLD_ZOOM = 7
-const MAX_DATA_ZOOM = 16
 const MAX_TILES = 400
 
 /** Loads the tiles of basemap and data for the canvas map and caches them in memory. */
@@ -27,9 +27,9 @@ export class CanvasTiles {
     return this.#visible(view, w, h, MAX_WORLD_ZOOM, (x, y, z) => this.#load(`world/${z}/${x}/${y}`, async () => (await worldFile.getZxy(z, x, y))?.data))
   }
 
-  data(view: View, w: number, h: number, template: string): Promise<PlacedTile[]> {
-    return this.#visible(view, w, h, MAX_DATA_ZOOM, (x, y, z) => {
-      const url = template.replace('{z}', String(z)).replace('{x}', String(x)).replace('{y}', String(y))
+  data(view: View, w: number, h: number, tiles: Tiles): Promise<PlacedTile[]> {
+    return this.#visible(view, w, h, maxZoomOf(tiles), (x, y, z) => {
+      const url = tiles.url.replace('{z}', String(z)).replace('{x}', String(x)).replace('{y}', String(y))
       return this.#load(url, async () => {
         const r = noteHeaders(await fetch(url, { headers: lakeHeaders() }))
         if (!r.ok) throw new Error(String(r.status))

@@ -6,16 +6,13 @@ import type { StreetMaps } from '../streets/maps'
 import { besideStreets, streetStyle } from '../streets/style'
 import { LABEL_GAP, type Side } from './labels'
 import { MODE_LINES, STOPS } from './modes'
-import { AREA, type Disc, type Line, type Marks, type Scene, type Tiles, valueOf, type Way } from './scene'
+import { AREA, type Disc, type Line, type Marks, maxZoomOf, type Scene, type Tiles, valueOf, type Way } from './scene'
 import { worldFile } from './world'
 
 type Layer = Record<string, unknown>
 const FONT = ['Inter Variable']
 /** Name of an empty picture of 20 × 20 pixels. */
 export const ROOM = 'room'
-/** A map enlarges the tiles of this zoom. */
-const MAX_TILE_ZOOM = 14
-const MAX_POINT_ZOOM = 16
 const LABEL_SIZE = 13
 const ROUND = { 'line-cap': 'round', 'line-join': 'round' }
 
@@ -128,7 +125,7 @@ function tiles(t: Tiles): Layer[] {
   ]
 }
 
-const tileSource = (t: Tiles): VectorSourceSpecification => ({ type: 'vector', tiles: [t.url], maxzoom: t.show === 'points' ? MAX_POINT_ZOOM : MAX_TILE_ZOOM })
+const tileSource = (t: Tiles): VectorSourceSpecification => ({ type: 'vector', tiles: [t.url], maxzoom: maxZoomOf(t) })
 
 function discs(): Layer[] {
   const [text, ground] = [valueOf('--text'), valueOf('--ground')]

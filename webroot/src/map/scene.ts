@@ -72,6 +72,9 @@ export interface Tiles {
   isOfPlace?: boolean
 }
 
+/** The greatest zoom for which the server has these tiles. A map enlarges them beyond it. */
+export const maxZoomOf = (tiles: Tiles): number => (tiles.show === 'points' ? 16 : 14)
+
 /** All that is drawn over the world. Parts that stay the same object are not drawn again. */
 export interface Scene {
   theme: Theme
