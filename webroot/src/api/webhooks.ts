@@ -1,6 +1,6 @@
 import { getJson, postJson, send } from './http'
 
-export const EVENT_TYPES = ['position', 'import', 'days'] as const
+export const EVENT_TYPES = ['position', 'enter', 'leave', 'import', 'days'] as const
 export type EventType = (typeof EVENT_TYPES)[number]
 
 /** How one request to a webhook went. `status` is that of HTTP, or 0 without an answer. */
@@ -10,13 +10,14 @@ export interface PostResult {
   status: number
 }
 
-/** An address to which the lake posts events. `device` and `bbox` are empty unless they narrow the positions. */
+/** An address to which the lake posts events. `device`, `bbox` and `geofence` are empty unless they narrow the events. */
 export interface Webhook {
   id: string
   url: string
   type: EventType[]
   device: string[]
   bbox: number[]
+  geofence: string[]
   delivered: number
   waiting: number
   missed: number
@@ -31,7 +32,8 @@ const PATH = '/api/webhooks'
 
 export const webhooks = async (): Promise<Webhook[]> => (await getJson<{ webhooks: Webhook[] }>(PATH)).webhooks
 
-export const addWebhook = async (url: string, type: EventType[]): Promise<NewWebhook> => (await (await postJson(PATH, { url, type })).json()) as NewWebhook
+export const addWebhook = async (url: string, type: EventType[], geofence: string[]): Promise<NewWebhook> =>
+  (await (await postJson(PATH, { url, type, ...(geofence.length > 0 && { geofence }) })).json()) as NewWebhook
 
 export const testWebhook = async (id: string): Promise<PostResult> => ((await (await send(`${PATH}/${id}/test`, { method: 'POST' })).json()) as { last: PostResult }).last
 

@@ -1,10 +1,12 @@
 <script lang="ts">
+  import { type Geofence, list as listGeofences } from '../api/geofences'
   import { errorText } from '../api/http'
   import { addWebhook, EVENT_TYPES, type EventType, type NewWebhook, type PostResult, removeWebhook, testWebhook, type Webhook, webhooks } from '../api/webhooks'
   import { clock, recentDay } from '../logic/format'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
   import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'
+  import GeofenceFilter from './GeofenceFilter.svelte'
   import Section from './Section.svelte'
 
   /** The addresses to which the lake posts what happens, and how that goes. */
@@ -17,6 +19,8 @@
   let adding = $state(false)
   let url = $state('')
   let types = $state<EventType[]>(['position'])
+  let geofences = $state.raw<Geofence[] | undefined>()
+  let chosen = $state<string[]>([])
   let problem = $state('')
   let busy = $state(false)
 
@@ -28,8 +32,15 @@
     return () => clearInterval(timer)
   })
 
+  const wantsCrossings = $derived(types.includes('enter') || types.includes('leave'))
+  const needsGeofences = $derived(wantsCrossings || !!all?.some((h) => h.geofence.length))
+  $effect(() => {
+    if (needsGeofences) listGeofences().then((found) => (geofences = found), (e: unknown) => (problem = errorText(e)))
+  })
+
+  const geofenceName = (id: string) => (geofences ? (geofences.find((g) => g.id === id)?.name ?? s.deletedGeofence(id)) : id)
   const said = (r: PostResult) => (r.outcome === 'refused' ? s.refused(r.status) : s.outcomes[r.outcome])
-  const wants = (h: Webhook) => [...h.type.map((t) => s.types[t]), ...h.device, ...(h.bbox.length ? [s.inBox] : []), s.delivered(h.delivered)].join(' · ')
+  const wants = (h: Webhook) => [...h.type.map((t) => s.types[t]), ...(h.geofence.length ? [s.onlyAt(w.list(h.geofence.map(geofenceName)))] : []), ...h.device, ...(h.bbox.length ? [s.inBox] : []), s.delivered(h.delivered)].join(' · ')
   const toggle = (t: EventType) => (types = types.includes(t) ? types.filter((other) => other !== t) : [...types, t])
 
   async function change(action: () => Promise<unknown>) {
@@ -48,7 +59,8 @@
   function add(e: SubmitEvent) {
     e.preventDefault()
     void change(async () => {
-      added = await addWebhook(url.trim(), types)
+      added = await addWebhook(url.trim(), types, wantsCrossings ? chosen : [])
+      chosen = []
       url = ''
       adding = false
     })
@@ -82,7 +94,8 @@
       <div role="group" aria-label={s.what}>
         {#each EVENT_TYPES as t (t)}<button type="button" class="chip" class:on={types.includes(t)} aria-pressed={types.includes(t)} onclick={() => toggle(t)}>{s.types[t]}</button>{/each}
       </div>
-      {#if types.includes('position')}<p class="dim">{s.notice}</p>{/if}
+      {#if wantsCrossings && geofences}<GeofenceFilter {geofences} bind:chosen />{/if}
+      {#if wantsCrossings || types.includes('position')}<p class="dim">{s.notice}</p>{/if}
       <p><button class="button" disabled={busy || !types.length}>{s.save}</button></p>
     </form>
   </details>
