@@ -28,6 +28,8 @@
     map: () => import('./pages/MapPage.svelte'),
     places: () => import('./pages/PlacesPage.svelte'),
     place: () => import('./pages/PlacePage.svelte'),
+    geofences: () => import('./pages/GeofencesPage.svelte'),
+    family: () => import('./pages/FamilyPage.svelte'),
     trips: () => import('./pages/TripsPage.svelte'),
     trip: () => import('./pages/TripPage.svelte'),
     years: () => import('./pages/YearPage.svelte'),

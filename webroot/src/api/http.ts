@@ -100,6 +100,10 @@ const jsonRequest = (method: string, body: unknown): RequestInit => ({ method, h
 
 export const postJson = (path: string, body: unknown): Promise<Response> => send(path, jsonRequest('POST', body))
 
+export async function putJson<T>(path: string, body: unknown): Promise<T> {
+  return (await (await send(path, jsonRequest('PUT', body))).json()) as T
+}
+
 export async function patchJson<T>(path: string, body: unknown): Promise<T> {
   return (await (await send(path, jsonRequest('PATCH', body))).json()) as T
 }

@@ -3,8 +3,9 @@ import type { View } from './url'
 
 export type LonLat = [lon: number, lat: number]
 
-const EARTH = 6_371_008.8
-const rad = (d: number): number => (d * Math.PI) / 180
+/** The mean radius in metres. */
+export const EARTH = 6_371_008.8
+export const rad = (d: number): number => (d * Math.PI) / 180
 
 /** Great-circle distance in metres. */
 export function distance(a: LonLat, b: LonLat): number {

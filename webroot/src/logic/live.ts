@@ -12,7 +12,7 @@ const MINUTE = 60_000
 const HOUR = 60 * MINUTE
 const DAY = 24 * HOUR
 /** An older position does not say where somebody is now. */
-const FRESH = HOUR
+export const FRESH = HOUR
 /** So long before a key ends, its device says so. */
 const KEY_WARNING = 3 * DAY
 /** So near to a stay, one is still there. In metres. */
@@ -51,7 +51,7 @@ export function moved(d: LiveDevice, frame: PositionFrame, now: number): LiveDev
 }
 
 /** The day of a position where it is, which need not be that of the browser. */
-export function dayAt(p: Position): DayNumber {
+export function dayAt(p: Pick<Position, 'time' | 'timeZone'>): DayNumber {
   const time = Date.parse(p.time)
   return p.timeZone ? Math.floor((time + offsetOf(time, p.timeZone) * MINUTE) / DAY) : today(time)
 }

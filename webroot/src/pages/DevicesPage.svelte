@@ -30,6 +30,7 @@
     {:else}
       <h1 class="large"><Rich text={title} /></h1>
       <p class="lead dim">{lead}</p>
+      {#if devices.all.length}<p class="actions"><a class="button" href="#/geofences">{w.pages.geofences}</a><a class="button" href="#/family">{w.pages.family}</a></p>{/if}
       <div class="columns">
         {#if devices.all.length}
           <ul class="rows" data-testid="devices">{#each devices.all as d (d.id)}<DeviceRow device={d} />{/each}</ul>

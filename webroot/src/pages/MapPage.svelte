@@ -116,6 +116,8 @@
       {#if hasPhotos()}<button class="chip" aria-pressed={showsPhotos} onclick={() => router.update({ id: showsPhotos ? 'routes' : 'photos' })} data-testid="photo-layer"><Image size={18} strokeWidth={1.75} aria-hidden="true" />{w.pages.photos}</button>{/if}
       <button class="chip" aria-pressed={hasNights} onclick={() => (hasNights = !hasNights)}><BedDouble size={18} strokeWidth={1.75} aria-hidden="true" />{w.map.nights}</button>
       {#if here}<button class="chip now" title={w.live.showNow} onclick={() => map?.fit(including(undefined, lonLat(here)), PADDING, Math.max(TOWN_VIEW, view?.zoom ?? 0))}><LocateFixed size={18} strokeWidth={1.75} aria-hidden="true" />{w.live.now}</button>{/if}
+      <a class="chip" href="#/geofences">{w.pages.geofences}</a>
+      <a class="chip" href="#/family">{w.pages.family}</a>
     </div>
     <div class="zoom card">
       <button class="button plain icon tool" aria-label={w.map.nearer} onclick={() => map?.zoomBy(1)}><Plus size={20} strokeWidth={1.75} /></button>
@@ -173,6 +175,18 @@
     inset-inline-start: var(--s24);
     display: flex;
     gap: var(--s8);
+  }
+
+  a.chip {
+    color: var(--accent);
+    font-weight: 560;
+  }
+
+  @media (min-width: 701px) {
+    .layers {
+      flex-wrap: wrap;
+      max-width: calc(100% - 104px);
+    }
   }
 
   .chip {

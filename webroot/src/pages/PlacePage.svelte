@@ -1,4 +1,6 @@
 <script lang="ts">
+  import { create as createGeofence } from '../api/geofences'
+  import { errorText } from '../api/http'
   import * as api from '../api/lake'
   import Notes from '../edit/Notes.svelte'
   import { count, weekdayLetters } from '../logic/format'
@@ -19,6 +21,7 @@
   import { look } from '../state/look.svelte'
   import { places } from '../state/places.svelte'
   import { href, router } from '../state/router.svelte'
+  import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'
 
   type Shown = Awaited<ReturnType<typeof api.place>>
@@ -63,6 +66,15 @@
     renaming = undefined
   }
 
+  async function addGeofence() {
+    try {
+      const [created] = await createGeofence({ place: id, name: [...(place?.name ?? '')].slice(0, 100).join('') })
+      if (created) router.navigate({ page: 'geofences', id: created.id })
+    } catch (e) {
+      toasts.error(errorText(e), { label: w.geofences.all, run: () => router.navigate({ page: 'geofences' }) })
+    }
+  }
+
   const discs = $derived(placeDiscs(places.all ?? [], id))
   const own = $derived(discs.find((d) => d.id === id))
   const scene = $derived<Scene>({ ...EMPTY_SCENE, theme: look.theme, discs, names: true, marks: { rings: own ? [{ at: own.at, radius: own.radius + 5 }] : [], lines: [] }, tiles: { show: 'ways', url: `${location.origin}/api/ways/{z}/{x}/{y}.mvt?place=${id}`, faint: false, isOfPlace: true } })
@@ -95,6 +107,7 @@
       {/if}
       <p class="lead">{shown && placeSummary(shown)}</p>
       {#if place.address}<p class="dim">{place.address}</p>{/if}
+      <p class="geofence"><button class="link" onclick={addGeofence}>{w.geofences.fromPlace}</button></p>
       <Notes anchor={{ subject: 'place', lon: place.lon, lat: place.lat }} placeId={place.id} />
       <Highlights filter={{ place: place.id }} columns={4} rows={2} />
       <h2>{w.place.every}</h2>
@@ -139,6 +152,10 @@
     background: none;
     font: 640 var(--t32);
     letter-spacing: -0.028em;
+  }
+
+  .geofence {
+    margin-top: var(--s8);
   }
 
   form {

@@ -52,6 +52,9 @@
     <span>{connectedText(live.all ?? [])} {#if troubled.length}<span class="dim">{w.live.lookAt(w.list(troubled))}</span>{/if}</span>
     <a class="link" href="#/devices">{live.all?.length ? s.show : w.live.connect.title}</a>
   </div>
+  {#each ['geofences', 'family'] as const as page (page)}
+    <div class="line"><span>{w.pages[page]} <span class="dim">{w[page].teaser}</span></span><a class="link" href="#/{page}" aria-label="{s.show}: {w.pages[page]}">{s.show}</a></div>
+  {/each}
 </Section>
 
 <style>

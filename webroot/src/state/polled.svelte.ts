@@ -11,6 +11,8 @@ export class Polled<T> {
   readonly #read: () => Promise<T>
   readonly #interval: number
   #loading = false
+  /** Counts calls of `set`, so that a response to an earlier request does not replace their value. */
+  #version = 0
 
   constructor(read: () => Promise<T>, interval = 2000) {
     this.#read = read
@@ -27,12 +29,24 @@ export class Polled<T> {
     return () => clearInterval(timer)
   }
 
+  /** Takes the value that the server returned for a change. */
+  set(value: T): void {
+    this.#version++
+    this.#receive(value)
+  }
+
+  #receive(value: T): void {
+    this.latest = value
+    this.receivedAt = Date.now()
+    this.error = ''
+  }
+
   async load(): Promise<void> {
+    const version = this.#version
     this.#loading = true
     try {
-      this.latest = await this.#read()
-      this.receivedAt = Date.now()
-      this.error = ''
+      const value = await this.#read()
+      if (version === this.#version) this.#receive(value)
     } catch (e) {
       this.error = errorText(e)
       if (e instanceof ApiError && e.status === 401) lake.report(e)

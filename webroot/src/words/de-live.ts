@@ -136,7 +136,7 @@ export const live: typeof import('./en-live').live = {
   name: 'Name',
   rename: 'Umbenennen',
   whose: 'Getragen von',
-  friends: ['Freunde', 'Geräte mit dieser Einstellung sehen einander in OwnTracks'],
+  friends: ['Freunde', 'Geräte mit dieser Einstellung sehen einander in OwnTracks. Deine eigenen sehen auch die Familie, solange du deinen Standort teilst.'],
   forwards: ['Gateway', 'Legt für jeden Absender in den Nachrichten ein Gerät an'],
   messages: 'Nachrichten',
   speed: 'Geschwindigkeitseinheit',

@@ -3,6 +3,8 @@ import type { Page } from '../logic/url'
 import { count, distanceText, longDay } from '../logic/format'
 import { edit } from './de-edit'
 import { entries } from './de-entries'
+import { family } from './de-family'
+import { geofences } from './de-geofences'
 import { live } from './de-live'
 import { photos } from './de-photos'
 import { mail } from './de-mail'
@@ -57,6 +59,8 @@ export const de: Words = {
   undone: 'Korrektur rückgängig gemacht',
   tryAgain: 'Erneut versuchen',
   live,
+  geofences,
+  family,
 
   bar: {
     more: 'Mehr',
@@ -72,7 +76,7 @@ export const de: Words = {
   },
   pages: {
     life: 'Leben', day: 'Tag', map: 'Karte', places: 'Orte', place: 'Ort', trips: 'Reisen', trip: 'Reise', years: 'Jahre', memories: 'Rückblick',
-    photos: 'Fotos', mail: 'E-Mail', people: 'Personen', vitals: 'Gesundheit',
+    geofences: 'Geofences', family: 'Familie', photos: 'Fotos', mail: 'E-Mail', people: 'Personen', vitals: 'Gesundheit',
     search: 'Suche', add: 'Daten hinzufügen', settings: 'Einstellungen', devices: 'Geräte', status: 'Status', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Warnungen', indexes: 'Indizes', accounts: 'Konten', sessions: 'Angemeldete Browser', about: 'Info', parts: 'Komponenten',
   } satisfies Record<Page, string>,
   failed: { title: 'Diese Seite konnte nicht geladen werden', text: 'Prüfe deine Verbindung.', broken: 'Ein Fehler ist aufgetreten', brokenText: 'Diese Seite kann wegen eines Programmfehlers nicht angezeigt werden. Deine Daten sind nicht betroffen.' },

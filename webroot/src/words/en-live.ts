@@ -137,7 +137,7 @@ export const live = {
   name: 'Name',
   rename: 'Rename',
   whose: 'Carried by',
-  friends: ['Friends', 'Devices with this setting can see each other in OwnTracks'] as [name: string, text: string],
+  friends: ['Friends', 'Devices with this setting see each other in OwnTracks. Your own also see the family while you share your position.'] as [name: string, text: string],
   forwards: ['Gateway', 'Creates a device for each sender named in its messages'] as [name: string, text: string],
   messages: 'Messages',
   speed: 'Speed unit',

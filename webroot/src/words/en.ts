@@ -3,6 +3,8 @@ import type { Page } from '../logic/url'
 import { count, distanceText, longDay } from '../logic/format'
 import { edit } from './en-edit'
 import { entries } from './en-entries'
+import { family } from './en-family'
+import { geofences } from './en-geofences'
 import { live } from './en-live'
 import { photos } from './en-photos'
 import { mail } from './en-mail'
@@ -49,6 +51,8 @@ export const en = {
   undone: 'Correction undone',
   tryAgain: 'Try again',
   live,
+  geofences,
+  family,
 
   bar: {
     main: 'Main',
@@ -65,7 +69,7 @@ export const en = {
 
   pages: {
     life: 'Life', day: 'Day', map: 'Map', places: 'Places', place: 'Place', trips: 'Trips', trip: 'Trip', years: 'Years', memories: 'Memories',
-    photos: 'Photos', mail: 'Email', people: 'People', vitals: 'Health',
+    geofences: 'Geofences', family: 'Family', photos: 'Photos', mail: 'Email', people: 'People', vitals: 'Health',
     search: 'Search', add: 'Add data', settings: 'Settings', devices: 'Devices', status: 'Status', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Alerts', indexes: 'Indexes', accounts: 'Accounts', sessions: 'Signed-in browsers', about: 'About', parts: 'Components',
   } satisfies Record<Page, string>,
   failed: { title: 'This page could not be loaded', text: 'Check your connection.', broken: 'Something went wrong', brokenText: 'This page could not be displayed because of a bug. Your data is not affected.' },

@@ -1,0 +1,120 @@
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import * as api from '../api/geofences'
+  import { errorText } from '../api/http'
+  import { type RingIndex, ringIndexesOf, partsOf } from '../logic/geofences'
+  import { w } from '../words'
+  import { type Draft, RADIUS } from './draft.svelte'
+
+  interface Props {
+    draft: Draft
+    /** False in a browser without WebGL 2, which the drawing library needs. */
+    canDraw: boolean
+    /** Asks for these rings to be shown on the map. */
+    onreveal: (rings: api.Ring[]) => void
+    onsaved: (geofence: api.Geofence) => void
+    oncancel: () => void
+  }
+  /** The name and shape of a draft. A refusal of the server leaves both as they are. */
+  let { draft, canDraw, onreveal, onsaved, oncancel }: Props = $props()
+  const s = w.geofences.form
+  let lat = $state<number | null>(null)
+  let lon = $state<number | null>(null)
+  let radius = $state<number | null>(RADIUS.usual)
+  let problem = $state('')
+  let busy = $state(false)
+
+  $effect(() => {
+    if (draft.shape?.shape === 'circle') ({ lat, lon, radius } = draft.shape)
+  })
+
+  const parts = $derived(draft.shape ? partsOf(draft.shape) : [])
+  const rings = $derived(draft.shape ? ringIndexesOf(draft.shape) : [])
+  const hint = $derived.by(() => {
+    if (!canDraw) return s.withoutWebGl[draft.kind]
+    return draft.tools === 'ready' ? s[draft.shape ? 'edit' : 'draw'][draft.kind] : s.tools[draft.tools]
+  })
+
+  /** Takes the typed circle once all of its fields are valid. */
+  function takeCircle(fields: HTMLElement) {
+    if (lat === null || lon === null || radius === null || fields.querySelector(':invalid')) return
+    const circle: api.Circle = { shape: 'circle', lon, lat, radius }
+    draft.replace(circle)
+    onreveal(partsOf(circle).flat())
+  }
+
+  function selectRing(at: RingIndex | undefined) {
+    if (!at) return
+    draft.selectRing(at)
+    onreveal(parts[at.part] ?? [])
+  }
+
+  async function save(e: SubmitEvent) {
+    e.preventDefault()
+    const { original, changes } = draft
+    problem = draft.shape ? '' : s.unfinished
+    if (busy || problem) return
+    if (!Object.keys(changes).length) return oncancel()
+    busy = true
+    try {
+      const [saved] = original ? [await api.change(original.id, changes)] : await api.create(changes)
+      if (saved) onsaved(saved)
+    } catch (error) {
+      problem = errorText(error)
+    }
+    busy = false
+  }
+
+  /** On a phone, the keyboard would cover the map. */
+  const focusName = (el: HTMLInputElement) => untrack(() => void (matchMedia('(pointer: fine)').matches && el.focus()))
+</script>
+
+<h1>{draft.original ? s.editTitle : w.geofences.add[draft.kind]}</h1>
+<form onsubmit={save} aria-busy={busy} data-tools={draft.tools} data-testid="geofence-form">
+  <p class="dim" role="status">{hint}</p>
+  <label><span class="small dim">{s.name}</span><input class="input" bind:value={draft.name} maxlength="100" required {@attach focusName} /></label>
+  {#if draft.kind === 'circle'}
+    <div class="circle" oninput={(e) => takeCircle(e.currentTarget)}>
+      <label><span class="small dim">{s.lat}</span><input class="input" type="number" min="-90" max="90" step="any" bind:value={lat} required /></label>
+      <label><span class="small dim">{s.lon}</span><input class="input" type="number" min="-180" max="180" step="any" bind:value={lon} required /></label>
+      <label><span class="small dim">{s.radius}</span><input class="input" type="number" min={RADIUS.min} max={RADIUS.max} step="any" bind:value={radius} required /></label>
+    </div>
+  {:else if rings.length > 1 && canDraw}
+    <label>
+      <span class="small dim">{s.ring}</span>
+      <select class="input" onchange={(e) => selectRing(rings[e.currentTarget.selectedIndex])}>
+        {#each rings as { part, ring }, i (i)}<option>{s.ringName(parts.length > 1 ? part + 1 : 0, ring)}</option>{/each}
+      </select>
+    </label>
+    <p class="small dim">{s.othersKept}</p>
+  {/if}
+  {#if problem}<p class="wrong" role="alert">{problem}</p>{/if}
+  <div class="actions">
+    <button class="button primary">{w.save}</button>
+    {#if rings.length === 1 && draft.tools !== 'loading' && draft.kind === 'polygon'}<button type="button" class="button" onclick={() => draft.replace(undefined)}>{s.redraw}</button>{/if}
+    <button type="button" class="button plain" onclick={oncancel}>{w.cancel}</button>
+  </div>
+</form>
+
+<style>
+  form {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s8);
+    margin-top: var(--s8);
+  }
+
+  .circle {
+    display: grid;
+    grid-template-columns: repeat(3, 1fr);
+    gap: var(--s8);
+  }
+
+  .actions {
+    margin-top: var(--s8);
+  }
+
+  .wrong {
+    overflow-wrap: anywhere;
+  }
+</style>
