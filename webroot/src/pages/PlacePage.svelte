@@ -27,7 +27,9 @@
   type Shown = Awaited<ReturnType<typeof api.place>>
   const FIRST_HOUR = 6
 
-  const id = $derived(router.route.id ?? '')
+  /** The route changes just before this page is replaced, and its ID then no longer names a place. */
+  let placeId = ''
+  const id = $derived(router.route.page === 'place' ? (placeId = router.route.id ?? '') : placeId)
   let shown = $state.raw<Shown | undefined>()
   let isUnknown = $state(false)
   let width = $state(0)

@@ -28,12 +28,6 @@ class AccountsPageIT extends BrowserTestCase {
         return session;
     }
 
-    private static void check(BrowserSession session, String name) {
-        session.assertAccessible();
-        assertEquals(0, session.number("() => document.documentElement.scrollWidth - innerWidth"));
-        session.screenshot(name);
-    }
-
     private static String shownValue(BrowserSession session, String testId) {
         return session.byTestId(testId).locator("code").textContent();
     }
@@ -49,16 +43,16 @@ class AccountsPageIT extends BrowserTestCase {
             admin.button("Add member").click();
             String link = shownValue(admin, "invitation");
             admin.awaitText("Invited · Link valid until");
-            check(admin, "accounts-desktop");
+            admin.checkPage("accounts-desktop");
 
             phone.page.navigate(link);
             phone.button("Accept invitation").waitFor();
-            check(phone, "invitation-phone");
+            phone.checkPage("invitation-phone");
             phone.button("Accept invitation").click();
             String token = shownValue(phone, "new-token");
             phone.page.reload();
             assertEquals(token, shownValue(phone, "new-token"));
-            check(phone, "invitation-token-phone");
+            phone.checkPage("invitation-token-phone");
             phone.button("I have saved it").click();
             phone.byTestId("empty").waitFor();
             assertFalse(phone.page
@@ -95,7 +89,7 @@ class AccountsPageIT extends BrowserTestCase {
             session.page.getByLabel("Type the member’s name").fill("Cle");
             session.page.keyboard().press("Enter");
             assertTrue(session.byTestId("confirm").isDisabled());
-            check(session, "accounts-delete-phone");
+            session.checkPage("accounts-delete-phone");
             session.page.keyboard().type("o");
             session.page.keyboard().press("Enter");
 
@@ -114,7 +108,7 @@ class AccountsPageIT extends BrowserTestCase {
                     .add("Ben", Duration.ofHours(1))
                     .getJsonObject("invitation")
                     .getString("code");
-            check(session.go("#/accounts"), "accounts-phone");
+            session.go("#/accounts").checkPage("accounts-phone");
             session.page.navigate(lake.url() + "/#invitation=" + link);
             session.awaitText("This browser is signed in as owner.");
             session.button("Accept invitation").click();
@@ -123,7 +117,7 @@ class AccountsPageIT extends BrowserTestCase {
 
             // Any request for an administrator's route would fail the test with its status.
             session.go("#/settings").awaitText("Your account");
-            check(session, "settings-member-phone");
+            session.checkPage("settings-member-phone");
             for (String page :
                     List.of("status", "accounts", "alerts", "pipeline", "traces", "indexes", "cache", "cluster")) {
                 session.go("#/settings").awaitText("Your account");

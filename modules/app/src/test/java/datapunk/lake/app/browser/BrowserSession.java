@@ -183,6 +183,13 @@ final class BrowserSession implements AutoCloseable {
         assertEquals(List.of(), page.evaluate(AXE), () -> "axe at " + page.url());
     }
 
+    /** Asserts that the page is accessible and no wider than the screen, and offers a screenshot of it. */
+    void checkPage(String name) {
+        assertAccessible();
+        assertEquals(0, number("() => document.documentElement.scrollWidth - innerWidth"));
+        screenshot(name);
+    }
+
     /** Saves a screenshot if {@code LAKE_TEST_SCREENSHOTS} is set. */
     void screenshot(String name) {
         if (System.getenv("LAKE_TEST_SCREENSHOTS") != null) {
