@@ -3,8 +3,11 @@ package datapunk.lake.bench;
 import datapunk.lake.bench.live.BareInserts;
 import datapunk.lake.bench.live.Books;
 import datapunk.lake.bench.live.FoldTimes;
+import datapunk.lake.bench.live.GeofenceRounds;
 import datapunk.lake.bench.live.Load;
 import datapunk.lake.bench.live.Phone;
+import datapunk.lake.bench.live.RouteGeofences;
+import datapunk.lake.bench.live.SendingAccount;
 import datapunk.lake.bench.live.Wire;
 import datapunk.lake.bench.process.Cpu;
 import datapunk.lake.bench.process.LakeProcess;
@@ -22,6 +25,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -65,12 +69,28 @@ final class LiveBench extends ServerBench {
             description = "Points per measurement of CPU time, at most 180 (${DEFAULT-VALUE}).")
     private int cpuPoints = 30;
 
+    @Option(
+            names = "--geofences",
+            paramLabel = "N",
+            description = "Measure only the throughput that N geofences cost, from 1 to 5000.")
+    private @Nullable Integer geofences;
+
+    @Option(
+            names = "--rounds",
+            defaultValue = "12",
+            description = "With --geofences: an even number of rounds with and without them (${DEFAULT-VALUE}).")
+    private int rounds = 12;
+
     private final List<Phone> all = new ArrayList<>();
 
     @Override
     void measure(Path folder, PrivatePostgres postgres) throws IOException, InterruptedException {
         if (cpuPoints < 1 || cpuPoints > Phone.MOVING) {
             throw new IOException("--cpu-points must be 1 to " + Phone.MOVING);
+        }
+        if (geofences != null) {
+            measureGeofences(folder, postgres, geofences);
+            return;
         }
         if (!cpuOnly) {
             throughput(folder, postgres);
@@ -82,6 +102,60 @@ final class LiveBench extends ServerBench {
                 new PointCost(this, lake, server.pid(), cpuPoints).measure(own);
             }
         }
+    }
+
+    private void measureGeofences(Path folder, PrivatePostgres postgres, int count)
+            throws IOException, InterruptedException {
+        check("--geofences", count, 1, 5000);
+        check("--rounds", rounds, 2, 100);
+        check("--connections", connections, 1, 100);
+        if (rounds % 2 != 0 || cpuOnly) {
+            throw new IOException("--geofences needs an even number of --rounds, and excludes --cpu-only");
+        }
+        try (LakeProcess lake = start(folder, postgres)) {
+            var without = SendingAccount.create(lake, "Without", connections, START);
+            var with = SendingAccount.create(lake, "With", connections, START);
+            var areas = new RouteGeofences(with.phones(), count);
+            lake.post("/api/geofences", with.token(), areas.toGeoJson());
+            var comparison = new GeofenceRounds(without, with);
+            putCost("geofence", comparison.measure(rounds, Phone.LEG, 1));
+            putCost("geofence_batch", comparison.measure(rounds, 5 * Phone.LEG, 100));
+            long detected = countCrossings(lake);
+            RouteGeofences.Expectation expected = areas.expect(with.phones());
+            result.put("geofences", count)
+                    .put(
+                            "points",
+                            with.phones().stream()
+                                    .mapToLong(Phone::acknowledged)
+                                    .sum())
+                    .put("crossings", detected)
+                    .put("crossings_expected_min", expected.fewest())
+                    .put("crossings_expected_max", expected.most());
+            String outcome = detected + " crossings, expected " + expected.fewest() + " to " + expected.most();
+            if (detected < expected.fewest() || detected > expected.most()) {
+                throw new IOException(outcome);
+            }
+            say(outcome);
+        }
+    }
+
+    /** The lake updates the counter about once a second, so it is read until it stops growing. */
+    private static long countCrossings(LakeProcess lake) throws IOException, InterruptedException {
+        long before;
+        long count = -1;
+        do {
+            before = count;
+            lake.pause(3000);
+            count = (long) metric(lake.metrics(), "lake_geofence_crossings_total");
+        } while (count != before);
+        return count;
+    }
+
+    private void putCost(String name, GeofenceRounds.Cost cost) {
+        put(name + "_without_per_s", cost.perSecondWithout());
+        put(name + "_with_per_s", cost.perSecondWith());
+        put(name + "_overhead", cost.overhead());
+        put(name + "_overhead_error", cost.standardError());
     }
 
     private void throughput(Path folder, PrivatePostgres postgres) throws IOException, InterruptedException {

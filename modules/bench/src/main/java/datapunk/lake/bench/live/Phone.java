@@ -20,7 +20,8 @@ public final class Phone {
     /** Points of a day. */
     public static final int DAY = 86_400 / INTERVAL;
 
-    private static final int LEG = DAY / 6;
+    /** Points of one move and the stay that follows it. */
+    public static final int LEG = DAY / 6;
 
     /** Points of one move. */
     public static final int MOVING = LEG / 8;
@@ -42,10 +43,16 @@ public final class Phone {
     /** Adds phones to a lake; the first is the person's own. @param start of their first point */
     public static List<Phone> add(LakeProcess lake, String app, int count, Instant start)
             throws IOException, InterruptedException {
+        return add(lake, lake.key(), app, count, start);
+    }
+
+    /** The same in the account of this token. Phones with the same name take the same path in every account. */
+    static List<Phone> add(LakeProcess lake, String token, String app, int count, Instant start)
+            throws IOException, InterruptedException {
         List<Phone> phones = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            JsonObject added =
-                    lake.post("/api/live/devices", JsonObject.of("name", app + " " + i, "app", app, "own", i == 0));
+            JsonObject added = lake.post(
+                    "/api/live/devices", token, JsonObject.of("name", app + " " + i, "app", app, "own", i == 0));
             phones.add(new Phone(
                     added.getJsonObject("device").getString("id"),
                     added.getString("key"),
@@ -98,6 +105,11 @@ public final class Phone {
         return 55_640_000 + offset(point, 2, 70_000);
     }
 
+    /** Metres. */
+    int accuracy(int point) {
+        return 4 + noise(point, 5, 20);
+    }
+
     private int offset(int point, int axis, int range) {
         int from = noise(point / LEG % 5, axis, range);
         int to = noise((point / LEG + 1) % 5, axis, range);
@@ -121,7 +133,7 @@ public final class Phone {
         sent++;
         return "{\"_type\":\"location\",\"tid\":\"ph\",\"tst\":" + time(point) + ",\"created_at\":" + (time(point) + 1)
                 + ",\"lat\":" + lat(point) / 1e6 + ",\"lon\":" + lon(point) / 1e6 + ",\"acc\":"
-                + (4 + noise(point, 5, 20)) + ",\"alt\":" + (5 + noise(point, 6, 12)) + ",\"vac\":"
+                + accuracy(point) + ",\"alt\":" + (5 + noise(point, 6, 12)) + ",\"vac\":"
                 + (2 + noise(point, 7, 4)) + ",\"batt\":" + battery(point) + ",\"bs\":1,\"m\":2,\"t\":\"t\","
                 + (moves(point)
                         ? "\"conn\":\"m\",\"vel\":" + (8 + noise(point, 8, 12)) + ",\"cog\":" + noise(point, 9, 360)
@@ -137,7 +149,7 @@ public final class Phone {
             batch.add("{\"type\":\"Feature\",\"geometry\":{\"type\":\"Point\",\"coordinates\":[" + lon(point) / 1e6
                     + "," + lat(point) / 1e6 + "]},\"properties\":{\"timestamp\":\""
                     + Instant.ofEpochSecond(time(point)) + "\",\"altitude\":" + (5 + noise(point, 6, 12))
-                    + ",\"horizontal_accuracy\":" + (4 + noise(point, 5, 20))
+                    + ",\"horizontal_accuracy\":" + accuracy(point)
                     + ",\"vertical_accuracy\":3,\"battery_state\":\"unplugged\",\"battery_level\":"
                     + battery(point) / 100.0 + ",\"device_id\":\"phone\","
                     + (moves(point)
