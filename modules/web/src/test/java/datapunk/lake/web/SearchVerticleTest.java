@@ -25,7 +25,9 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -173,6 +175,33 @@ class SearchVerticleTest {
                                 JsonObject.of("q", text).toBuffer())
                         .status());
         assertEquals(text, REQUESTS.getLast().text());
+    }
+
+    @Test
+    void noRouteTriesToDecodeABodyAsAForm() {
+        Buffer body = Buffer.buffer("100%");
+        for (RoutesTest.Route route : RoutesTest.routes()) {
+            if (Set.of(HttpMethod.POST, HttpMethod.PUT, HttpMethod.PATCH).contains(route.method())
+                    && !route.access().equals("device")) {
+                List<Integer> statuses = Stream.of("application/json", "application/x-www-form-urlencoded")
+                        .map(type -> Map.of("Authorization", "Bearer " + WebRig.TOKEN, "Content-Type", type))
+                        .map(headers -> rig.send(route.method(), route.filledIn(), headers, body)
+                                .status())
+                        .toList();
+                assertEquals(statuses.getFirst(), statuses.getLast(), route::toString);
+            }
+        }
+    }
+
+    @Test
+    void aBodyThatIsTooLargeIsToldTheLimitOfItsRoute() {
+        Reply reply = rig.send(
+                HttpMethod.PUT,
+                "/api/family",
+                Map.of("Authorization", "Bearer " + WebRig.TOKEN),
+                Buffer.buffer(" ".repeat(5000)));
+        assertEquals(413, reply.status());
+        assertTrue(reply.json().getString("detail").contains("larger than 4 KB"), reply.json()::encode);
     }
 
     @Test

@@ -8,12 +8,12 @@ import datapunk.lake.bus.store.correction.CorrectionJson;
 import datapunk.lake.bus.store.deletion.DeletionApi;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.web.auth.Caller;
+import datapunk.lake.web.problem.JsonBody;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import io.vertx.ext.web.handler.BodyHandler;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -32,9 +32,7 @@ public final class CorrectionRoutes {
 
     /** Adds the routes. */
     public void add(Router router) {
-        router.post("/api/corrections")
-                .handler(BodyHandler.create(false).setBodyLimit(BODY_LIMIT))
-                .handler(this::correct);
+        router.post("/api/corrections").handler(JsonBody.receiver(BODY_LIMIT)).handler(this::correct);
         router.delete("/api/corrections/:id").handler(this::takeBack);
         new DeletionRoutes(bus).add(router);
     }

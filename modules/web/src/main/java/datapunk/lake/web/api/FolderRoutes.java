@@ -12,13 +12,13 @@ import datapunk.lake.bus.ingest.FolderApi.WatchedFolder;
 import datapunk.lake.bus.ingest.FolderApi.WatchedFolders;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.web.auth.Caller;
+import datapunk.lake.web.problem.JsonBody;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import io.vertx.ext.web.handler.BodyHandler;
 import java.time.Instant;
 import java.util.List;
 
@@ -35,9 +35,7 @@ public final class FolderRoutes {
     /** Adds the routes. */
     public void add(Router router) {
         router.get("/api/folders").handler(ctx -> send(ctx, Future.succeededFuture(Done.DONE)));
-        router.post("/api/folders")
-                .handler(BodyHandler.create(false).setBodyLimit(BODY_LIMIT))
-                .handler(this::watch);
+        router.post("/api/folders").handler(JsonBody.receiver(BODY_LIMIT)).handler(this::watch);
         router.delete("/api/folders").handler(this::leave);
     }
 

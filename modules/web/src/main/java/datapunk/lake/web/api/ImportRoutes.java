@@ -20,13 +20,13 @@ import datapunk.lake.bus.store.StoreApi.ReadImport;
 import datapunk.lake.bus.store.StoreApi.ReadRejects;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.web.auth.Caller;
+import datapunk.lake.web.problem.JsonBody;
 import datapunk.lake.web.upload.Uploads;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import io.vertx.ext.web.handler.BodyHandler;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -63,9 +63,7 @@ public final class ImportRoutes {
     /** Adds the routes. */
     public void add(Router router) {
         router.get("/api/imports").handler(this::list);
-        router.post("/api/imports")
-                .handler(BodyHandler.create(false).setBodyLimit(BODY_LIMIT))
-                .handler(this::start);
+        router.post("/api/imports").handler(JsonBody.receiver(BODY_LIMIT)).handler(this::start);
         router.post("/api/imports/sample").handler(this::startSample);
         router.get("/api/imports/rereadable").handler(this::rereadable);
         router.get("/api/imports/:id").handler(this::show);

@@ -10,6 +10,7 @@ import datapunk.lake.bus.store.SessionApi.OpenSession;
 import datapunk.lake.bus.store.SessionApi.Session;
 import datapunk.lake.bus.store.SessionApi.Sessions;
 import datapunk.lake.model.program.CommandName;
+import datapunk.lake.web.problem.JsonBody;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
@@ -18,7 +19,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import io.vertx.ext.web.handler.BodyHandler;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -44,7 +44,7 @@ public final class SessionRoutes {
     /** Adds the route that needs no sign-in. @param before gets each request once its body has been read */
     public void addPublic(Router router, Handler<RoutingContext> before) {
         router.post("/api/session")
-                .handler(BodyHandler.create(false).setBodyLimit(BODY_LIMIT))
+                .handler(JsonBody.receiver(BODY_LIMIT))
                 .handler(before)
                 .handler(this::signIn);
     }

@@ -9,12 +9,12 @@ import datapunk.lake.web.api.Params;
 import datapunk.lake.web.api.QuestionRoutes;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.auth.OwnerOnly;
+import datapunk.lake.web.problem.JsonBody;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import io.vertx.ext.web.handler.BodyHandler;
 
 /** Status and settings of the cache, and why an answer is cached; only for the owner of the lake. */
 public final class CacheRoutes {
@@ -33,11 +33,11 @@ public final class CacheRoutes {
         router.get("/api/cache").handler(ownerOnly).handler(this::show);
         router.get("/api/cache/why").handler(ownerOnly).handler(this::why);
         router.patch("/api/cache/regions/:name")
-                .handler(BodyHandler.create(false).setBodyLimit(BODY_LIMIT))
+                .handler(JsonBody.receiver(BODY_LIMIT))
                 .handler(ownerOnly)
                 .handler(this::configure);
         router.patch("/api/cache/warmer")
-                .handler(BodyHandler.create(false).setBodyLimit(BODY_LIMIT))
+                .handler(JsonBody.receiver(BODY_LIMIT))
                 .handler(ownerOnly)
                 .handler(this::switchWarmer);
     }

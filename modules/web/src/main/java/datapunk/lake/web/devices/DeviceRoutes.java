@@ -12,6 +12,7 @@ import datapunk.lake.bus.store.shard.ShardStoreApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.Caller;
+import datapunk.lake.web.problem.JsonBody;
 import datapunk.lake.web.shards.KnownShards;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -19,7 +20,6 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import io.vertx.ext.web.handler.BodyHandler;
 import java.time.DateTimeException;
 import java.time.InstantSource;
 import java.time.LocalDate;
@@ -63,7 +63,7 @@ public final class DeviceRoutes {
 
     /** Adds the routes that need a sign-in. */
     public void add(Router router) {
-        BodyHandler body = BodyHandler.create(false).setBodyLimit(BODY_LIMIT);
+        Handler<RoutingContext> body = JsonBody.receiver(BODY_LIMIT);
         router.get(ALL).handler(answer(200, this::list));
         router.post(ALL).handler(body).handler(answer(201, this::create));
         router.get(ONE).handler(answer(200, this::show));

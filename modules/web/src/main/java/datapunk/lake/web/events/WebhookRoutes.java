@@ -12,6 +12,7 @@ import datapunk.lake.edge.outbound.Poster;
 import datapunk.lake.edge.outbound.Signature;
 import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.Caller;
+import datapunk.lake.web.problem.JsonBody;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.DecodeException;
@@ -19,7 +20,6 @@ import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import io.vertx.ext.web.handler.BodyHandler;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Objects;
@@ -44,9 +44,7 @@ public final class WebhookRoutes {
     /** Adds the routes. */
     public void add(Router router) {
         router.get("/api/webhooks").handler(this::list);
-        router.post("/api/webhooks")
-                .handler(BodyHandler.create(false).setBodyLimit(BODY_LIMIT))
-                .handler(this::create);
+        router.post("/api/webhooks").handler(JsonBody.receiver(BODY_LIMIT)).handler(this::create);
         router.post("/api/webhooks/:id/test").handler(this::test);
         router.delete("/api/webhooks/:id").handler(this::remove);
     }

@@ -6,6 +6,7 @@ import datapunk.lake.bus.store.family.FamilyApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.live.Position;
 import datapunk.lake.web.auth.Caller;
+import datapunk.lake.web.problem.JsonBody;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.DecodeException;
@@ -13,7 +14,6 @@ import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import io.vertx.ext.web.handler.BodyHandler;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,7 +43,7 @@ public final class FamilyRoutes {
                                 FamilyApi.READ,
                                 new FamilyApi.ReadFamily(Caller.of(ctx).owner()))));
         router.put("/api/family")
-                .handler(BodyHandler.create(false).setBodyLimit(BODY_LIMIT))
+                .handler(JsonBody.receiver(BODY_LIMIT))
                 .handler(ctx -> send(ctx, bus.ask(FamilyApi.SET_SHARING, parse(ctx))));
     }
 

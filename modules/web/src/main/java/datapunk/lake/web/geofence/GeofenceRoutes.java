@@ -8,12 +8,13 @@ import datapunk.lake.model.Owner;
 import datapunk.lake.web.api.Params;
 import datapunk.lake.web.api.PeriodParser;
 import datapunk.lake.web.auth.Caller;
+import datapunk.lake.web.problem.JsonBody;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import io.vertx.ext.web.handler.BodyHandler;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,7 +35,7 @@ public final class GeofenceRoutes {
 
     /** Adds the routes. */
     public void add(Router router) {
-        BodyHandler body = BodyHandler.create(false).setBodyLimit(BODY_LIMIT);
+        Handler<RoutingContext> body = JsonBody.receiver(BODY_LIMIT);
         router.get("/api/geofences").handler(this::list);
         router.post("/api/geofences").handler(body).handler(this::create);
         router.get("/api/geofences/:id").handler(this::read);

@@ -126,9 +126,7 @@ public final class FailureHandler implements Handler<RoutingContext> {
                         "method-unknown",
                         "Method " + ctx.request().method() + " is not allowed for " + path
                                 + ". See /api/openapi.yaml.");
-            case 413 ->
-                Fault.user(
-                        "body-too-large", "The request body is larger than 1 MB. Send files to /api/uploads instead.");
+            case 413 -> JsonBody.describeTooLarge(ctx);
             case 414 -> Fault.user("address-too-long", "The URL is too long. Use a simpler polygon.");
             case 415 -> Fault.user("media-type-unknown", "Send the body as application/json.");
             case 401, 403, 406 -> Fault.user("request-refused", "The request was refused. See /api/openapi.yaml.");

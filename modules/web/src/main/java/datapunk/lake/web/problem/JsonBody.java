@@ -15,16 +15,32 @@ public final class JsonBody {
             Fault.user("body-malformed", "The body must be a JSON object. See /api/openapi.yaml for its fields.");
 
     private static final int LIMIT = 1 << 20;
+    private static final String LIMIT_KEY = "bodyLimit";
 
     private JsonBody() {}
 
-    /** Receives up to 1 MB. The content type is ignored, because {@code curl -d} labels JSON as a form. */
+    /** Receives up to 1 MB. */
     public static Handler<RoutingContext> receiver() {
-        BodyHandler body = BodyHandler.create(false).setBodyLimit(LIMIT);
+        return receiver(LIMIT);
+    }
+
+    /** Receives up to so many bytes. The content type is ignored, because {@code curl -d} labels JSON as a form. */
+    public static Handler<RoutingContext> receiver(int limit) {
+        BodyHandler body = BodyHandler.create(false).setBodyLimit(limit);
         return ctx -> {
+            ctx.put(LIMIT_KEY, limit);
             ctx.request().headers().remove(HttpHeaders.CONTENT_TYPE);
             body.handle(ctx);
         };
+    }
+
+    /** The fault of a body that exceeds the limit of its route. */
+    static Fault describeTooLarge(RoutingContext ctx) {
+        int limit = ctx.get(LIMIT_KEY) instanceof Integer bytes ? bytes : LIMIT;
+        String size = limit >= 1 << 20 ? (limit >> 20) + " MB" : (limit >> 10) + " KB";
+        return Fault.user(
+                "body-too-large",
+                "The request body is larger than " + size + ". To import a file, send it to /api/uploads.");
     }
 
     /** The object; fault {@code body-malformed}. */

@@ -10,11 +10,11 @@ import datapunk.lake.model.MeasurementRecord;
 import datapunk.lake.model.PositionRecord;
 import datapunk.lake.model.SourceRecord;
 import datapunk.lake.model.Span;
+import datapunk.lake.web.problem.JsonBody;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
-import io.vertx.ext.web.handler.BodyHandler;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,7 +32,7 @@ public final class MappingRoute {
     /** Adds the route; it needs a sign-in. */
     public static void add(Router router, Bus bus) {
         router.post("/api/live/mappings/preview")
-                .handler(BodyHandler.create(false).setBodyLimit(BODY_LIMIT))
+                .handler(JsonBody.receiver(BODY_LIMIT))
                 .handler(ctx -> bus.ask(
                                 LiveApi.PREVIEW,
                                 question(Objects.toString(ctx.body().asString(), "")))

@@ -6,6 +6,7 @@ import datapunk.lake.model.Owner;
 import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.auth.OwnerOnly;
+import datapunk.lake.web.problem.JsonBody;
 import datapunk.lake.web.upload.Uploads;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -16,7 +17,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import io.vertx.ext.web.handler.BodyHandler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +48,7 @@ public final class StreetMapRoutes {
         var ownerOnly = new OwnerOnly(owner);
         router.get("/api/maps").handler(this::list);
         router.post("/api/maps")
-                .handler(BodyHandler.create(false).setBodyLimit(BODY_LIMIT))
+                .handler(JsonBody.receiver(BODY_LIMIT))
                 .handler(ownerOnly)
                 .handler(this::take);
         router.get("/api/maps/:name").handler(this::send);

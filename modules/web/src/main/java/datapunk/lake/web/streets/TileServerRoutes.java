@@ -5,6 +5,7 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.OwnerOnly;
+import datapunk.lake.web.problem.JsonBody;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
@@ -14,7 +15,6 @@ import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import io.vertx.ext.web.handler.BodyHandler;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
@@ -46,7 +46,7 @@ public final class TileServerRoutes {
     /** Adds the routes. */
     public void add(Router router) {
         router.put("/api/tile-server")
-                .handler(BodyHandler.create(false).setBodyLimit(BODY_LIMIT))
+                .handler(JsonBody.receiver(BODY_LIMIT))
                 .handler(ownerOnly)
                 .handler(this::set);
         router.delete("/api/tile-server").handler(ownerOnly).handler(this::remove);

@@ -3,6 +3,7 @@ package datapunk.lake.web.upload;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.auth.Caller;
+import datapunk.lake.web.problem.JsonBody;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -11,7 +12,6 @@ import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import io.vertx.ext.web.handler.BodyHandler;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +29,7 @@ public final class UploadRoutes {
 
     /** Adds the routes. */
     public void add(Router router) {
-        router.post("/api/uploads")
-                .handler(BodyHandler.create(false).setBodyLimit(BODY_LIMIT))
-                .handler(this::begin);
+        router.post("/api/uploads").handler(JsonBody.receiver(BODY_LIMIT)).handler(this::begin);
         router.route(HttpMethod.HEAD, "/api/uploads/:id").handler(this::showOffset);
         router.patch("/api/uploads/:id").handler(this::append);
         router.delete("/api/uploads/:id").handler(this::delete);
