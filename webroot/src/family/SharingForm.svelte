@@ -16,6 +16,7 @@
   const device = $derived(chosen ?? current.device ?? '')
 
   async function save(sharing: boolean) {
+    chosen = device
     busy = true
     problem = ''
     try {
@@ -23,7 +24,7 @@
     } catch (e) {
       problem = errorText(e)
     }
-    // A refused choice is taken back while sharing, but must not widen the next attempt to all devices.
+    // While sharing, the server's choice is shown. Otherwise the device stays chosen for the next opt-in.
     if (current.sharing) chosen = undefined
     busy = false
   }

@@ -23,7 +23,8 @@
   <span class="tools"><button class="link" onclick={onedit}>{s.edit}</button><button class="link" onclick={ondelete}>{s.delete}</button></span>
 </p>
 <h1><bdi>{geofence.name}</bdi></h1>
-<p class="dim">{description} · {s.id} <code>{geofence.id}</code></p>
+<p class="dim">{description}</p>
+<p class="small dim">{s.id} <code>{geofence.id}</code></p>
 <h2>{s.inside}</h2>
 <ul data-testid="inside">
   {#each geofence.inside as { device, name, since } (device)}

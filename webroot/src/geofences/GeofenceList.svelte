@@ -58,7 +58,7 @@
 <div class="actions">
   <button class="button primary" onclick={() => ondraw('circle')}><Circle size={18} strokeWidth={1.75} aria-hidden="true" />{s.add.circle}</button>
   <button class="button" onclick={() => ondraw('polygon')}><Pentagon size={18} strokeWidth={1.75} aria-hidden="true" />{s.add.polygon}</button>
-  <button class="button plain" disabled={isImporting} onclick={() => picker.click()}>{s.import}</button>
+  <button class="button" disabled={isImporting} onclick={() => picker.click()}>{s.import}</button>
   <input bind:this={picker} type="file" accept=".geojson,.json" hidden onchange={importFile} aria-label={s.import} data-testid="geofence-file" />
 </div>
 {#if problem}<p class="wrong" role="alert">{problem}</p>{/if}

@@ -4,6 +4,7 @@ import { distance, EARTH, including, type LonLat, rad, toLonLat, toWorld } from 
 
 const CIRCLE_SEGMENTS = 64
 const CIRCLE_HANDLES = 8
+const BY_NAME = new Intl.Collator(undefined, { numeric: true })
 
 export const rounded = (value: number, digits: number): number => Number(value.toFixed(digits))
 
@@ -114,12 +115,12 @@ export function anchorOf(geofence: Geofence): LonLat {
 
 const folded = (text: string): string => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase()
 
-/** The geofences whose name or occupants contain a text, the occupied ones first. */
+/** The geofences whose name or occupants contain a text, the occupied ones first and otherwise by name. */
 export function matching(all: Geofence[], text: string): Geofence[] {
   const wanted = folded(text.trim())
   return all
     .filter((g) => [g, ...g.inside].some(({ name }) => folded(name).includes(wanted)))
-    .sort((a, b) => Math.sign(b.inside.length) - Math.sign(a.inside.length))
+    .sort((a, b) => Math.sign(b.inside.length) - Math.sign(a.inside.length) || BY_NAME.compare(a.name, b.name))
 }
 
 /** The request for a GeoJSON file, or undefined if it is no JSON object. The file's name stands in for missing names. */

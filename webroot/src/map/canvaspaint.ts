@@ -113,6 +113,7 @@ export function paintScene(g: Context, scene: Scene, view: View, w: number, h: n
     g.fillStyle = valueOf(d.colour)
     circle(d.at, d.radius)
     g.fill()
+    if (d.isRimless) continue
     circle(d.at, d.radius + 1)
     g.stroke()
   }

@@ -27,7 +27,7 @@ export const SOURCES: { [name: string]: (s: Scene) => GeoJSONSourceSpecification
     ...s.ways.map((w: Way) => feature('LineString', w.path, { mode: w.mode, thin: w.thin })),
     ...s.ends.map((at: LonLat) => feature('Point', at, {})),
   ]),
-  discs: (s) => collection(s.discs.map((d: Disc) => feature('Point', d.at, { id: d.id, radius: d.radius, colour: valueOf(d.colour), opacity: d.opacity ?? 1 }))),
+  discs: (s) => collection(s.discs.map((d: Disc) => feature('Point', d.at, { id: d.id, radius: d.radius, colour: valueOf(d.colour), opacity: d.opacity ?? 1, rim: d.isRimless ? 0 : 2 }))),
   marks: (s) => collection(marks(s.marks)),
 }
 
@@ -131,7 +131,7 @@ function discs(): Layer[] {
   const [text, ground] = [valueOf('--text'), valueOf('--ground')]
   return [
     { id: 'marks-line', type: 'line', source: 'marks', layout: ROUND, filter: ['==', ['geometry-type'], 'LineString'], paint: { 'line-color': text, 'line-width': 2 } },
-    { id: 'disc', type: 'circle', source: 'discs', layout: { 'circle-sort-key': ['-', ['get', 'radius']] }, paint: { 'circle-color': ['get', 'colour'], 'circle-radius': ['get', 'radius'], 'circle-opacity': ['get', 'opacity'], 'circle-stroke-width': 2, 'circle-stroke-color': ground, 'circle-stroke-opacity': ['get', 'opacity'] } },
+    { id: 'disc', type: 'circle', source: 'discs', layout: { 'circle-sort-key': ['-', ['get', 'radius']] }, paint: { 'circle-color': ['get', 'colour'], 'circle-radius': ['get', 'radius'], 'circle-opacity': ['get', 'opacity'], 'circle-stroke-width': ['get', 'rim'], 'circle-stroke-color': ground, 'circle-stroke-opacity': ['get', 'opacity'] } },
     { id: 'marks-ring', type: 'circle', source: 'marks', filter: ['==', ['geometry-type'], 'Point'], paint: { 'circle-opacity': 0, 'circle-radius': ['get', 'radius'], 'circle-stroke-width': 2, 'circle-stroke-color': text } },
     {
       id: 'disc-name', type: 'symbol', source: 'labels',

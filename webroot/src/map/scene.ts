@@ -36,6 +36,8 @@ export interface Disc {
   opacity?: number
   /** Its name only stands where one looks closely. */
   isRare?: boolean
+  /** Leaves out the rim in the colour of the ground, with which many small discs would cover each other. */
+  isRimless?: boolean
 }
 
 /** What is pointed at: rings around positions and lines in the colour of text. */

@@ -11,6 +11,8 @@
   import { lake } from '../state/lake.svelte'
   import { look } from '../state/look.svelte'
   import { Polled } from '../state/polled.svelte'
+  import { streets } from '../state/streets.svelte'
+  import { hasStreets } from '../streets/maps'
   import { w } from '../words'
 
   /** Where the members who share their position are now. */
@@ -18,7 +20,8 @@
   const POLL_INTERVAL = 5000
   /** Positions that the server has not confirmed for so long are hidden, because a member may have opted out. */
   const CONFIRMED_FOR = 10_000
-  const NEAREST = 14
+  /** The greatest zoom at which the map opens. Without streets, only towns and coasts show where somebody is. */
+  const [STREET_ZOOM, TOWN_ZOOM] = [14, 10]
   const family = new Polled(read, POLL_INTERVAL)
   let isExpired = $state(false)
   /** The member whom the map follows, and the number of clicks so far, each of which centres the map again. */
@@ -51,7 +54,8 @@
   const start = $derived.by(() => {
     const one = known.find((m) => m.account === followed.account)?.position
     const bounds = one ? including(undefined, lonLat(one)) : boundsOf(known.flatMap((m) => (m.position ? [lonLat(m.position)] : [])))
-    return bounds ? viewOf(bounds, mapWidth || width, height, padding, NEAREST) : { lon: 10, lat: 30, zoom: 1 }
+    if (!bounds) return { lon: 10, lat: 30, zoom: 1 }
+    return viewOf(bounds, mapWidth || width, height, padding, hasStreets(streets.all, [bounds[0], bounds[1]]) ? STREET_ZOOM : TOWN_ZOOM)
   })
   const follow = (account: number) => (followed = { account, clicks: followed.clicks + 1 })
 </script>

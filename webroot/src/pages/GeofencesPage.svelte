@@ -69,7 +69,7 @@
   const editedId = $derived(draft?.original?.id)
   const others = $derived(drawn.filter((g) => g.id !== editedId))
   const areas = $derived(others.flatMap(partsOf))
-  const discs = $derived(others.map((g): Disc => ({ id: g.id, at: anchorOf(g), radius: 3, colour: AREA.colour, name: g.name, rank: g.id === id ? 0 : 1, isRare: drawn.length > FEW && g.id !== id })))
+  const discs = $derived(others.map((g): Disc => ({ id: g.id, at: anchorOf(g), radius: 3, isRimless: true, colour: AREA.colour, name: g.name, rank: g.id === id ? 0 : 1, isRare: drawn.length > FEW && g.id !== id })))
   const marked = $derived(draft ? draft.shape : (drawn.find((g) => g.id === id) ?? pointed))
   const marks = $derived({ rings: pointed ? [{ at: anchorOf(pointed), radius: 8 }] : [], lines: marked ? partsOf(marked).flat() : [] })
   const tiles = { show: 'ways', url: `${location.origin}/api/ways/{z}/{x}/{y}.mvt`, faint: true } as const
@@ -98,7 +98,7 @@
   /** Shows what the server has just stored, and opens it if it is a single geofence. */
   function showStored(stored: api.Geofence[]) {
     const ids = new Set(stored.map((g) => g.id))
-    list.set([...all.filter((g) => !ids.has(g.id)), ...stored].sort((a, b) => a.name.localeCompare(b.name)))
+    list.set([...all.filter((g) => !ids.has(g.id)), ...stored])
     if (stored.length === 1 && !draft && router.route.page === 'geofences') router.update({ id: stored[0]?.id }, true)
   }
 
@@ -138,7 +138,7 @@
   </Sheet>
   <div class="map-side" bind:clientWidth={mapWidth}>
     {#if width && list.latest}
-      <MapView {scene} {start} {dots} subject={id ?? ''} bind:map label={s.map} events={{
+      <MapView {scene} {start} {dots} subject={draft ? undefined : (id ?? '')} bind:map label={s.map} events={{
         idle: (is) => (idle = is), moved: (v) => (view = v), picked: pick, upgraded: (library) => (mapLibre = library), simple: () => (canDraw = false),
       }} />
       {#if width > 700}

@@ -4,6 +4,7 @@
   import { sameDate, UNKNOWN } from '../logic/life'
   import { sectionsOf } from '../parts/sections'
   import TripRow from '../parts/TripRow.svelte'
+  import { devices } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'
   import { href, router } from '../state/router.svelte'
   import { w } from '../words'
@@ -13,7 +14,10 @@
   import('./SearchPage.svelte').catch(() => {})
 
   const life = $derived(lake.history)
-  const sections = $derived(sectionsOf(lake.summary, life).filter((page) => ['photos', 'mail', 'people', 'vitals'].includes(page)))
+  const sections = $derived([
+    ...sectionsOf(lake.summary, life).filter((page) => ['photos', 'mail', 'people', 'vitals'].includes(page)),
+    ...(devices.all?.length ? (['geofences', 'family'] as const) : []),
+  ])
   const now = today()
   const others = $derived(
     life ? sameDate(life, now).flatMap(({ year, day }) => (day === undefined || day === now || life.night(day) === UNKNOWN ? [] : [{ year, day, town: life.towns[life.night(day)] }])).reverse() : [],

@@ -28,8 +28,10 @@
   const FIRST_HOUR = 6
 
   /** The route changes just before this page is replaced, and its ID then no longer names a place. */
-  let placeId = ''
-  const id = $derived(router.route.page === 'place' ? (placeId = router.route.id ?? '') : placeId)
+  let id = $state('')
+  $effect.pre(() => {
+    if (router.route.page === 'place') id = router.route.id ?? ''
+  })
   let shown = $state.raw<Shown | undefined>()
   let isUnknown = $state(false)
   let width = $state(0)

@@ -11,8 +11,9 @@ export class Polled<T> {
   readonly #read: () => Promise<T>
   readonly #interval: number
   #loading = false
-  /** Counts calls of `set`, so that a response to an earlier request does not replace their value. */
-  #version = 0
+  /** Requests and changes are numbered, so that a late response does not replace a newer value. */
+  #started = 0
+  #shown = 0
 
   constructor(read: () => Promise<T>, interval = 2000) {
     this.#read = read
@@ -31,7 +32,7 @@ export class Polled<T> {
 
   /** Takes the value that the server returned for a change. */
   set(value: T): void {
-    this.#version++
+    this.#shown = ++this.#started
     this.#receive(value)
   }
 
@@ -42,15 +43,16 @@ export class Polled<T> {
   }
 
   async load(): Promise<void> {
-    const version = this.#version
+    const number = ++this.#started
     this.#loading = true
     try {
       const value = await this.#read()
-      if (version === this.#version) this.#receive(value)
+      if (number > this.#shown) this.#receive(value)
     } catch (e) {
-      this.error = errorText(e)
+      if (number > this.#shown) this.error = errorText(e)
       if (e instanceof ApiError && e.status === 401) lake.report(e)
     }
+    this.#shown = Math.max(this.#shown, number)
     this.#loading = false
   }
 }

@@ -152,7 +152,7 @@ class GeofencesPageIT extends BrowserTestCase {
             save(session);
             JsonObject circle = readOnlyGeofence();
             assertEquals(Double.parseDouble(radius), circle.getDouble("radius"));
-            assertEquals(2224, circle.getDouble("radius"), 400);
+            assertEquals(2224, circle.getDouble("radius"), 60);
             assertEquals(13.425, circle.getDouble("lon"), 0.01);
             assertEquals(52.5, circle.getDouble("lat"), NEAR);
 
