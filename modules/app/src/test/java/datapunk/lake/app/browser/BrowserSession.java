@@ -13,6 +13,7 @@ import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.BoundingBox;
 import com.microsoft.playwright.options.ReducedMotion;
+import com.microsoft.playwright.options.RequestOptions;
 import datapunk.lake.app.e2e.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -132,6 +133,15 @@ final class BrowserSession implements AutoCloseable {
     /** The fragment of the address. */
     String hash() {
         return (String) page.evaluate("() => location.hash");
+    }
+
+    /** Sends a record to the push API, as the device with this key. */
+    void push(String key, String json) {
+        var request = RequestOptions.create()
+                .setHeader("Authorization", "Bearer " + key)
+                .setData(json);
+        assertEquals(
+                200, page.request().post(lake + "/api/observations", request).status());
     }
 
     /** Drops files on the middle of the page, as a file browser does. */

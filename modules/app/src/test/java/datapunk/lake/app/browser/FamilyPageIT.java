@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.microsoft.playwright.Locator;
-import com.microsoft.playwright.options.RequestOptions;
 import datapunk.lake.app.client.AccountClient;
 import datapunk.lake.app.client.FamilyClient;
 import datapunk.lake.app.client.LakeClient;
@@ -34,20 +33,12 @@ class FamilyPageIT extends BrowserTestCase {
     }
 
     /** Adds a device that sends one position of this age. */
-    private void addDevice(BrowserSession session, LakeClient account, String name, Duration age, int battery) {
+    private static void addDevice(BrowserSession session, LakeClient account, String name, Duration age, int battery) {
         String key = account.devices("POST", "", JsonObject.of("name", name, "app", "api"))
                 .getString("key");
         var point = JsonObject.of("time", Instant.now().minus(age).toString(), "lon", 12.5683, "battery", battery)
                 .put("lat", 55 + battery / 100.0);
-        var request = RequestOptions.create()
-                .setHeader("Authorization", "Bearer " + key)
-                .setData(point.encode());
-        assertEquals(
-                200,
-                session.page
-                        .request()
-                        .post(lake.url() + "/api/observations", request)
-                        .status());
+        session.push(key, point.encode());
     }
 
     /** Makes the page ask at once, as it does when its tab comes back. */

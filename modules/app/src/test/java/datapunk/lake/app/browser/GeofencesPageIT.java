@@ -8,7 +8,6 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
 import com.microsoft.playwright.options.MouseButton;
-import com.microsoft.playwright.options.RequestOptions;
 import datapunk.lake.app.client.GeofenceClient;
 import datapunk.lake.app.client.LakeClient;
 import io.vertx.core.json.JsonArray;
@@ -232,15 +231,7 @@ class GeofencesPageIT extends BrowserTestCase {
         String key = client.devices("POST", "", JsonObject.of("name", "Pixel", "app", "api", "own", false))
                 .getString("key");
         var point = JsonObject.of("time", Instant.now().toString(), "lat", 55.6761, "lon", 12.5683);
-        var request = RequestOptions.create()
-                .setHeader("Authorization", "Bearer " + key)
-                .setData(point.encode());
-        assertEquals(
-                200,
-                session.page
-                        .request()
-                        .post(lake.url() + "/api/observations", request)
-                        .status());
+        session.push(key, point.encode());
     }
 
     @Test
