@@ -144,8 +144,8 @@ class GeofenceTracesIT {
                     .toList();
             assertEquals(1, found.size(), stay::toString);
             // A visit includes the walk between the boundary and the door.
-            assertEquals(stay.start - 300.0, found.getFirst().start, 300, stay::toString);
-            assertEquals(stay.end + 300.0, found.getFirst().end, 300, stay::toString);
+            assertEquals(-300, (double) (found.getFirst().start - stay.start), 300, stay::toString);
+            assertEquals(300, (double) (found.getFirst().end - stay.end), 300, stay::toString);
         }
         assertEquals(List.of(), owner.listCrossings());
     }

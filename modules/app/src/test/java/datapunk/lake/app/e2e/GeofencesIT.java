@@ -186,10 +186,9 @@ class GeofencesIT {
 
     private static void deleteHour(GeofenceAccount account, int hour) {
         String body =
-                "{'corrections':[{'kind':'delete','start':'2024-03-04T%1$d:00:00Z','end':'2024-03-04T%1$d:59:00Z'}]}";
-        assertEquals(
-                2,
-                account.send("POST", "/api/corrections", body.formatted(hour)).statusCode() / 100);
+                "{'corrections':[{'kind':'delete','start':'2024-03-04T%1$d:00:00Z','end':'2024-03-04T%1$d:59:00Z'}]}"
+                        .formatted(hour);
+        assertEquals(2, account.send("POST", "/api/corrections", body).statusCode() / 100);
     }
 
     @Test

@@ -26,10 +26,13 @@ final class GeoJsonShapes {
 
     /** Reads a Point, Polygon or MultiPolygon. Altitudes are not used. */
     static Shape read(@Nullable Object geometry) {
-        if (!(geometry instanceof JsonObject json) || !(json.getValue("type") instanceof String type)) {
-            throw invalid("The geometry must be a GeoJSON object with a type and coordinates.");
+        if (geometry instanceof JsonObject json && json.getValue("type") instanceof String type) {
+            return read(type, json.getValue("coordinates"));
         }
-        Object coordinates = json.getValue("coordinates");
+        throw invalid("The geometry must be a GeoJSON object with a type and coordinates.");
+    }
+
+    private static Shape read(String type, @Nullable Object coordinates) {
         return Shape.of(
                 switch (type) {
                     case "Point" -> FACTORY.createPoint(readPosition(coordinates));

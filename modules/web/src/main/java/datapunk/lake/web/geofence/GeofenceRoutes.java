@@ -111,7 +111,9 @@ public final class GeofenceRoutes {
     /** One body at a time for each event loop, which limits the memory. */
     private static Future<GeofenceRequest> parse(RoutingContext ctx) {
         Buffer body = Objects.requireNonNullElseGet(ctx.body().buffer(), Buffer::buffer);
-        return ctx.vertx().executeBlocking(() -> GeofenceRequest.parse(body), true);
+        return ctx.vertx()
+                .executeBlocking(() -> GeofenceRequest.parse(body), true)
+                .map(Objects::requireNonNull);
     }
 
     private static String readId(RoutingContext ctx) {
