@@ -117,9 +117,9 @@ final class LiveBench extends ServerBench {
             var with = SendingAccount.create(lake, "With", connections, START);
             var areas = new RouteGeofences(with.phones(), count);
             lake.post("/api/geofences", with.token(), areas.toGeoJson());
-            var comparison = new GeofenceRounds(without, with);
+            var comparison = new GeofenceRounds(without, with, LiveBench::say);
             putCost("geofence", comparison.measure(rounds, Phone.LEG, 1));
-            putCost("geofence_batch", comparison.measure(rounds, 5 * Phone.LEG, 100));
+            putCost("geofence_batch", comparison.measure(Math.min(rounds, 6), 5 * Phone.LEG, 100));
             long detected = countCrossings(lake);
             RouteGeofences.Expectation expected = areas.expect(with.phones());
             result.put("geofences", count)

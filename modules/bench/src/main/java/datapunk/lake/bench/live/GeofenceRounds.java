@@ -2,9 +2,11 @@ package datapunk.lake.bench.live;
 
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Locale;
+import java.util.function.Consumer;
 
 /** Sends the same points to an account without geofences and to one with them, in alternating order. */
-public record GeofenceRounds(SendingAccount without, SendingAccount with) {
+public record GeofenceRounds(SendingAccount without, SendingAccount with, Consumer<String> progress) {
     private static final int WARM_UP_ROUNDS = 2;
     private static final int PAUSE_MILLIS = 1000;
 
@@ -34,6 +36,13 @@ public record GeofenceRounds(SendingAccount without, SendingAccount with) {
                 secondsWith += withFirst ? first : second;
                 secondsWithout += withFirst ? second : first;
                 overheads[round] = 1 - (withFirst ? second / first : first / second);
+                progress.accept(String.format(
+                        Locale.ROOT,
+                        "round %d of %d: %.2f s with geofences, %.2f s without",
+                        round + 1,
+                        rounds,
+                        withFirst ? first : second,
+                        withFirst ? second : first));
             }
         }
         double sent = (double) rounds * points * with.phones().size();
