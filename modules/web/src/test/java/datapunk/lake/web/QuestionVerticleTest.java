@@ -106,7 +106,11 @@ class QuestionVerticleTest {
                 exports++;
             } else {
                 assertEquals(400, reply.status(), route::path);
-                String reason = list.equals("export") ? "kind is needed" : "format is not supported";
+                String reason = switch (list) {
+                    case "export" -> "kind is needed";
+                    case "geofences" -> "must be json or geojson";
+                    default -> "format is not supported";
+                };
                 assertTrue(reply.json().getString("detail").contains(reason), route::path);
             }
         }

@@ -141,8 +141,10 @@ class AccountRestoreIT {
         JsonObject stolenPhone = addPhone(oldToken, "Stolen");
         JsonObject keptPhone = addPhone(oldToken, "Kept");
         List<String> files = originals(2);
+        json(200, members.send(oldToken, "PUT", "/api/family", "{\"sharing\": true}"));
         String backup = backUp();
 
+        json(200, members.send(oldToken, "PUT", "/api/family", "{\"sharing\": false}"));
         members.send(oldToken, "DELETE", "/api/live/devices/stolen", "");
         String token = json(200, members.signIn(MemberLake.code(json(200, members.post("/api/accounts/2/reset", "")))))
                 .getString("token");
@@ -172,6 +174,8 @@ class AccountRestoreIT {
                 .containsKey("2/" + new Sha256().add(later).hex()));
         assertNoScratch();
         start();
+        assertEquals(
+                false, json(200, members.send(token, "GET", "/api/family", "")).getBoolean("sharing"));
         lake.switchTo(token);
         anna.assertIntact(lake);
         awaitHits(lake, "xylophone", 0);

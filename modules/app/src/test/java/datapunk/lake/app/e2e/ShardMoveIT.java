@@ -141,6 +141,8 @@ class ShardMoveIT {
         String key = json(201, send("main", token, "POST", "/api/keys", "{'name':'Tool','kinds':['mail']}"))
                 .getString("key");
         assertEquals("Anna", new MemberLake(lakes.get("us")).identify(token), "which us now remembers");
+        json(201, send("main", token, "POST", "/api/geofences", "{'name':'Home','lon':13.4,'lat':52.5}"));
+        json(200, send("main", token, "PUT", "/api/family", "{'sharing':true}"));
 
         annasMove = lakes.move(anna.member.id(), "eu");
 
@@ -151,6 +153,13 @@ class ShardMoveIT {
         assertEquals("move-running", problem(409, lakes.requestMove(anna.member.id(), "us")));
         asAnna("eu", anna::assertIntact);
         asAnna("main", anna::assertIntact);
+        assertEquals(
+                52.5,
+                json(200, send("eu", token, "GET", "/api/geofences/home", "")).getDouble("lat"));
+        assertEquals(
+                false,
+                json(200, send("eu", token, "GET", "/api/family", "")).getBoolean("sharing"),
+                "with other people");
         json(200, send("main", key, "GET", "/api/search/status", ""));
         assertEquals("account-moving", problem(503, send("us", token, "GET", "/api/session", "")));
         assertEquals("Anna", new MemberLake(lakes.get("us")).identify(token));
