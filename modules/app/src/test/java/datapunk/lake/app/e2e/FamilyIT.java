@@ -4,6 +4,7 @@ import static datapunk.lake.app.e2e.GeofenceAccount.point;
 import static datapunk.lake.app.e2e.MemberLake.json;
 import static datapunk.lake.app.e2e.MemberLake.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -84,6 +85,33 @@ class FamilyIT {
         share(anna, "{'sharing':true}");
         json(200, new MemberLake(lake).post("/api/accounts/" + anna.id() + "/disable", ""));
         assertEquals(Optional.empty(), find(ben, anna));
+    }
+
+    @Test
+    void deletingTheLastDailyLogDoesNotUncoverTheDayBefore() {
+        var dana = GeofenceAccount.join(lake, "Dana");
+        String phone = dana.addDevice("Phone", true);
+        report(dana, phone, Instant.now().minus(Duration.ofHours(20)), 10);
+        lake.database().execute("""
+                with moved as (update journal set day = day - 1, id = gen_random_uuid() where shard_key = %d returning *)
+                update support s set reading_id = moved.id from moved where s.shard_key = moved.shard_key
+                """.formatted(dana.id()));
+        report(dana, phone, Instant.now().minusSeconds(60), 11);
+        share(dana, "{'sharing':true}");
+        String today = lake.database().queryText("select max(day) from journal where shard_key = " + dana.id());
+        json(200, dana.send("DELETE", "/api/live/devices/phone/journals/" + today, ""));
+        assertNull(findPosition(dana, dana));
+        report(dana, phone, Instant.now().plusSeconds(5), 12);
+        assertEquals(12, findPosition(dana, dana).getDouble("lon"));
+    }
+
+    @Test
+    void aPositionIsSharedAfterTheClockWasSetBack() {
+        var emil = GeofenceAccount.join(lake, "Emil");
+        report(emil, emil.addDevice("Phone", true), Instant.now(), 10);
+        share(emil, "{'sharing':true}");
+        lake.database().execute("update journal set newest = newest + 7200000 where shard_key = " + emil.id());
+        assertNotNull(findPosition(emil, emil));
     }
 
     @Test

@@ -1,6 +1,7 @@
 -- If account $1 shares its position: all accounts that do, with their last position up to millisecond $3 of day $2.
 -- A position is history, and is left out, if a newer one was deleted, or if its device has sent nothing since the day
 -- before the account opted in. A battery level is left out if it is a day older than the position.
+-- A newest time in the future is from before the clock was set back.
 with member as (
     select m.*, a.name
     from family_member m
@@ -28,7 +29,8 @@ left join lateral (
     ) b
     cross join lateral (select b.day * 86400000::bigint + b.t[b.at] as time) f
     where d.shard_key = m.shard_key and d.own and not d.removed and d.id = coalesce(m.device, d.id)
-      and f.time >= j.newest and j.last >= extract(epoch from m.since - interval '24 hours') * 1000
+      and f.time >= m.earliest and (f.time >= j.newest or j.newest > $2 * 86400000::bigint + $3)
+      and j.last >= extract(epoch from m.since - interval '24 hours') * 1000
     order by f.time desc, d.id limit 1
 ) p on true
 left join stream charge on charge.shard_key = m.shard_key and charge.feed = 'live.' || p.device and charge.kind = 'battery'

@@ -30,10 +30,12 @@ alter table webhook add column geofences text[] not null default '{}';
 
 -- An account that shares its current position with the others in this table.
 -- device: the live device whose position it shares; null for the newest position of any of its own.
+-- earliest: positions before this time, in UTC milliseconds, are not shared, because a deletion has uncovered them.
 create table family_member (
     shard_key int         primary key,
     device    text,
-    since     timestamptz not null default now()
+    since     timestamptz not null default now(),
+    earliest  bigint      not null default 0
 );
 
 select fence_tables();
