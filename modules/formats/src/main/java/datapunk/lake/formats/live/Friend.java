@@ -2,13 +2,13 @@ package datapunk.lake.formats.live;
 
 import datapunk.lake.formats.AttributesBuilder;
 import datapunk.lake.model.Owner;
+import datapunk.lake.model.live.FamilyTopics;
 import datapunk.lake.model.live.Position;
 import datapunk.lake.model.live.SpeedUnit;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.regex.Pattern;
 
 /**
  * Another device or a member of the family, as OwnTracks is told of it.
@@ -18,32 +18,21 @@ import java.util.regex.Pattern;
  */
 public record Friend(String topic, String initials, String name, Position position, double battery) {
     private static final String DEVICES = "owntracks/lake/";
-    private static final String FAMILY = "owntracks/lake-family/";
-    private static final Pattern FAMILY_TOPIC = Pattern.compile(FAMILY + "\\d+(/.*)?", Pattern.DOTALL);
 
     /** A device of the same account. */
     public static Friend ofDevice(String id, String name, Position position, double battery) {
         return new Friend(DEVICES + id, id.substring(0, Math.min(2, id.length())), name, position, battery);
     }
 
-    /**
-     * A member of the family. The tracker ID is unique, because it has the number of the account, and a capital letter
-     * unlike those of devices.
-     */
+    /** A member of the family. */
     public static Friend ofMember(Owner account, String name, Position position, double battery) {
-        char first = Character.toUpperCase(name.charAt(0));
-        String initial = first >= 'A' && first <= 'Z' ? String.valueOf(first) : "F";
-        return new Friend(FAMILY + account.shard(), initial + account.shard(), name, position, battery);
+        return new Friend(
+                FamilyTopics.of(account), FamilyTopics.createTrackerId(account, name), name, position, battery);
     }
 
     /** Whether this is the device with this ID. */
     public boolean isDevice(String id) {
         return topic.equals(DEVICES + id);
-    }
-
-    /** Whether a topic is that of a member of the family. */
-    static boolean isOfFamily(String topic) {
-        return FAMILY_TOPIC.matcher(topic).matches();
     }
 
     /** A card and a location for each. Over HTTP the apps tell friends apart by their initials, so all differ. */

@@ -7,6 +7,7 @@ import datapunk.lake.formats.owntracks.MessageParser;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.live.App;
+import datapunk.lake.model.live.FamilyTopics;
 import datapunk.lake.model.live.Message;
 import datapunk.lake.model.live.SpeedUnit;
 import java.util.List;
@@ -43,8 +44,8 @@ final class OwnTracksMessages {
     private static void plain(JsonTree message, Elements elements) {
         String type = type(message);
         String sender = sender(message, elements.message());
-        if (Friend.isOfFamily(elements.message().topic())
-                || Friend.isOfFamily(message.get("topic").text().orElse(""))) {
+        if (FamilyTopics.matches(elements.message().topic())
+                || FamilyTopics.matches(message.get("topic").text().orElse(""))) {
             noteArrival("family-echo", sender, elements);
         } else if (MessageParser.COMMANDS.contains(type)) {
             noteArrival(type, sender, elements);

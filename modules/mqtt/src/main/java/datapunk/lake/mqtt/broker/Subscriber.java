@@ -3,7 +3,7 @@ package datapunk.lake.mqtt.broker;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import datapunk.lake.bus.store.live.Device;
-import datapunk.lake.mqtt.topic.FriendTopics;
+import datapunk.lake.model.live.FamilyTopics;
 import datapunk.lake.mqtt.topic.Told;
 import datapunk.lake.mqtt.topic.TopicFilter;
 import io.netty.handler.codec.mqtt.MqttProperties;
@@ -87,7 +87,7 @@ final class Subscriber {
 
     /** Passes on what was published on this connection, unless it is on a topic of the family. */
     void share(Device sender, Publication publication) {
-        if (!FriendTopics.isOfFamily(publication.message().topic())) {
+        if (!FamilyTopics.matches(publication.message().topic())) {
             circle.ifPresent(friends -> friends.share(this, Shared.of(sender, publication)));
         }
     }
@@ -190,7 +190,7 @@ final class Subscriber {
 
     private void send(Outbox.Letter letter, List<MqttSubscriptionOption> options, boolean retain) {
         if (!options.isEmpty()) {
-            if (FriendTopics.isOfFamily(letter.topic())) {
+            if (FamilyTopics.matches(letter.topic())) {
                 // A slow client must get neither a trail nor the position of somebody who has left.
                 outbox.withdraw(letter.topic());
                 session.rememberFamilyTopic(letter.topic());

@@ -3,12 +3,12 @@ package datapunk.lake.mqtt.topic;
 import datapunk.lake.bus.store.family.FamilyApi;
 import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.bus.store.live.DeviceStatus;
+import datapunk.lake.model.live.FamilyTopics;
 import datapunk.lake.model.live.Position;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * How a device appears to its friends: always under its id, whichever topic it has chosen itself. A member of the family
@@ -17,8 +17,6 @@ import java.util.regex.Pattern;
 public final class FriendTopics {
     private static final double KMH = 3.6;
     private static final int BASE_LEVELS = 3;
-    private static final String FAMILY = "owntracks/lake-family/";
-    private static final Pattern FAMILY_TOPIC = Pattern.compile(FAMILY + "\\d+(/.*)?", Pattern.DOTALL);
 
     private FriendTopics() {}
 
@@ -39,11 +37,6 @@ public final class FriendTopics {
                 : Optional.of(base(sender) + subject);
     }
 
-    /** Whether a topic is one on which only the lake publishes, about a member of the family. */
-    public static boolean isOfFamily(String topic) {
-        return FAMILY_TOPIC.matcher(topic).matches();
-    }
-
     /** The card and the last position of a device as OwnTracks reads them, by topic; none without a position. */
     public static Map<String, String> describe(DeviceStatus status) {
         Device device = status.device();
@@ -62,14 +55,13 @@ public final class FriendTopics {
 
     /** The same for a member of the family. The location names its topic, so that an echo is recognised anywhere. */
     public static Map<String, String> describe(FamilyApi.Member member) {
-        int account = member.account().shard();
-        char first = Character.toUpperCase(member.name().charAt(0));
+        String topic = FamilyTopics.of(member.account());
         return member.position()
                 .map(position -> {
                     JsonObject location =
-                            locate((first >= 'A' && first <= 'Z' ? first : 'F') + Integer.toString(account), position);
+                            locate(FamilyTopics.createTrackerId(member.account(), member.name()), position);
                     putWhole(location, "batt", member.battery());
-                    return withCard(FAMILY + account, member.name(), location.put("topic", FAMILY + account));
+                    return withCard(topic, member.name(), location.put("topic", topic));
                 })
                 .orElse(Map.of());
     }

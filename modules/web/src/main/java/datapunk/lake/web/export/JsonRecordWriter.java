@@ -12,11 +12,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Set;
-import org.locationtech.jts.geom.Coordinate;
-import org.locationtech.jts.geom.Geometry;
-import org.locationtech.jts.geom.GeometryCollection;
-import org.locationtech.jts.geom.Point;
-import org.locationtech.jts.geom.Polygon;
 
 /** Writes one line of JSON for each record: its fields, or a feature (RFC 7946) in a collection. */
 final class JsonRecordWriter implements RecordWriter {
@@ -62,7 +57,7 @@ final class JsonRecordWriter implements RecordWriter {
                     + RecordColumns.lon(fix).toPlainString() + ","
                     + RecordColumns.lat(fix).toPlainString() + "]}");
         } else if (record instanceof Item item && item.shape().isPresent()) {
-            writeGeometry(item.shape().get().geometry());
+            GeometryJson.write(out, item.shape().get().geometry());
         } else {
             out.writeNull();
         }
@@ -91,7 +86,7 @@ final class JsonRecordWriter implements RecordWriter {
             case TIME -> out.writeString(RecordColumns.time((Long) value));
             case NUMBER, INTEGER -> out.writeNumber(RecordColumns.number(value));
             case JSON -> out.writeRawValue((String) value);
-            case GEOMETRY -> writeGeometry(((Shape) value).geometry());
+            case GEOMETRY -> GeometryJson.write(out, ((Shape) value).geometry());
             case TEXTS -> {
                 out.writeStartArray();
                 for (Object text : (List<?>) value) {
@@ -100,44 +95,6 @@ final class JsonRecordWriter implements RecordWriter {
                 out.writeEndArray();
             }
         }
-    }
-
-    private void writeGeometry(Geometry geometry) throws IOException {
-        out.writeStartObject();
-        out.writeStringField("type", geometry.getGeometryType());
-        if (geometry.getGeometryType().equals(Geometry.TYPENAME_GEOMETRYCOLLECTION)) {
-            out.writeArrayFieldStart("geometries");
-            for (int i = 0; i < geometry.getNumGeometries(); i++) {
-                writeGeometry(geometry.getGeometryN(i));
-            }
-            out.writeEndArray();
-        } else {
-            out.writeFieldName("coordinates");
-            writeCoordinates(geometry);
-        }
-        out.writeEndObject();
-    }
-
-    private void writeCoordinates(Geometry geometry) throws IOException {
-        out.writeStartArray();
-        if (geometry instanceof GeometryCollection) {
-            for (int i = 0; i < geometry.getNumGeometries(); i++) {
-                writeCoordinates(geometry.getGeometryN(i));
-            }
-        } else if (geometry instanceof Polygon polygon && !polygon.isEmpty()) {
-            writeCoordinates(polygon.getExteriorRing());
-            for (int i = 0; i < polygon.getNumInteriorRing(); i++) {
-                writeCoordinates(polygon.getInteriorRingN(i));
-            }
-        } else if (geometry instanceof Point point && !point.isEmpty()) {
-            out.writeNumber(point.getX());
-            out.writeNumber(point.getY());
-        } else {
-            for (Coordinate position : geometry.getCoordinates()) {
-                out.writeArray(new double[] {position.x, position.y}, 0, 2);
-            }
-        }
-        out.writeEndArray();
     }
 
     @Override

@@ -9,13 +9,10 @@ import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.problem.JsonBody;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -49,19 +46,15 @@ public final class FamilyRoutes {
 
     /** Unknown fields are refused: a misspelt device would share another one's position. */
     private static FamilyApi.SetSharing parse(RoutingContext ctx) {
-        try {
-            if (Json.decodeValue(Objects.requireNonNullElse(ctx.body().asString(), "")) instanceof JsonObject json
-                    && Set.of("sharing", "device").containsAll(json.fieldNames())
-                    && json.getValue("sharing") instanceof Boolean sharing) {
-                Optional<String> device = switch (json.getValue("device")) {
-                    case null -> Optional.empty();
-                    case String id when id.matches("[a-z0-9-]{1,100}") -> Optional.of(id);
-                    default -> throw MALFORMED.exception();
-                };
-                return new FamilyApi.SetSharing(Caller.of(ctx).owner(), sharing, device);
-            }
-        } catch (DecodeException e) {
-            throw MALFORMED.exception();
+        JsonObject json = JsonBody.of(ctx);
+        if (Set.of("sharing", "device").containsAll(json.fieldNames())
+                && json.getValue("sharing") instanceof Boolean sharing) {
+            Optional<String> device = switch (json.getValue("device")) {
+                case null -> Optional.empty();
+                case String id when id.matches("[a-z0-9-]{1,100}") -> Optional.of(id);
+                default -> throw MALFORMED.exception();
+            };
+            return new FamilyApi.SetSharing(Caller.of(ctx).owner(), sharing, device);
         }
         throw MALFORMED.exception();
     }

@@ -1,6 +1,5 @@
 package datapunk.lake.web.geofence;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.geofence.Geofence;
@@ -8,17 +7,14 @@ import datapunk.lake.model.Shape;
 import datapunk.lake.web.api.Params;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.locationtech.jts.geom.Coordinate;
-import org.locationtech.jts.geom.Geometry;
 import org.locationtech.jts.geom.GeometryFactory;
 import org.locationtech.jts.geom.LinearRing;
-import org.locationtech.jts.geom.Point;
 import org.locationtech.jts.geom.Polygon;
 
-/** Reads and writes the GeoJSON geometries (RFC 7946) that can be geofences. */
+/** Reads the GeoJSON geometries (RFC 7946) that can be geofences. */
 final class GeoJsonShapes {
     private static final GeometryFactory FACTORY = new GeometryFactory();
 
@@ -85,41 +81,5 @@ final class GeoJsonShapes {
 
     static FaultException invalid(String cause) {
         return Fault.user(Geofence.INVALID, cause).exception();
-    }
-
-    /** Writes the field {@code geometry}. */
-    static void write(JsonGenerator out, Geometry geometry) throws IOException {
-        out.writeObjectFieldStart("geometry");
-        out.writeStringField("type", geometry.getGeometryType());
-        out.writeFieldName("coordinates");
-        writeCoordinates(out, geometry);
-        out.writeEndObject();
-    }
-
-    private static void writeCoordinates(JsonGenerator out, Geometry geometry) throws IOException {
-        out.writeStartArray();
-        switch (geometry) {
-            case Point point -> {
-                out.writeNumber(point.getX());
-                out.writeNumber(point.getY());
-            }
-            case LinearRing ring -> {
-                for (Coordinate vertex : ring.getCoordinates()) {
-                    out.writeArray(new double[] {vertex.x, vertex.y}, 0, 2);
-                }
-            }
-            case Polygon polygon -> {
-                writeCoordinates(out, polygon.getExteriorRing());
-                for (int i = 0; i < polygon.getNumInteriorRing(); i++) {
-                    writeCoordinates(out, polygon.getInteriorRingN(i));
-                }
-            }
-            default -> {
-                for (int i = 0; i < geometry.getNumGeometries(); i++) {
-                    writeCoordinates(out, geometry.getGeometryN(i));
-                }
-            }
-        }
-        out.writeEndArray();
     }
 }

@@ -6,6 +6,7 @@ import datapunk.lake.bus.store.Area;
 import datapunk.lake.bus.store.geofence.Geofence;
 import datapunk.lake.bus.store.geofence.GeofenceApi.Occupant;
 import datapunk.lake.bus.store.geofence.GeofenceVisits;
+import datapunk.lake.web.export.GeometryJson;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
@@ -59,7 +60,8 @@ public final class GeofenceJson {
                     out.writeNumberField("radius", geofence.radius());
                 }
                 out.writeEndObject();
-                GeoJsonShapes.write(out, geofence.shape().geometry());
+                out.writeFieldName("geometry");
+                GeometryJson.write(out, geofence.shape().geometry());
                 out.writeEndObject();
             }
             out.writeEndArray();
@@ -102,7 +104,8 @@ public final class GeofenceJson {
             out.writeNumberField("lat", centre.getY());
             out.writeNumberField("radius", geofence.radius());
         } else {
-            GeoJsonShapes.write(out, geometry);
+            out.writeFieldName("geometry");
+            GeometryJson.write(out, geometry);
         }
         Area.Box box = geofence.bounds();
         out.writeFieldName("bbox");
