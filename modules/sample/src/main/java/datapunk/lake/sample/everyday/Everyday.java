@@ -1,5 +1,7 @@
 package datapunk.lake.sample.everyday;
 
+import datapunk.lake.sample.everyday.files.BodyFiles;
+import datapunk.lake.sample.everyday.files.BodyPoint;
 import datapunk.lake.sample.everyday.files.Thing;
 import datapunk.lake.sample.everyday.files.ThingFiles;
 import datapunk.lake.sample.life.Episode;
@@ -27,6 +29,8 @@ public final class Everyday {
     private final List<Habit> habits;
     private final Habit bedtime;
     private final Habit steps;
+    private final Habit runningPlan = new RunningPlan();
+    private final Wearable wearable;
     private final Days days = new Days(this::live);
     private final List<Episode> sinceHome = new ArrayList<>();
     private final List<Thing> things = new ArrayList<>();
@@ -47,6 +51,7 @@ public final class Everyday {
                 new Training());
         bedtime = new Bedtime(phrases);
         steps = new StepCounter(to);
+        wearable = new Wearable(to);
         agenda.addBirthdays(from, things::add);
     }
 
@@ -80,6 +85,9 @@ public final class Everyday {
             bedtime.follow(day, random(number), things::add);
         }
         steps.follow(day, random(number + 1), things::add);
+        // Negative numbers give these their own random streams.
+        runningPlan.follow(day, random(-number), things::add);
+        wearable.follow(day, random(-number - 1));
     }
 
     private static SeededRandom random(long number) {
@@ -95,6 +103,13 @@ public final class Everyday {
                 .toList();
     }
 
+    /** What was measured until {@link #end}. */
+    List<BodyPoint> bodyPoints() {
+        return wearable.points().stream()
+                .filter(point -> point.end() >= first && point.end() < end)
+                .toList();
+    }
+
     /** Ends the life and writes its files. */
     public void write(ThingFiles.Files files) throws IOException {
         write(files, Optional.empty());
@@ -104,6 +119,7 @@ public final class Everyday {
     public void write(ThingFiles.Files files, Optional<ThingFiles.Pictures> pictures) throws IOException {
         List<Thing> all = end();
         ThingFiles.write(all, files);
+        BodyFiles.write(bodyPoints(), files);
         if (pictures.isPresent()) {
             ThingFiles.writePictures(all, pictures.get());
         }

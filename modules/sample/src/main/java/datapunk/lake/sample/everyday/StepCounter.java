@@ -40,7 +40,7 @@ final class StepCounter implements Habit {
     }
 
     /** Metres of a step, or 0 for who sits. */
-    private static double stride(TravelMode mode) {
+    static double stride(TravelMode mode) {
         return switch (mode) {
             case WALKING -> 0.73;
             case HIKING -> 0.62;

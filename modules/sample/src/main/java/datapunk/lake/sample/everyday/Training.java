@@ -50,6 +50,11 @@ final class Training implements Habit {
         List<Address> stops = riding ? LifeGenerator.ride(day.date()) : LifeGenerator.run(day.date());
         Route route = OffStreetRoutes.trail(stops);
         double speed = (riding ? RIDE : RUN) * random.between(0.93, 1.07);
+        fitIn(day, riding ? TravelMode.CYCLING : TravelMode.RUNNING, route, speed, things);
+    }
+
+    /** Adds a workout during the first stay at home that is long enough, if there is one. The speed is in m/s. */
+    static void fitIn(Day day, TravelMode mode, Route route, double speed, Consumer<Thing> things) {
         long seconds = Math.round(route.length() / speed);
         long earliest = Clocks.second(day.home(), day.date(), 9);
         long latest = Clocks.second(day.home(), day.date(), 20.5);
@@ -57,7 +62,6 @@ final class Training implements Habit {
             long start = Math.max(stay.start(), earliest) + REST;
             long end = start + seconds;
             if (stay.address().equals(day.home()) && end + REST < Math.min(stay.end(), latest)) {
-                TravelMode mode = riding ? TravelMode.CYCLING : TravelMode.RUNNING;
                 things.accept(new Workout(new Trip(day.home(), day.home(), mode, route, start, end)));
                 return;
             }

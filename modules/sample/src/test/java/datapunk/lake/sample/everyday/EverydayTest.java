@@ -3,6 +3,7 @@ package datapunk.lake.sample.everyday;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.sample.everyday.files.BodyPoint;
 import datapunk.lake.sample.everyday.files.Thing;
 import datapunk.lake.sample.everyday.files.Thing.Mail;
 import datapunk.lake.sample.everyday.files.Thing.Photo;
@@ -17,6 +18,7 @@ import datapunk.lake.sample.life.Route;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.Year;
@@ -33,6 +35,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
@@ -47,7 +50,8 @@ class EverydayTest {
     private static final DateTimeFormatter MINUTE = DateTimeFormatter.ofPattern("d MMMM yyyy, HH:mm", Locale.ENGLISH);
 
     private static final TreeMap<Long, Episode> LIFE = life();
-    private static final List<Thing> THINGS = lived().end();
+    private static final Everyday EVERYDAY = lived();
+    private static final List<Thing> THINGS = EVERYDAY.end();
 
     private static TreeMap<Long, Episode> life() {
         LifeGenerator life = new LifeGenerator(FIRST.atDay(1), 7);
@@ -187,10 +191,12 @@ class EverydayTest {
     }
 
     @Test
-    void thereAreAtMostThreeWorkoutsAWeekAndSomeOfThemWithoutThePhone() {
+    void theWeeklyTrainingHasAtMostThreeWorkoutsAndSomeOfThemWithoutThePhone() {
         Map<String, Integer> weeks = new TreeMap<>();
         int withoutPhone = 0;
-        for (Workout workout : all(Workout.class)) {
+        List<Workout> training =
+                all(Workout.class).stream().filter(one -> !isPlanned(one)).toList();
+        for (Workout workout : training) {
             LocalDate date = date(workout.second());
             weeks.merge(
                     date.get(IsoFields.WEEK_BASED_YEAR) + "-" + date.get(IsoFields.WEEK_OF_WEEK_BASED_YEAR),
@@ -206,11 +212,58 @@ class EverydayTest {
             }
         }
         weeks.forEach((week, workouts) -> assertTrue(workouts <= 3, () -> week + ": " + workouts));
-        assertTrue(withoutPhone > 20 && withoutPhone < all(Workout.class).size() / 2, withoutPhone + "");
+        assertTrue(withoutPhone > 20 && withoutPhone < training.size() / 2, withoutPhone + "");
+    }
+
+    private static boolean isPlanned(Workout workout) {
+        LocalDate date = date(workout.second());
+        return !date.isBefore(RunningPlan.START)
+                && Set.of(DayOfWeek.TUESDAY, DayOfWeek.SATURDAY).contains(date.getDayOfWeek());
     }
 
     @Test
-    void stepsAreCountedOnlyInTheLastYear() {
+    void plannedRunsDifferAndStartWhileThePhoneIsAtHome() {
+        List<Workout> runs =
+                all(Workout.class).stream().filter(EverydayTest::isPlanned).toList();
+        for (Workout run : runs) {
+            assertTrue(at(run.second()) instanceof Stay stay && run.trip().end() < stay.end());
+        }
+        var kilometres = runs.stream().map(run -> Math.round(run.trip().route().length() / 1000));
+        assertTrue(kilometres.distinct().count() >= 6);
+    }
+
+    private static List<BodyPoint> measured(BodyPoint.Type type) {
+        return EVERYDAY.bodyPoints().stream()
+                .filter(point -> point.type() == type)
+                .toList();
+    }
+
+    @Test
+    void sleepPhasesNeverOverlapAndLieWithinStays() {
+        long before = 0;
+        Set<Double> phases = new HashSet<>();
+        for (BodyPoint phase : measured(BodyPoint.Type.SLEEP)) {
+            assertTrue(phase.start() >= before && at(phase.start()) instanceof Stay stay && phase.end() <= stay.end());
+            before = phase.end();
+            phases.add(phase.value());
+        }
+        assertEquals(5, phases.size());
+    }
+
+    @Test
+    void dailyStepsCoverTheOtherYearsAndTheMeasurementsStayFew() {
+        assertEquals(
+                IntStream.range(FIRST.getValue(), LAST.getValue()).boxed().toList(),
+                measured(BodyPoint.Type.STEPS).stream()
+                        .map(steps -> date(steps.start()).getYear())
+                        .distinct()
+                        .toList());
+        assertTrue(measured(BodyPoint.Type.WEIGHT).size() > 300);
+        assertTrue(EVERYDAY.bodyPoints().size() < 13_000, EVERYDAY.bodyPoints().size() + " points");
+    }
+
+    @Test
+    void quarterHoursAreCountedOnlyInTheLastYear() {
         assertTrue(
                 all(Steps.class).stream().allMatch(steps -> date(steps.second()).getYear() == LAST.getValue()));
         assertTrue(all(Steps.class).size() > 2_000);
@@ -228,7 +281,7 @@ class EverydayTest {
                 zip.write(text.getBytes(StandardCharsets.UTF_8));
             });
         }
-        assertTrue(bytes.size() < 2_000_000, bytes.size() + " bytes");
+        assertTrue(bytes.size() < 2_200_000, bytes.size() + " bytes");
         List<String> again = new ArrayList<>();
         lived().write((name, text) -> again.add(name + text));
         assertEquals(texts, again);

@@ -21,6 +21,9 @@ final class WorkoutFile {
     /** After this many seconds the heart has covered two thirds of the way to its rate. */
     private static final double WARMING_UP = 150;
 
+    /** The share by which the speed rises and falls. */
+    private static final double SURGE = 0.07;
+
     private static final double KCAL_PER_METRE_RUN = 0.068;
     private static final double KCAL_PER_METRE_RIDDEN = 0.024;
 
@@ -44,16 +47,19 @@ final class WorkoutFile {
         StringBuilder track = new StringBuilder();
         Route.Traveller traveller = trip.route().traveller();
         SeededRandom random = new SeededRandom(trip.start());
-        double speed = trip.route().length() / (trip.end() - trip.start());
+        double effort = random.between(0.93, 1.07);
+        int surges = random.between(3, 9);
         double wobble = 0;
         int points = 0;
         int sum = 0;
         int most = 0;
-        for (long at = trip.start(); at < trip.end(); at += INTERVAL) {
-            double metres = speed * (at - trip.start());
+        for (long at = trip.start(); at <= trip.end(); at = next(at, trip.end())) {
+            double share = (double) (at - trip.start()) / (trip.end() - trip.start());
+            double angle = 2 * Math.PI * surges * share;
+            double metres = trip.route().length() * (share + SURGE * StrictMath.sin(angle) / (2 * Math.PI * surges));
             traveller.goTo(metres);
             wobble = wobble * 0.8 + random.nextGaussian() * 2;
-            int rate = (int) Math.round(heartRate(trip, at) + wobble);
+            int rate = (int) Math.round(effort * heartRate(trip, at) + 4 * StrictMath.cos(angle - 1) + wobble);
             points++;
             sum += rate;
             most = Math.max(most, rate);
@@ -82,14 +88,20 @@ final class WorkoutFile {
                 %s</Track></Lap></Activity></Activities>
                 </TrainingCenterDatabase>
                 """.formatted(
-                        isRide(trip) ? "Biking" : "Running",
-                        Instant.ofEpochSecond(trip.start()),
-                        trip.end() - trip.start(),
-                        Math.round(trip.route().length()),
-                        Math.round(trip.route().length() * (isRide(trip) ? KCAL_PER_METRE_RIDDEN : KCAL_PER_METRE_RUN)),
-                        sum / points,
-                        most,
-                        track);
+                isRide(trip) ? "Biking" : "Running",
+                Instant.ofEpochSecond(trip.start()),
+                trip.end() - trip.start(),
+                Math.round(trip.route().length()),
+                Math.round(
+                        effort * trip.route().length() * (isRide(trip) ? KCAL_PER_METRE_RIDDEN : KCAL_PER_METRE_RUN)),
+                sum / points,
+                most,
+                track);
+    }
+
+    /** The time of the next point. The last one is at the end. */
+    private static long next(long at, long end) {
+        return at < end ? Math.min(at + INTERVAL, end) : end + 1;
     }
 
     /** Beats a minute: it climbs while the person warms up, and a little all the way. */
