@@ -193,7 +193,7 @@ public final class Gazetteer {
         return new CountryTimeZone(cells[0], cells[1].intern());
     }
 
-    private static List<String> lines(String name) throws IOException {
+    static List<String> lines(String name) throws IOException {
         try (var reader = new BufferedReader(new InputStreamReader(resource(name), StandardCharsets.UTF_8))) {
             return reader.lines().toList();
         }

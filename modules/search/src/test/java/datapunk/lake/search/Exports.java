@@ -96,9 +96,8 @@ record Exports(Path folder) {
     }
 
     Path write(String name, String text) throws IOException {
-        return Files.writeString(
-                Files.createDirectories(folder.resolve(UUID.randomUUID().toString()))
-                        .resolve(name),
-                text);
+        Path file = folder.resolve(UUID.randomUUID().toString()).resolve(name);
+        Files.createDirectories(file.getParent());
+        return Files.writeString(file, text);
     }
 }

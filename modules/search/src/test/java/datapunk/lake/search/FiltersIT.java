@@ -2,9 +2,11 @@ package datapunk.lake.search;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import datapunk.lake.bus.search.SearchHit;
 import datapunk.lake.bus.search.SearchRequest.Filters;
 import datapunk.lake.bus.search.SearchResults;
 import datapunk.lake.bus.store.Period;
+import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
 import java.time.LocalDate;
 import java.util.List;
@@ -15,6 +17,37 @@ import org.junit.jupiter.api.Test;
 
 /** Filters by place, time, kind and person. */
 class FiltersIT extends QueryTestCase {
+    private static final String PHOTO = """
+            {"title": "%1$d.jpg", "description": "%2$s", "people": [{"name": "Mum"}], "imageViews": "0",
+             "creationTime": {"timestamp": "150000%1$d000"}, "photoTakenTime": {"timestamp": "150000%1$d000"},
+             "url": "https://photos.google.com/photo/%1$d"}
+            """;
+    private static final String LABELLED = """
+            From a@example.org Mon Jan  1 00:00:00 2018
+            From: Wim <wim@example.org>
+            Date: 1 May 2020 12:00:00 +0000
+            Subject: Your order
+            X-Gmail-Labels: Inbox,"Bills, paid",Category Updates
+
+            Thank you.
+
+            From a@example.org Mon Jan  1 00:00:00 2018
+            From: Wim <wim@example.org>
+            Date: 2 May 2020 12:00:00 +0000
+            Subject: Invoice
+            X-Gmail-Labels: Inbox
+            Content-Type: multipart/mixed; boundary=b
+
+            --b
+
+            For your order.
+            --b
+            Content-Disposition: attachment; filename=invoice.pdf
+
+            Seven
+            --b--
+            """;
+
     @Test
     void aPlaceMeansWhereTheUserWasAtTheTime() {
         SearchResults searches = lake.search(automatic("searches in Japan"));
@@ -35,6 +68,72 @@ class FiltersIT extends QueryTestCase {
                 List.of(),
                 lake.search(automatic("ramen in Japan").allowed(KindGroup.WEB)).filters());
         assertEquals("search-invalid", refusal(automatic("ramen in:Japan").allowed(KindGroup.WEB)));
+    }
+
+    @Test
+    void aQuestionAboutATownFindsItsPlacesAndTripsWithTheLastVisitFirst() {
+        List<SearchHit> hits =
+                lake.search(automatic("when was I last in Tokyo")).hits();
+        assertEquals(
+                List.of("place", "trip"), hits.stream().map(SearchHit::kind).toList());
+        assertEquals(Optional.of(LocalDate.of(2019, 4, 7)), hits.getFirst().date());
+    }
+
+    @Test
+    void largeTownsHaveTheirGermanNames() {
+        assertEquals(List.of("jet lag", "ramen in japan"), lake.titles(automatic("Suchen in Kopenhagen")));
+        assertEquals(
+                "trip",
+                first(words("Tokio").filters(new Filters(Period.ALWAYS, List.of("trip"), "", "")))
+                        .kind());
+    }
+
+    @Test
+    void aNameIsAFilterOnlyIfTheChosenKindHasIt() throws Exception {
+        Owner other = lake.newAccount();
+        var exports = new Exports(folder);
+        lake.load(
+                other,
+                exports.mbox(
+                        new Exports.Mail("2019-12-01T10:00", "Christmas", "Love, Mum"),
+                        new Exports.Mail("2019-12-02T10:00", "Rent", "A word about money from us")),
+                exports.write("Photos from 2017/1.jpg.json", PHOTO.formatted(1, "At the beach"))
+                        .getParent()
+                        .getParent(),
+                exports.write("Photos from 2017/2.jpg.json", PHOTO.formatted(2, "On a hill"))
+                        .getParent()
+                        .getParent());
+        lake.settle(other);
+        assertEquals(List.of("Christmas"), lake.titles(parsed(other, "emails from Mum about Christmas")));
+        assertEquals(
+                "person",
+                lake.search(parsed(other, "photos with Mum"))
+                        .filters()
+                        .getLast()
+                        .type());
+        assertEquals(List.of("1.jpg"), lake.titles(parsed(other, "beach photos")));
+        assertEquals(List.of(), lake.titles(Request.words(other, "2017")));
+    }
+
+    @Test
+    void emailsAreFoundBySubjectLabelAndAttachment() throws Exception {
+        Owner other = lake.newAccount();
+        lake.load(other, new Exports(folder).write("mail.mbox", LABELLED));
+        lake.settle(other);
+        assertEquals(List.of("Your order"), lake.titles(parsed(other, "subject:ORDER")));
+        assertEquals(List.of(), lake.titles(parsed(other, "subject:\"order your\"")));
+        assertEquals(List.of("Your order"), lake.titles(parsed(other, "label:\"bills, paid\"")));
+        assertEquals(List.of(), lake.titles(parsed(other, "label:bills")));
+        assertEquals(List.of("Invoice"), lake.titles(parsed(other, "label:inbox -label:category-updates")));
+        assertEquals(List.of("Invoice"), lake.titles(parsed(other, "from:wim has:attachment")));
+        assertEquals(List.of("Your order"), lake.titles(parsed(other, "order -has:attachment")));
+        assertEquals(
+                List.of("is:unread"),
+                lake.search(parsed(other, "order is:unread")).unknownOperators());
+    }
+
+    private static Request parsed(Owner account, String text) {
+        return Request.words(account, text).parse();
     }
 
     @Test

@@ -20,6 +20,7 @@ final class Request {
     private Optional<String> like = Optional.empty();
     private Filters filters = Filters.NONE;
     private SearchRequest.Page page = new SearchRequest.Page(Sort.RELEVANCE, 100, Optional.empty());
+    private boolean isParsed;
     private ZoneId zone = ZoneOffset.UTC;
 
     private Request(Owner owner, String text) {
@@ -37,6 +38,11 @@ final class Request {
 
     Request mode(Mode value) {
         mode = Optional.of(value);
+        return this;
+    }
+
+    Request parse() {
+        isParsed = true;
         return this;
     }
 
@@ -66,6 +72,6 @@ final class Request {
     }
 
     SearchRequest build() {
-        return new SearchRequest(owner, allowed, text, like, mode, mode.isEmpty(), filters, page, zone);
+        return new SearchRequest(owner, allowed, text, like, mode, isParsed || mode.isEmpty(), filters, page, zone);
     }
 }

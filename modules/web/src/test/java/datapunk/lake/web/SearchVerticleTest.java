@@ -56,6 +56,7 @@ class SearchVerticleTest {
             SearchRequest.Mode.HYBRID,
             "hotl",
             List.of(new SearchResults.ParsedFilter("place", "Tokyo", new SearchHit.Range(5, 13))),
+            List.of(),
             List.of(new SearchResults.Correction("hotl", "hotel")),
             Optional.empty(),
             false);

@@ -47,6 +47,9 @@ public final class SearchPrinter {
             out.say("Filtered by " + filter.getString("type") + " " + filter.getString("value")
                     + ". To search for those words instead, add --no-parse.");
         }
+        for (Object word : page.getJsonArray("unknown_operators", new JsonArray())) {
+            out.say("\"" + word + "\" is not an operator, so it was searched as text.");
+        }
         for (JsonObject typo : objects(page, "corrections")) {
             out.say("Searched for \"" + typo.getString("suggestion") + "\" instead of \"" + typo.getString("word")
                     + "\".");

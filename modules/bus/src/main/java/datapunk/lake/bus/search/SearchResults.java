@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param mode the mode that was used
  * @param text the query without the filters recognised in it
  * @param filters the filters recognised in the query
+ * @param unknownOperators the words that look like an operator, but were searched as text
  * @param corrections words without a match, and the similar words that were searched instead
  * @param notice why the requested mode could not be used
  * @param indexing whether some data is not in the word index yet
@@ -23,6 +24,7 @@ public record SearchResults(
         SearchRequest.Mode mode,
         String text,
         List<ParsedFilter> filters,
+        List<String> unknownOperators,
         List<Correction> corrections,
         Optional<String> notice,
         boolean indexing)
@@ -30,6 +32,7 @@ public record SearchResults(
     public SearchResults {
         hits = List.copyOf(hits);
         filters = List.copyOf(filters);
+        unknownOperators = List.copyOf(unknownOperators);
         corrections = List.copyOf(corrections);
     }
 
@@ -49,8 +52,9 @@ public record SearchResults(
     /**
      * A filter that was recognised in the query.
      *
-     * @param type {@code time}, {@code kind}, {@code person} or {@code place}
-     * @param value a kind code, a name, or for a time the first and last day as {@code 2019-01-01/2019-12-31}, with
+     * @param type {@code time}, {@code kind}, {@code person} or {@code place}; or {@code subject}, {@code label}
+     *     or {@code has}, which may follow {@code not-}
+     * @param value kind codes, a name, or for a time the first and last day as {@code 2019-01-01/2019-12-31}, with
      *     {@code ..} for an open end
      * @param span the words of the query that it replaces
      */

@@ -34,7 +34,7 @@ public final class SearchTools {
                     .text(
                             "query",
                             "Up to 4,000 characters. Any word may match, a \"quoted phrase\" must match, -word"
-                                    + " excludes and word* is a prefix.")
+                                    + " excludes and word* is a prefix. For emails: subject:word, label:name and has:attachment.")
                     .choices(
                             "kinds",
                             kinds(),
@@ -120,6 +120,8 @@ public final class SearchTools {
         found.filters()
                 .forEach(filter -> notices.add("Part of the query became the " + filter.type() + " filter \""
                         + filter.value() + "\". Set parse to false to search for those words instead."));
+        found.unknownOperators()
+                .forEach(word -> notices.add("\"" + word + "\" is not an operator, so it was searched as text."));
         found.corrections()
                 .forEach(typo ->
                         notices.add("Searched for \"" + typo.suggestion() + "\", not \"" + typo.word() + "\"."));

@@ -1,5 +1,6 @@
 package datapunk.lake.search.index;
 
+import datapunk.lake.geo.GermanTowns;
 import datapunk.lake.model.Locality;
 import datapunk.lake.search.text.Tokens;
 import java.util.List;
@@ -23,7 +24,11 @@ public final class AreaNames {
     /** The normalised names of a town, its region and its country, and the country's code in capitals. */
     public static Set<String> of(Locality at) {
         Stream<String> names = Stream.of(
-                        Stream.of(at.town(), at.region(), at.country()),
+                        Stream.of(
+                                at.town(),
+                                GermanTowns.translate(at.countryCode(), at.town()),
+                                at.region(),
+                                at.country()),
                         DerivedRecords.countryNames(at.countryCode()),
                         ALIASES.getOrDefault(at.countryCode(), List.of()).stream())
                 .flatMap(some -> some.map(Tokens::normalise));

@@ -6,6 +6,7 @@ import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.feed.FeedApi.ItemKey;
 import datapunk.lake.bus.store.feed.FeedItem;
 import datapunk.lake.geo.Gazetteer;
+import datapunk.lake.geo.GermanTowns;
 import datapunk.lake.geo.ZOrder;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.ObservationKind;
@@ -31,8 +32,12 @@ public final class DerivedRecords {
 
     private DerivedRecords() {}
 
-    /** A record in the form of an item. A place, and a note on one, has its ID and position in 1e-7 degrees. */
-    public record Derived(FeedItem item, String placeId, int lon, int lat) {
+    /**
+     * A record in the form of an item. A place, and a note on one, has its ID and position in 1e-7 degrees.
+     *
+     * @param stops the gazetteer cells of a trip's towns
+     */
+    public record Derived(FeedItem item, String placeId, int lon, int lat, List<Long> stops) {
         /** The record as it is indexed. Labels such as "Place 2 in Kyoto" must not all match the word "place". */
         FeedItem indexed() {
             Texts texts = item.texts();
@@ -45,6 +50,7 @@ public final class DerivedRecords {
                     item.wallClock(),
                     Texts.of(title, texts.body()),
                     item.labels(),
+                    item.tags(),
                     item.cell(),
                     item.userCell());
         }
@@ -82,6 +88,7 @@ public final class DerivedRecords {
 
     private static Derived place(JsonObject place) {
         String id = place.getString("id");
+        String country = place.getString("country_code");
         String body =
                 join(Stream.of(place.getString("address", ""), place.getString("town"), place.getString("country")));
         // The last visit may end at midnight, when its day is over.
@@ -90,7 +97,7 @@ public final class DerivedRecords {
                 key("place " + place.getDouble("lon") + " " + place.getDouble("lat"), time),
                 ObservationKind.PLACE,
                 Texts.of(place.getString("name"), body),
-                join(countryNames(place.getString("country_code"))),
+                join(Stream.concat(germanName(country, place.getString("town")), countryNames(country))),
                 place,
                 id);
     }
@@ -115,22 +122,37 @@ public final class DerivedRecords {
                 .toList();
         List<String> countries =
                 visited.stream().map(town -> town.getString("country")).toList();
-        return derived(
+        Stream<String> translations =
+                visited.stream().flatMap(town -> germanName(town.getString("country"), town.getString("name")));
+        Derived whole = derived(
                 key("trip " + trip.getString("from"), midnight(trip.getString("from"))),
                 ObservationKind.MEMORY,
                 Texts.of(
                         join(visited.stream().map(town -> town.getString("name"))),
                         join(countries.stream()
                                 .flatMap(code -> countryNames(code).limit(1)))),
-                join(countries.stream().flatMap(DerivedRecords::countryNames)),
+                join(Stream.concat(translations, countries.stream().flatMap(DerivedRecords::countryNames))),
                 visited.isEmpty() ? new JsonObject() : visited.getFirst(),
                 "");
+        List<Long> cells = visited.stream()
+                .map(town -> cell(coordinate(town, "lon"), coordinate(town, "lat")))
+                .toList();
+        return new Derived(whole.item(), "", whole.lon(), whole.lat(), cells);
+    }
+
+    /** The German name of a town, if it has one of its own. */
+    private static Stream<String> germanName(String country, String town) {
+        return Stream.of(GermanTowns.translate(country, town)).filter(name -> !name.equals(town));
+    }
+
+    private static int coordinate(JsonObject position, String name) {
+        return (int) Math.round(position.getDouble(name, 0.0) * 1e7);
     }
 
     private static Derived derived(
             ItemKey key, ObservationKind kind, Texts texts, String labels, JsonObject position, String placeId) {
-        int lon = (int) Math.round(position.getDouble("lon", 0.0) * 1e7);
-        int lat = (int) Math.round(position.getDouble("lat", 0.0) * 1e7);
+        int lon = coordinate(position, "lon");
+        int lat = coordinate(position, "lat");
         long cell = position.containsKey("lon") ? cell(lon, lat) : FeedItem.NO_CELL;
         var item = new FeedItem(
                 key,
@@ -140,9 +162,10 @@ public final class DerivedRecords {
                 kind != ObservationKind.PLACE,
                 texts,
                 labels,
+                FeedItem.Tags.NONE,
                 cell,
                 cell);
-        return new Derived(item, placeId, lon, lat);
+        return new Derived(item, placeId, lon, lat, List.of());
     }
 
     /** The gazetteer cell of a position in 1e-7 degrees. */

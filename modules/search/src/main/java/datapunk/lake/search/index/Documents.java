@@ -1,5 +1,6 @@
 package datapunk.lake.search.index;
 
+import datapunk.lake.bus.search.SearchRequest;
 import datapunk.lake.bus.store.feed.FeedItem;
 import datapunk.lake.geo.Gazetteer;
 import datapunk.lake.model.Locality;
@@ -10,6 +11,7 @@ import datapunk.lake.search.index.TokenBuffer.View;
 import datapunk.lake.search.text.EmbeddingText;
 import datapunk.lake.search.text.Language;
 import datapunk.lake.search.text.Stems;
+import datapunk.lake.search.text.Tokens;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,10 +45,23 @@ public final class Documents {
     /** The whole names of the town, region and country in which a photo was taken. */
     public static final String AREAS = "areas";
 
+    /** The words of an email's subject, with positions. */
+    public static final String SUBJECT = "subject";
+
+    /** Whole normalised labels. */
+    public static final String LABELS = "labels";
+
+    /** The term of the records that have an attachment. */
+    public static final Term WITH_ATTACHMENT = new Term("has", "attachment");
+
     /** Raise the number when the same records would give other documents. An index of another format is rebuilt. */
-    static final String FORMAT = "3 " + String.join(",", Kinds.CODES);
+    static final String FORMAT = "4 " + String.join(",", Kinds.CODES);
 
     private static final String DAY = "day";
+
+    /** Lucene refuses very long terms, and no query is longer. */
+    private static final int LONGEST_LABEL = SearchRequest.MAX_LENGTH;
+
     private static final FieldType RANKED = type(IndexOptions.DOCS_AND_FREQS, true);
     private static final FieldType POSITIONED = type(IndexOptions.DOCS_AND_FREQS_AND_POSITIONS, false);
 
@@ -56,6 +71,7 @@ public final class Documents {
     private final Field german = new Field(STEMS, Stems.of(tokens.stream(View.RANKED), Language.DE), RANKED);
     private final Field words = new Field(WORDS, tokens.stream(View.PHRASES), POSITIONED);
     private final Field people = new Field(PEOPLE, tokens.stream(View.PEOPLE), POSITIONED);
+    private final Field subject = new Field(SUBJECT, tokens.stream(View.TITLE), POSITIONED);
 
     /** The documents of one stream. */
     public static Query ofStream(int stream) {
@@ -107,6 +123,10 @@ public final class Documents {
         if (!texts.people().isEmpty()) {
             fields.add(people);
         }
+        if (item.kind() == ObservationKind.MESSAGE) {
+            fields.add(subject);
+        }
+        addTags(fields, item.tags());
         fields.add(
                 new StringField(DAY, day(item.key().stream(), item.key().day()).bytes(), Field.Store.NO));
         if (item.kind() == ObservationKind.MEDIA && item.cell() != FeedItem.NO_CELL) {
@@ -115,6 +135,18 @@ public final class Documents {
         }
         Columns.add(fields, item, language, EmbeddingText.hash(embeddingText(item)));
         return fields;
+    }
+
+    private static void addTags(List<IndexableField> fields, FeedItem.Tags tags) {
+        for (String label : tags.labels()) {
+            String name = Tokens.normalise(label);
+            if (!name.isEmpty() && name.length() <= LONGEST_LABEL) {
+                fields.add(new StringField(LABELS, name, Field.Store.NO));
+            }
+        }
+        if (tags.hasAttachment()) {
+            fields.add(new StringField(WITH_ATTACHMENT.field(), WITH_ATTACHMENT.text(), Field.Store.NO));
+        }
     }
 
     private Language language(int from, int to) {

@@ -29,7 +29,8 @@ public final class Kinds {
     public static final List<String> CODES = Stream.concat(ITEMS.stream().map(ObservationKind::code), Stream.of("trip"))
             .toList();
 
-    private static final int TRIP = ITEMS.size();
+    /** The number of the kind {@code trip}. */
+    public static final int TRIP = ITEMS.size();
 
     private Kinds() {}
 

@@ -36,7 +36,9 @@ final class TokenBuffer {
         /** Those with a position. */
         PHRASES,
         /** Those of people with a position. */
-        PEOPLE
+        PEOPLE,
+        /** Those of the title with a position. */
+        TITLE
     }
 
     void clear() {
@@ -95,7 +97,7 @@ final class TokenBuffer {
         public boolean incrementToken() {
             while (next < size) {
                 int at = next++;
-                if (view == View.RANKED || (!has(at, PAIR) && (view == View.PHRASES || has(at, PERSON)))) {
+                if (isInView(at)) {
                     term.copyBuffer(chars, ends[at], ends[at + 1] - ends[at]);
                     // The gap keeps a phrase from matching across two texts.
                     increment.setPositionIncrement(has(at, FIRST) ? 2 : 1);
@@ -104,6 +106,15 @@ final class TokenBuffer {
                 }
             }
             return false;
+        }
+
+        private boolean isInView(int at) {
+            return switch (view) {
+                case RANKED -> true;
+                case PHRASES -> !has(at, PAIR);
+                case PEOPLE -> !has(at, PAIR) && has(at, PERSON);
+                case TITLE -> !has(at, PAIR) && has(at, TITLE);
+            };
         }
 
         private boolean has(int at, int flag) {

@@ -6,9 +6,11 @@ import datapunk.lake.geo.Gazetteer;
 import datapunk.lake.model.Locality;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.search.index.AreaNames;
+import datapunk.lake.search.index.Columns;
 import datapunk.lake.search.index.DerivedRecords;
 import datapunk.lake.search.index.DerivedRecords.Derived;
 import datapunk.lake.search.index.IndexSnapshot;
+import datapunk.lake.search.index.Kinds;
 import datapunk.lake.search.text.Tokens;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,19 +36,27 @@ final class Places {
     private final Map<Long, Set<String>> namesByCell = new HashMap<>();
     private final Map<Locality, Set<String>> namesByLocality = new HashMap<>();
 
-    /** Matches what happened while the user was somewhere, and what has its own position there. */
+    /** Matches what happened while the user was somewhere, what has its own position there, and trips that stop there. */
     static final class Filter {
         /** Start, end, start, end … of the visits, strictly ascending. */
         private final long[] bounds;
 
         private final LongPredicate cells;
 
-        private Filter(long[] bounds, LongPredicate cells) {
+        /** The versions of the trips. */
+        private final Set<Long> trips;
+
+        private Filter(long[] bounds, LongPredicate cells, Set<Long> trips) {
+            this.trips = trips;
             this.bounds = bounds;
             this.cells = cells;
         }
 
-        boolean matches(long time, long cell) {
+        boolean matches(long time, Columns document) throws IOException {
+            if (document.kind() == Kinds.TRIP && trips.contains(document.version())) {
+                return true;
+            }
+            long cell = document.cell();
             int at = Arrays.binarySearch(bounds, time);
             return (at >= 0 ? at + 1 : -at - 1) % 2 == 1 || (cell != FeedItem.NO_CELL && cells.test(cell));
         }
@@ -82,11 +92,17 @@ final class Places {
         Set<List<Integer>> named = named(wanted);
         if (!named.isEmpty() && !isArea(name)) {
             return new Filter(
-                    visits(presence -> named.contains(List.of(presence.lon(), presence.lat())), 0), _ -> false);
+                    visits(presence -> named.contains(List.of(presence.lon(), presence.lat())), 0),
+                    _ -> false,
+                    Set.of());
         }
         String code = name.strip().toUpperCase(Locale.ROOT);
         LongPredicate area = cell -> isIn(cell, wanted) || names(cell).contains(code);
-        return new Filter(visits(presence -> area.test(cell(presence)), MAX_GAP), area);
+        Set<Long> trips = snapshot.derived().stream()
+                .filter(record -> record.stops().stream().anyMatch(area::test))
+                .map(trip -> trip.item().version())
+                .collect(Collectors.toSet());
+        return new Filter(visits(presence -> area.test(cell(presence)), MAX_GAP), area, trips);
     }
 
     private Set<List<Integer>> named(String wanted) {

@@ -60,10 +60,18 @@ record RecordFilter(long kinds, Period period, List<Places.Filter> places, long 
             throw invalid("Too many place filters. Use at most " + MAX_PLACES + ".");
         }
         return new RecordFilter(
-                kinds & mask(given.kinds()) & mask(query.values(ParsedQuery.KIND)),
+                andKinds(request, query).kinds(),
                 narrowed,
                 names.stream().map(known::filter).toList(),
                 offset);
+    }
+
+    /** This filter with only the kinds of a request and of its text. */
+    RecordFilter andKinds(SearchRequest request, ParsedQuery query) {
+        List<String> named = query.values(ParsedQuery.KIND).stream()
+                .flatMap(codes -> Stream.of(codes.split(",", -1)))
+                .toList();
+        return new RecordFilter(kinds & mask(request.filters().kinds()) & mask(named), period, places, offset);
     }
 
     boolean matchesAll() {
@@ -82,7 +90,7 @@ record RecordFilter(long kinds, Period period, List<Places.Filter> places, long 
             return false;
         }
         for (Places.Filter place : places) {
-            if (!place.matches(time, document.cell())) {
+            if (!place.matches(time, document)) {
                 return false;
             }
         }

@@ -19,8 +19,8 @@ import datapunk.lake.search.vector.AccountVectors;
 import datapunk.lake.search.vector.Coverage.Neighbour;
 import datapunk.lake.search.vector.Embedder;
 import java.io.IOException;
-import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -64,8 +64,7 @@ public final class Search {
         if (original.isPresent()) {
             parsed = ParsedQuery.withoutFilters(firstWords(original.get()));
         } else if (request.parse()) {
-            var names = new KnownNames(visible, places, showsPlaces());
-            parsed = FilterParser.parse(request.text(), names, LocalDate.now(request.zone()));
+            parsed = parse(visible, places);
         } else {
             parsed = ParsedQuery.withoutFilters(request.text());
         }
@@ -76,6 +75,17 @@ public final class Search {
         words = new WordQuery(parsed, people, visible, showsPlaces());
         int excluded = original.map(ResultId.Found::doc).orElse(-1);
         matcher = new Matcher(snapshot, visible.filter().and(request, parsed, places), excluded);
+    }
+
+    /** A name is a filter only if the chosen kinds have it, and those are known after a first pass. */
+    private ParsedQuery parse(Matcher visible, Places places) {
+        ZonedDateTime now = ZonedDateTime.now(request.zone());
+        ParsedQuery first = FilterParser.parse(request.text(), new KnownNames(visible, places, showsPlaces()), now);
+        if (first.values(ParsedQuery.PERSON).isEmpty()) {
+            return first;
+        }
+        var chosen = new Matcher(visible.snapshot(), visible.filter().andKinds(request, first));
+        return FilterParser.parse(request.text(), new KnownNames(chosen, places, showsPlaces()), now);
     }
 
     /** The whole record of a result. */
@@ -111,6 +121,7 @@ public final class Search {
                 plan.mode(),
                 original.isPresent() ? "" : parsed.text(),
                 parsed.filters(),
+                parsed.unknownOperators(),
                 hasCorrections ? words.corrections() : List.of(),
                 plan.notice(),
                 !isCurrent);

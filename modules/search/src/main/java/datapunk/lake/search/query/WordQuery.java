@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.search.BooleanClause;
 import org.apache.lucene.search.BooleanClause.Occur;
@@ -77,6 +78,14 @@ final class WordQuery {
             }
         }
         people.forEach(name -> required.add(new BooleanClause(person(name), Occur.FILTER)));
+        addOperator(
+                query,
+                ParsedQuery.SUBJECT,
+                text -> new PhraseQuery(Documents.SUBJECT, Tokens.sequence(text).toArray(String[]::new)));
+        addOperator(
+                query, ParsedQuery.LABEL, label -> new TermQuery(new Term(Documents.LABELS, Tokens.normalise(label))));
+        addOperator(query, ParsedQuery.HAS, _ -> new TermQuery(Documents.WITH_ATTACHMENT));
+        query.values(ParsedQuery.SUBJECT).forEach(text -> markedWords.addAll(Tokens.sequence(text)));
         if (words.stream().filter(Word::hasStar).count() > MAX_PREFIXES) {
             throw RecordFilter.invalid("Too many words end with *. Use at most " + MAX_PREFIXES + " prefixes.");
         }
@@ -97,6 +106,12 @@ final class WordQuery {
     /** The photos whose own position is in the area with this normalised name. */
     static Query photosIn(String area) {
         return new TermQuery(new Term(Documents.AREAS, area));
+    }
+
+    private void addOperator(ParsedQuery query, String type, Function<String, Query> matching) {
+        query.values(type).forEach(value -> required.add(new BooleanClause(matching.apply(value), Occur.FILTER)));
+        query.values(ParsedQuery.NOT + type)
+                .forEach(value -> required.add(new BooleanClause(matching.apply(value), Occur.MUST_NOT)));
     }
 
     private void addAreas(List<Word> words) throws IOException {

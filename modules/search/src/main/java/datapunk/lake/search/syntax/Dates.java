@@ -5,6 +5,7 @@ import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.Month;
+import java.time.ZoneId;
 import java.time.format.TextStyle;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +20,7 @@ import java.util.regex.Pattern;
 final class Dates {
     private static final int MAX_WORDS = 3;
     private static final int FIRST_BARE_YEAR = 1970;
-    private static final String YEAR = "((?:18|19|20)\\d\\d)";
+    static final String YEAR = "((?:18|19|20)\\d\\d)";
     private static final String DAY = "(\\d\\d?)(?:st|nd|rd|th)?";
     private static final Map<String, Integer> MONTHS = months();
     private static final String MONTH = "(" + String.join("|", MONTHS.keySet()) + ")";
@@ -39,6 +40,7 @@ final class Dates {
             Pattern.compile("(?:(last|letzte[nmrs]?)|this|diese[nmrs]?) (week|woche|month|monat|year|jahr)");
 
     private final LocalDate today;
+    private final Seasons seasons;
 
     /** Days from {@code first} to {@code last}, both included. */
     record Days(LocalDate first, LocalDate last) {}
@@ -52,8 +54,9 @@ final class Dates {
         }
     }
 
-    Dates(LocalDate today) {
+    Dates(LocalDate today, ZoneId zone) {
         this.today = today;
+        this.seasons = new Seasons(today, zone);
     }
 
     /** The longest date at the start of some folded words. Unless one is expected, 1492 and 2049 are just numbers. */
@@ -89,7 +92,10 @@ final class Dates {
             case "today", "heute" -> Optional.of(new Days(today, today));
             case "yesterday", "gestern" -> Optional.of(new Days(today.minusDays(1), today.minusDays(1)));
             default ->
-                Optional.of(RELATIVE.matcher(text)).filter(Matcher::matches).map(this::relative);
+                Optional.of(RELATIVE.matcher(text))
+                        .filter(Matcher::matches)
+                        .map(this::relative)
+                        .or(() -> seasons.parse(text));
         };
     }
 

@@ -1,6 +1,7 @@
 package datapunk.lake.search.syntax;
 
 import static datapunk.lake.search.syntax.ParsedQuery.KIND;
+import static datapunk.lake.search.syntax.ParsedQuery.NOT;
 import static datapunk.lake.search.syntax.ParsedQuery.OPEN;
 import static datapunk.lake.search.syntax.ParsedQuery.PERSON;
 import static datapunk.lake.search.syntax.ParsedQuery.PLACE;
@@ -11,7 +12,7 @@ import datapunk.lake.bus.search.SearchHit.Range;
 import datapunk.lake.bus.search.SearchResults.ParsedFilter;
 import datapunk.lake.search.syntax.Dates.Days;
 import datapunk.lake.search.text.Tokens;
-import java.time.LocalDate;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Recognises filters in a query: operators such as {@code in:Tokyo}, and in short queries also plain English and
@@ -56,12 +58,20 @@ public final class FilterParser {
             "event", "appointment termin",
             "place", "places orte"));
 
+    /** Filters also after other words, as in "beach photos" but not "release notes". */
+    private static final Set<String> TRAILING =
+            Set.of("photos", "pictures", "fotos", "bilder", "emails", "e-mails", "mails", "appointments", "termine");
+
+    /** What a question about visits is answered with. */
+    private static final String VISITED = "place,trip";
+
     private final List<Part> parts;
     private final List<String> words;
     private final Names names;
     private final Dates dates;
     private final List<ParsedFilter> filters = new ArrayList<>();
     private boolean hasPeriod;
+    private boolean startsWithKind;
 
     /** The names in the user's data. */
     public interface Names {
@@ -75,16 +85,16 @@ public final class FilterParser {
         boolean isPerson(String name);
     }
 
-    private FilterParser(List<Part> parts, Names names, LocalDate today) {
+    private FilterParser(List<Part> parts, Names names, ZonedDateTime now) {
         this.parts = parts;
         this.words = parts.stream().map(Part::word).toList();
         this.names = names;
-        this.dates = new Dates(today);
+        this.dates = new Dates(now.toLocalDate(), now.getZone());
     }
 
     /** Splits a query; fault {@code search-invalid} if an operator has a value that it cannot take. */
-    public static ParsedQuery parse(String query, Names names, LocalDate today) {
-        var parser = new FilterParser(Part.split(query, true), names, today);
+    public static ParsedQuery parse(String query, Names names, ZonedDateTime now) {
+        var parser = new FilterParser(Part.split(query, true), names, now);
         List<Part> rest = new ArrayList<>();
         for (int at = 0; at < parser.parts.size(); ) {
             int next = parser.filter(at);
@@ -93,7 +103,36 @@ public final class FilterParser {
             }
             at = next;
         }
-        return new ParsedQuery(query, rest, parser.filters);
+        List<String> unknown = rest.stream()
+                .filter(part -> parser.parts.size() <= Part.MAX_TYPED && part.isUnknownOperator())
+                .map(part -> query.substring(part.start(), part.end()))
+                .toList();
+        List<Part> text = parser.dropFillers(rest);
+        return new ParsedQuery(query, text, parser.filters, unknown);
+    }
+
+    /** "When was I last in Tokyo" has no text, and asks for places and trips unless it names a kind. */
+    private List<Part> dropFillers(List<Part> rest) {
+        if (!has(PLACE) || !Fillers.isQuestion(rest)) {
+            return startsWithKind ? Fillers.withoutConnectives(rest) : rest;
+        }
+        if (!has(KIND)) {
+            int first = parts.indexOf(rest.getFirst());
+            add(
+                    KIND,
+                    VISITED,
+                    first,
+                    first
+                            + (int) parts.stream()
+                                    .skip(first)
+                                    .takeWhile(rest::contains)
+                                    .count());
+        }
+        return List.of();
+    }
+
+    private boolean has(String type) {
+        return filters.stream().anyMatch(filter -> filter.type().equals(type));
     }
 
     /** Reads a filter at a part. Like the other steps, returns the part after it, or the same if there is none. */
@@ -105,7 +144,7 @@ public final class FilterParser {
         if (parts.size() > Part.MAX_TYPED) {
             return at;
         }
-        int next = at == 0 ? kind() : at;
+        int next = at == 0 ? kind() : trailingKind(at);
         next = next == at ? time(at) : next;
         next = next == at ? place(at) : next;
         return next == at ? person(at) : next;
@@ -116,6 +155,9 @@ public final class FilterParser {
         return switch (part.operator()) {
             case "kind" -> add(KIND, PLURALS.getOrDefault(folded, SINGULARS.getOrDefault(folded, folded)), at, at + 1);
             case "in", "place" -> add(PLACE, part.value(), at, at + 1);
+            case "subject", "label", "-subject", "-label" ->
+                add(part.operator().replace("-", NOT), part.value(), at, at + 1);
+            case "has", "-has" -> add(part.operator().replace("-", NOT), "attachment", at, at + 1);
             case "before", "after" -> {
                 Days days = dates.parse(folded)
                         .orElseThrow(() -> Fault.user(
@@ -137,8 +179,24 @@ public final class FilterParser {
         if (kind.isEmpty()) {
             return 0;
         }
-        boolean hasTopic = ABOUT.contains(next) && date(at + 2, true).isEmpty();
-        return add(KIND, kind, 0, at + (hasTopic ? 2 : 1));
+        startsWithKind = true;
+        return add(KIND, kind, 0, endOfKind(at));
+    }
+
+    /** A kind ends the text: only other filters or a topic may follow it. */
+    private int trailingKind(int at) {
+        String next = word(at + 1);
+        boolean endsText = next.isEmpty()
+                || Stream.of(DURING, BOUNDS, FROM, ABOUT).anyMatch(prepositions -> prepositions.contains(next))
+                || date(at + 1, false).isPresent();
+        return TRAILING.contains(word(at)) && endsText && !has(KIND)
+                ? add(KIND, PLURALS.getOrDefault(word(at), ""), at, endOfKind(at))
+                : at;
+    }
+
+    private int endOfKind(int at) {
+        boolean hasTopic = ABOUT.contains(word(at + 1)) && date(at + 2, true).isEmpty();
+        return at + (hasTopic ? 2 : 1);
     }
 
     private int time(int at) {
@@ -180,7 +238,9 @@ public final class FilterParser {
     /** "Photos from Japan" is a filter, but "flight from Japan" is not. */
     private int place(int at) {
         boolean isArea = word(at).equals("in")
-                || (followsKind(at) && Set.of("from", "aus").contains(word(at)));
+                || (followsKind(at) && Set.of("from", "aus").contains(word(at)))
+                || (Set.of("visit", "visited", "to").contains(word(at))
+                        && Fillers.isQuestion(parts.subList(0, at + 1)));
         if (isArea || word(at).equals("at") || word(at).equals("bei")) {
             int start = Set.of("the", "der", "den").contains(word(at + 1)) ? at + 2 : at + 1;
             for (int end = Math.min(parts.size(), start + MAX_NAME_WORDS); end > at + 1; end--) {

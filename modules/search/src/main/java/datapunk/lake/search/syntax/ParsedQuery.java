@@ -9,12 +9,13 @@ import java.util.stream.Collectors;
  *
  * @param query as it was typed
  * @param parts what is searched as text
+ * @param unknownOperators the parts that look like an operator but are none, as typed
  */
-public record ParsedQuery(String query, List<Part> parts, List<ParsedFilter> filters) {
+public record ParsedQuery(String query, List<Part> parts, List<ParsedFilter> filters, List<String> unknownOperators) {
     /** The type of a filter whose value is two dates. */
     public static final String TIME = "time";
 
-    /** The type of a filter whose value is the code of a kind or group. */
+    /** The type of a filter whose value has codes of kinds or groups, separated by commas. */
     public static final String KIND = "kind";
 
     /** The type of a filter whose value is a name or address. */
@@ -23,12 +24,24 @@ public record ParsedQuery(String query, List<Part> parts, List<ParsedFilter> fil
     /** The type of a filter whose value is the name of a place. */
     public static final String PLACE = "place";
 
+    /** The type of a filter whose value is a phrase of an email's subject. */
+    public static final String SUBJECT = "subject";
+
+    /** The type of a filter whose value is a whole label. */
+    public static final String LABEL = "label";
+
+    /** The type of a filter whose value is {@code attachment}. */
+    public static final String HAS = "has";
+
+    /** Before one of the last three types, turns the filter into its opposite. */
+    public static final String NOT = "not-";
+
     /** In the value of a time filter, an open end. */
     public static final String OPEN = "..";
 
     /** A query that is all text. */
     public static ParsedQuery withoutFilters(String query) {
-        return new ParsedQuery(query, Part.split(query, false), List.of());
+        return new ParsedQuery(query, Part.split(query, false), List.of(), List.of());
     }
 
     /** The query without its filters. */

@@ -21,7 +21,8 @@ public record Part(String operator, String value, boolean isQuoted, int start, i
     /** A query with more parts is probably pasted text, whose quotation marks and dashes are punctuation. */
     static final int MAX_TYPED = 12;
 
-    private static final String FILTER = "(?i:(kind|in|place|from|with|person|before|after):)";
+    private static final String FILTER =
+            "(?i:(kind|in|place|from|with|person|before|after|-?subject|-?label|-?has(?=:attachments?(?!\\S))):)";
     private static final String QUOTED = "[\"“„]([^\"“”„]*+)[\"”“]";
 
     /** A minus before a digit is a sign, and one before a space is a dash. */
@@ -29,6 +30,10 @@ public record Part(String operator, String value, boolean isQuoted, int start, i
 
     private static final Pattern WITH_FILTERS = pattern(FILTER);
     private static final Pattern WITHOUT_FILTERS = pattern("((?!))");
+
+    /** A word, a colon and a value, but no web or email address. */
+    private static final Pattern LIKE_OPERATOR = Pattern.compile("(?i)(?!mailto:)[a-z_]{2,20}:[^/:].*");
+
     private static final Pattern PUNCTUATION = Pattern.compile("^[(]|[.,;!?)]+$");
 
     /** The parts of a query. Without {@code filters}, a word with a colon is ordinary text. */
@@ -57,6 +62,13 @@ public record Part(String operator, String value, boolean isQuoted, int start, i
     /** Whether it is a word without any syntax. */
     public boolean isPlain() {
         return operator.isEmpty() && !isQuoted;
+    }
+
+    /** Whether it looks like an operator, but is text. */
+    boolean isUnknownOperator() {
+        return (operator.isEmpty() || operator.equals(EXCLUDE))
+                && !isQuoted
+                && LIKE_OPERATOR.matcher(value).matches();
     }
 
     /** A plain word, folded and without the punctuation of a sentence; empty for any other part. */

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import datapunk.lake.bus.FaultException;
 import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -37,7 +39,7 @@ class FilterParserTest {
     };
 
     private static ParsedQuery parse(String query) {
-        return FilterParser.parse(query, NAMES, LocalDate.of(2024, 3, 13));
+        return FilterParser.parse(query, NAMES, LocalDate.of(2024, 3, 13).atStartOfDay(ZoneOffset.UTC));
     }
 
     @ParameterizedTest
@@ -48,7 +50,7 @@ class FilterParserTest {
             bike in the Netherlands        | bike    | place=Netherlands
             court in The Hague?            | court   | place=The Hague
             notes at the office            | ''      | kind=note place=office
-            email from maren holt about x  | about x | kind=message person=maren holt
+            email from maren holt about x  | x       | kind=message person=maren holt
             emails about rent              | rent    | kind=message
             dinner with Maren              | dinner  | person=Maren
             from ann@example.org           | ''      | person=ann@example.org
@@ -65,6 +67,23 @@ class FilterParserTest {
             tea last week                  | tea     | time=2024-03-04/2024-03-10
             Tee letzten Monat              | Tee     | time=2024-02-01/2024-02-29
             x KIND:emails in:"New York"    | x       | kind=message place=New York
+            emails from Mum about tea      | Mum tea | kind=message
+            beach photos                   | beach   | kind=media
+            beach photos of Ann 2019       | beach Ann | kind=media time=2019-01-01/2019-12-31
+            Strand Fotos aus Japan         | Strand  | kind=media place=Japan
+            last summer                    | ''      | time=2023-06-01/2023-08-31
+            ski im letzten Winter          | ski     | time=2023-12-01/2024-02-29
+            this spring                    | ''      | time=2024-03-01/2024-05-31
+            tea in fall of 2019            | tea     | time=2019-09-01/2019-11-30
+            seit Frühjahr 2020             | ''      | time=2020-03-01/..
+            Winter 2019/20                 | ''      | time=2019-12-01/2020-02-29
+            when was I last in Tokyo?      | ''      | place=Tokyo kind=place,trip
+            when did we visit Japan        | ''      | place=Japan kind=place,trip
+            wann war ich zuletzt in Japan  | ''      | place=Japan kind=place,trip
+            photos when I was in Tokyo     | ''      | kind=media place=Tokyo
+            The Who in Tokyo               | The Who | place=Tokyo
+            x has:attachment -label:Spam   | x       | has=attachment not-label=Spam
+            Subject:"my order" label:work  | ''      | subject=my order label=work
             x from:bob after:2019          | x       | person=bob time=2020-01-01/..
             """)
     void filtersAreTakenOutOfTheText(String query, String text, String filters) {
@@ -86,6 +105,11 @@ class FilterParserTest {
                 "made in Peru",
                 "release notes",
                 "email address",
+                "old photos restored",
+                "summer tyres",
+                "when was I last",
+                "flight to Tokyo",
+                "has:attachmentless",
                 "blade runner 2049",
                 "\"ramen in Tokyo 2019\"",
                 "-2019",
@@ -98,6 +122,27 @@ class FilterParserTest {
     void ordinaryTextHasNoFilter(String query) {
         assertEquals(List.of(), parse(query).filters());
         assertEquals(query, parse(query).text());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Australia/Sydney | last summer | 2022-12-01/2023-02-28
+            Australia/Sydney | this summer | 2023-12-01/2024-02-29
+            Australia/Sydney | winter 2020 | 2020-06-01/2020-08-31
+            Europe/Berlin    | last winter | 2022-12-01/2023-02-28
+            """)
+    void seasonsFollowTheHemisphereAndMaySpanNewYear(String zone, String query, String days) {
+        ParsedQuery parsed =
+                FilterParser.parse(query, NAMES, LocalDate.of(2024, 1, 15).atStartOfDay(ZoneId.of(zone)));
+        assertEquals(List.of(days), parsed.values(ParsedQuery.TIME));
+    }
+
+    @Test
+    void unknownOperatorsAreReported() {
+        assertEquals(
+                List.of("is:unread", "has:drive", "-in:x"),
+                parse("is:unread has:drive -in:x Re: 12:30 https://a.example \"a:b\" from:ann")
+                        .unknownOperators());
     }
 
     @Test

@@ -7,7 +7,10 @@ select i.n::int, i.stream, i.day, i.start, i.id, coalesce(v.payload, i.payload),
        case when %2$s then i.links end,
        case when not %2$s then null
             when s.kind = 'contact' then v.lines
-            when s.kind = 'media' then i.attributes ->> 'folder'
+            when s.kind = 'media' then
+                -- Google puts every photo into an album for its year.
+                ltrim(regexp_replace(i.attributes ->> 'folder',
+                                     '(^|, )(Ph|F)oto(''?s)? (from|von|aus|de|da|dal|del|uit) \d{4}(?=, |$)', '', 'g'), ', ')
             when i.attributes ?| array['attachments', 'labels'] then
                 (select string_agg(name #>> '{}', ', ')
                  from jsonb_array_elements(jsonb_path_query_array(i.attributes, '$.attachments[*].name')
@@ -19,7 +22,16 @@ select i.n::int, i.stream, i.day, i.start, i.id, coalesce(v.payload, i.payload),
             from (select * from stay where shard_key = $1 and t_start <= i.start order by t_start desc limit 1) y
             where y.t_end > i.start - interval '12 hours')
        end,
-       i.is_cut
+       i.is_cut,
+       -- The import splits Gmail's labels at every comma, also within quotation marks.
+       case when %2$s and i.attributes ? 'X-Gmail-Labels' then
+                array(select (regexp_matches(joined, '"[^"]*"|[^,]+', 'g'))[1]
+                      from (select string_agg(piece #>> '{}', ',') as joined
+                            from jsonb_path_query(i.attributes, '$."X-Gmail-Labels"[*]') piece) pieces)
+            when %2$s and i.attributes ? 'labels' then
+                array(select name #>> '{}' from jsonb_path_query(i.attributes, '$.labels[*].name ? (@ != null)') name)
+       end,
+       coalesce(i.attributes ? 'attachments', false)
 from (
     select i.*,
            coalesce(i.t_start, nullif(i.t, '-infinity')) as start,

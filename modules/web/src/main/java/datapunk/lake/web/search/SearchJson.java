@@ -38,6 +38,9 @@ final class SearchJson {
                         array(
                                 results.corrections(),
                                 typo -> JsonObject.of("word", typo.word(), "suggestion", typo.suggestion())));
+        if (!results.unknownOperators().isEmpty()) {
+            json.put("unknown_operators", new JsonArray(results.unknownOperators()));
+        }
         results.notice().ifPresent(notice -> json.put("notice", notice));
         return json.put("indexing", results.indexing());
     }

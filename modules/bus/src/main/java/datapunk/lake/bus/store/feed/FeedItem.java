@@ -2,6 +2,7 @@ package datapunk.lake.bus.store.feed;
 
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Texts;
+import java.util.List;
 
 /**
  * The version of an item that the lake shows.
@@ -9,6 +10,7 @@ import datapunk.lake.model.Texts;
  * @param version a hash of the key and the content
  * @param wallClock whether the time is what a local clock showed rather than UTC, as for all-day events
  * @param labels names from the attributes: attachments, labels, the album
+ * @param tags what search operators match exactly
  * @param cell the gazetteer cell of its own position, or {@link #NO_CELL}
  * @param userCell the gazetteer cell of the user's last stay on or shortly before it, or {@link #NO_CELL}
  */
@@ -20,6 +22,7 @@ public record FeedItem(
         boolean wallClock,
         Texts texts,
         String labels,
+        Tags tags,
         long cell,
         long userCell) {
     /** The start of an item without a time. */
@@ -27,4 +30,14 @@ public record FeedItem(
 
     /** The position is unknown. */
     public static final long NO_CELL = -1;
+
+    /** The labels of an email or a note, and whether it has an attachment. */
+    public record Tags(List<String> labels, boolean hasAttachment) {
+        /** No labels and no attachment. */
+        public static final Tags NONE = new Tags(List.of(), false);
+
+        public Tags {
+            labels = List.copyOf(labels);
+        }
+    }
 }
