@@ -102,6 +102,41 @@ final class VitalsIT {
     }
 
     @Test
+    void aNightHasItsPhasesInOrderAndMonthsAverageThem() throws Exception {
+        JsonObject night = objects(get("/api/vitals/sleep?from=2024-03-04&to=2024-03-05"), "nights")
+                .getFirst();
+        assertEquals(
+                List.of("in_bed 30", "light 180", "awake 30", "deep 240", "in_bed 30"),
+                objects(night, "phases").stream()
+                        .map(one ->
+                                one.getString("phase") + " " + ((one.getLong("end") - one.getLong("start")) / 60_000))
+                        .toList());
+        assertEquals("Europe/Berlin", night.getString("zone"));
+        assertEquals(
+                JsonObject.of("deep", 7200.0, "rem", 0.0, "light", 5400.0, "awake", 900.0),
+                points("kind=sleep&by=month").getFirst().getJsonObject("phases"));
+        for (String query : List.of("", "from=2024-03-04", "from=2022-01-01&to=2024-01-01")) {
+            assertTrue(get("/api/vitals/sleep?" + query).getString("detail").startsWith("Parameter to"));
+        }
+    }
+
+    @Test
+    void aWorkoutWithoutARecordingHasOnlyItsFigures() throws Exception {
+        String id = objects(get("/api/vitals/workouts?"), "workouts").getFirst().getString("id");
+        JsonObject workout = get("/api/vitals/workouts/" + id + "?");
+        assertEquals(5000, workout.getDouble("distanceMeters"));
+        assertEquals(List.of(), objects(workout, "splits"));
+        assertTrue(get("/api/vitals/workouts/" + id + "?unit=yd")
+                .getString("detail")
+                .startsWith("Parameter unit"));
+        String night = objects(get("/api/entries?from=2024-03-04&to=2024-03-05"), "entries")
+                .getFirst()
+                .getString("id");
+        assertTrue(
+                get("/api/vitals/workouts/" + night + "?").getString("detail").startsWith("Workout not found"));
+    }
+
+    @Test
     void pagesListEachWorkoutOnce() throws Exception {
         List<JsonObject> all = new ArrayList<>();
         for (String after = ""; after != null; ) {

@@ -12,6 +12,7 @@ import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.store.query.entry.EntriesAnswer;
 import datapunk.lake.store.query.entry.EntryAnswer;
 import datapunk.lake.store.query.entry.EntryDaysAnswer;
+import datapunk.lake.store.query.entry.WorkoutAnswer;
 import datapunk.lake.store.query.entry.WorkoutsAnswer;
 import datapunk.lake.store.query.gallery.GalleryAnswers;
 import datapunk.lake.store.query.life.LifeAnswer;
@@ -60,6 +61,7 @@ public final class QuestionHandler {
             entry(VitalQuestions.Values.class, VitalAnswers::values),
             entry(VitalQuestions.Sleep.class, VitalAnswers::sleep),
             entry(VitalQuestions.Workouts.class, WorkoutsAnswer::of),
+            entry(VitalQuestions.Workout.class, WorkoutAnswer::of),
             entry(Question.Overview.class, OverviewAnswer::of),
             entry(Question.PlaceVisits.class, PlaceAnswer::of),
             entry(Question.Life.class, LifeAnswer::of));

@@ -3,6 +3,7 @@ package datapunk.lake.web.api;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.EntryQuestions;
 import datapunk.lake.bus.store.LifePart;
+import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.Question.Series.Step;
 import datapunk.lake.bus.store.vitals.VitalQuestions;
@@ -48,6 +49,8 @@ public final class QuestionRoutes {
             new Route("/api/vitals/days", (owner, params) -> new VitalQuestions.Days(owner, params.zone())),
             new Route("/api/vitals/series", QuestionRoutes::vitals),
             new Route("/api/vitals/workouts", QuestionRoutes::workouts),
+            new Route("/api/vitals/workouts/:id", QuestionRoutes::workout),
+            new Route("/api/vitals/sleep", QuestionRoutes::sleep),
             new Route("/api/life", (owner, params) -> new Question.Overview(owner, Optional.of(params.zone()))),
             new Route("/api/places/:id", QuestionRoutes::place),
             life(LifePart.STAYS),
@@ -69,6 +72,7 @@ public final class QuestionRoutes {
     private static final int MAX_ZOOM = 16;
     private static final int MAX_WAYS_ZOOM = 14;
     private static final int MAX_CURSOR_LENGTH = 256;
+    private static final int MAX_SLEEP_DAYS = 366;
 
     private QuestionRoutes() {}
 
@@ -261,12 +265,36 @@ public final class QuestionRoutes {
                 params.zone());
     }
 
-    private static Question vitals(Owner owner, Params params) {
+    /** A period of local days, which cannot have a time of day. */
+    private static Period dates(Params params) {
         for (String name : List.of("from", "to")) {
             if (!params.text(name).map(DATE.asMatchPredicate()::test).orElse(true)) {
                 throw Params.malformed(name, "must be a date such as 2020-01-02.");
             }
         }
+        return PeriodParser.of(params);
+    }
+
+    private static Question sleep(Owner owner, Params params) {
+        Period dates = dates(params);
+        if (params.text("from").isEmpty()
+                || params.text("to").isEmpty()
+                || dates.endDay() - dates.firstDay() > MAX_SLEEP_DAYS) {
+            throw Params.malformed("to", "must be 1 to " + MAX_SLEEP_DAYS + " days after from. Both are required.");
+        }
+        return new VitalQuestions.Sleep(owner, dates, params.zone(), true, true);
+    }
+
+    private static Question workout(Owner owner, Params params) {
+        String unit = params.text("unit").orElse("km");
+        if (!unit.equals("km") && !unit.equals("mi")) {
+            throw Params.malformed("unit", "must be km or mi, not \"" + Params.brief(unit) + "\".");
+        }
+        return new VitalQuestions.Workout(owner, params.text("id").orElse(""), unit.equals("mi"), params.zone());
+    }
+
+    private static Question vitals(Owner owner, Params params) {
+        Period dates = dates(params);
         String by = params.text("by").orElse("day");
         return new VitalQuestions.Values(
                 owner,
@@ -274,7 +302,7 @@ public final class QuestionRoutes {
                         .map(kind -> ObservationKind.of(kind)
                                 .filter(VitalQuestions::isSeries)
                                 .orElseThrow(() -> kindUnknown(VitalQuestions::isSeries))),
-                PeriodParser.of(params),
+                dates,
                 Arrays.stream(VitalQuestions.Interval.values())
                         .filter(interval -> interval.name().equalsIgnoreCase(by))
                         .findAny()

@@ -90,8 +90,18 @@ public final class VitalQuestions {
         }
     }
 
-    /** The nights and naps that end on some days, oldest first. The parameters are those of {@link Values}. */
-    public record Sleep(Owner owner, Period dates, String zone, boolean followsUser) implements Question {
+    /**
+     * The nights and naps that end on some days, oldest first. The other parameters are those of {@link Values}.
+     *
+     * @param listsPhases whether each night also has its phases in order, and its time zone
+     */
+    public record Sleep(Owner owner, Period dates, String zone, boolean followsUser, boolean listsPhases)
+            implements Question {
+        /** Only the totals of each night. */
+        public Sleep(Owner owner, Period dates, String zone, boolean followsUser) {
+            this(owner, dates, zone, followsUser, false);
+        }
+
         @Override
         public Scope scope() {
             return SCOPE;
@@ -100,6 +110,24 @@ public final class VitalQuestions {
         @Override
         public String words() {
             return "sleep, " + dates.words();
+        }
+    }
+
+    /**
+     * One workout with its route, curves and splits.
+     *
+     * @param id the ID of its entry
+     * @param inMiles whether splits are miles instead of kilometres
+     */
+    public record Workout(Owner owner, String id, boolean inMiles, String zone) implements Question {
+        @Override
+        public Scope scope() {
+            return SCOPE;
+        }
+
+        @Override
+        public String words() {
+            return "one workout";
         }
     }
 

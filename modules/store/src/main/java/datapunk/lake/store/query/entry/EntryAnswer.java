@@ -16,6 +16,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Answers all that sources state of one entry, and in which files. */
@@ -24,11 +25,8 @@ public final class EntryAnswer {
 
     /** The entry; fault {@code entry-unknown} if there is none with this id. */
     public static Answer of(LakeSnapshot snapshot, EntryQuestions.Entry question) {
-        ItemScan.Cursor cursor = ItemScan.Cursor.parse(question.id());
-        OffsetDateTime start = cursor.start();
         ZoneId viewer = ZoneId.of(question.zone());
-        var id = new ItemId(start == null ? ItemId.NO_TIME : start.toInstant().toEpochMilli(), cursor.id());
-        List<Told> thing = Things.find(snapshot, id, viewer)
+        List<Told> thing = find(snapshot, question.id(), viewer)
                 .orElseThrow(
                         () -> Fault.missing("entry-unknown", "Entry not found. List entries with GET /api/entries.")
                                 .exception());
@@ -49,6 +47,14 @@ public final class EntryAnswer {
             }
             out.writeEndArray();
         });
+    }
+
+    /** All records of the entry with this ID. */
+    static Optional<List<Told>> find(LakeSnapshot snapshot, String entryId, ZoneId viewer) {
+        ItemScan.Cursor cursor = ItemScan.Cursor.parse(entryId);
+        OffsetDateTime start = cursor.start();
+        var id = new ItemId(start == null ? ItemId.NO_TIME : start.toInstant().toEpochMilli(), cursor.id());
+        return Things.find(snapshot, id, viewer);
     }
 
     /** The stored times, with wall-clock time converted. A file without a time has that of its entry. */

@@ -68,7 +68,7 @@ public final class WorkoutsAnswer {
         });
     }
 
-    private static Sport sport(List<Told> workout) {
+    static Sport sport(List<Told> workout) {
         return workout.stream()
                 .map(told -> Sport.of(told.entry().title()))
                 .filter(sport -> sport != Sport.OTHER)

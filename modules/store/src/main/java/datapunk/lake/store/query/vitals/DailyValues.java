@@ -12,6 +12,7 @@ import datapunk.lake.store.query.scan.SeriesScan.SourceDay;
 import datapunk.lake.store.rollup.Rollup;
 import datapunk.lake.store.rollup.RollupConsumer;
 import io.vertx.sqlclient.Row;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -140,6 +141,11 @@ final class DailyValues {
         return calendar.dayOf(night.end() - 1);
     }
 
+    /** The time zone in which the day of a night begins. */
+    ZoneId zoneOf(Nights.Night night) {
+        return calendar.zone(dayOf(night));
+    }
+
     /** Seconds of sleep. */
     private NavigableMap<Integer, DayValue> sleep(Period period) {
         NavigableMap<Integer, DayValue> days = new TreeMap<>();
@@ -147,7 +153,9 @@ final class DailyValues {
             int day = dayOf(night);
             DayValue earlier = days.getOrDefault(day, DayValue.of(0));
             double seconds = earlier.value() + night.counted() / 1000.0;
-            days.put(day, new DayValue(seconds, seconds, seconds, earlier.isInBed() || night.isInBed()));
+            Map<Nights.State, Double> phases = new HashMap<>(earlier.phases());
+            Nights.PHASES.forEach(phase -> phases.merge(phase, night.millis(phase) / 1000.0, Double::sum));
+            days.put(day, new DayValue(seconds, seconds, seconds, earlier.isInBed() || night.isInBed(), phases));
         }
         return days;
     }

@@ -44,12 +44,19 @@ final class LocalCalendar {
 
     /** The first instant of a day, in milliseconds. */
     long start(int day) {
-        return starts.computeIfAbsent(day, _ -> {
-            ZoneId zone = zones.ofWallClock(day * Fix.DAY)
-                    .or(() -> zones.ofWallClock(day * Fix.DAY - 1))
-                    .orElse(fallback);
-            return LocalDate.ofEpochDay(day).atStartOfDay(zone).toInstant().toEpochMilli();
-        });
+        return starts.computeIfAbsent(
+                day,
+                _ -> LocalDate.ofEpochDay(day)
+                        .atStartOfDay(zone(day))
+                        .toInstant()
+                        .toEpochMilli());
+    }
+
+    /** The time zone in which a day begins. */
+    ZoneId zone(int day) {
+        return zones.ofWallClock(day * Fix.DAY)
+                .or(() -> zones.ofWallClock((day * Fix.DAY) - 1))
+                .orElse(fallback);
     }
 
     /** The day of an instant in milliseconds. */

@@ -1,5 +1,7 @@
 package datapunk.lake.store.query.vitals;
 
+import java.util.Map;
+
 /** A running mean with the lowest and highest value. */
 final class Mean {
     private long count;
@@ -23,6 +25,6 @@ final class Mean {
     }
 
     DayValue value() {
-        return new DayValue(sum / count, min, max, false);
+        return new DayValue(sum / count, min, max, false, Map.of());
     }
 }

@@ -22,6 +22,11 @@ final class Nights {
         ASLEEP,
         IN_BED;
 
+        /** Its name in the API. */
+        String code() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
         /** The state for the title that the readers give a sleep record. */
         static State of(String title) {
             return switch (title.toLowerCase(Locale.ROOT)) {
@@ -38,10 +43,16 @@ final class Nights {
     /** A sleep record. Times are UTC milliseconds. */
     record Span(long start, long end, State state) {}
 
-    /** A night or nap, with the milliseconds that it has of each state. */
-    record Night(long start, long end, Map<State, Long> states) {
+    /** The states that only a device with sleep phases reports. */
+    static final List<State> PHASES = List.of(State.LIGHT, State.DEEP, State.REM, State.AWAKE);
+
+    /** A night or nap. Its spans are in order and do not overlap. */
+    record Night(long start, long end, List<Span> spans) {
         long millis(State state) {
-            return states.getOrDefault(state, 0L);
+            return spans.stream()
+                    .filter(span -> span.state() == state)
+                    .mapToLong(span -> span.end() - span.start())
+                    .sum();
         }
 
         long asleep() {
@@ -85,16 +96,20 @@ final class Nights {
         }
         edges.sort(Comparator.comparingLong(Edge::time));
         Map<State, Integer> open = new EnumMap<>(State.class);
-        Map<State, Long> millis = new EnumMap<>(State.class);
+        List<Span> resolved = new ArrayList<>();
         long previous = 0;
         for (Edge edge : edges) {
-            if (!open.isEmpty()) {
-                millis.merge(open.keySet().iterator().next(), edge.time() - previous, Long::sum);
+            if (!open.isEmpty() && edge.time() > previous) {
+                State state = open.keySet().iterator().next();
+                boolean continues = !resolved.isEmpty()
+                        && resolved.getLast().state() == state
+                        && resolved.getLast().end() == previous;
+                resolved.add(new Span(continues ? resolved.removeLast().start() : previous, edge.time(), state));
             }
             open.merge(edge.state(), edge.change(), Integer::sum);
             open.remove(edge.state(), 0);
             previous = edge.time();
         }
-        return new Night(spans.getFirst().start(), end, millis);
+        return new Night(spans.getFirst().start(), end, resolved);
     }
 }

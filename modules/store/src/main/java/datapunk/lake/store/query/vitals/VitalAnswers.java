@@ -13,12 +13,12 @@ import io.vertx.sqlclient.Row;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -160,13 +160,43 @@ public final class VitalAnswers {
                 out.writeNumberField("end", night.end());
                 number(out, "counted", night.counted() / 1000.0);
                 number(out, "asleep", night.asleep() / 1000.0);
-                for (var state : List.of(Nights.State.LIGHT, Nights.State.DEEP, Nights.State.REM, Nights.State.AWAKE)) {
-                    number(out, state.name().toLowerCase(Locale.ROOT), night.millis(state) / 1000.0);
+                for (Nights.State phase : Nights.PHASES) {
+                    number(out, phase.code(), night.millis(phase) / 1000.0);
+                }
+                if (question.listsPhases()) {
+                    ZoneId zone = values.zoneOf(night);
+                    out.writeStringField("zone", zone.equals(ZoneOffset.UTC) ? "UTC" : zone.getId());
+                    writeSpans(out, night);
                 }
                 out.writeEndObject();
             }
             out.writeEndArray();
         });
+    }
+
+    private static void writeSpans(JsonGenerator out, Nights.Night night) throws IOException {
+        out.writeArrayFieldStart("phases");
+        for (Nights.Span span : night.spans()) {
+            out.writeStartObject();
+            out.writeStringField("phase", span.state().code());
+            out.writeNumberField("start", span.start());
+            out.writeNumberField("end", span.end());
+            out.writeEndObject();
+        }
+        out.writeEndArray();
+    }
+
+    /** Writes the average seconds of each sleep phase, if any of the days has phases. */
+    private static void writePhases(JsonGenerator out, List<DayValue> days) throws IOException {
+        Map<Nights.State, Double> sums = new EnumMap<>(Nights.State.class);
+        days.forEach(day -> day.phases().forEach((phase, seconds) -> sums.merge(phase, seconds, Double::sum)));
+        if (sums.values().stream().anyMatch(seconds -> seconds > 0)) {
+            out.writeObjectFieldStart("phases");
+            for (var sum : sums.entrySet()) {
+                number(out, sum.getKey().code(), sum.getValue() / days.size());
+            }
+            out.writeEndObject();
+        }
     }
 
     private static void write(
@@ -196,6 +226,7 @@ public final class VitalAnswers {
             if (inBed > 0) {
                 out.writeNumberField("inBedDays", inBed);
             }
+            writePhases(out, point.getValue());
             out.writeEndObject();
         }
         out.writeEndArray();

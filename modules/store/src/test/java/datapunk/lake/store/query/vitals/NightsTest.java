@@ -29,6 +29,15 @@ class NightsTest {
                 Stream.of(Nights.State.LIGHT, Nights.State.DEEP, Nights.State.AWAKE)
                         .map(nights.getFirst()::millis)
                         .toList());
+        assertEquals(
+                List.of(
+                        span(0, 1, "In bed"),
+                        span(1, 4, "Light sleep"),
+                        span(4, 5, "Awake"),
+                        span(5, 8, "Deep sleep"),
+                        span(8, 9, "Sleep"),
+                        span(9, 10, "In bed")),
+                nights.getFirst().spans());
     }
 
     @Test
