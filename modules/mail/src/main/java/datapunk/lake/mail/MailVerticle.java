@@ -70,6 +70,9 @@ final class MailVerticle extends VerticleBase {
         bus.answer(MailApi.MESSAGE, request -> json(requests, () -> reader.read(request)));
         bus.answer(MailApi.FILE, request -> requests.run(() -> reader.file(request)));
         bus.answer(MailApi.PEOPLE, request -> json(requests, () -> secrets.mask(people.list(request))));
+        bus.answer(
+                MailApi.CORRESPONDENTS,
+                request -> indexed(index, request.owner(), () -> people.listCorrespondents(request)));
         bus.answer(MailApi.PERSON, request -> json(requests, () -> secrets.mask(people.read(request))));
 
         Runnable unsubscribe = bus.subscribe(StoreApi.CHANGED, change -> {

@@ -41,12 +41,13 @@ record MessageReader(Bus bus, Threads threads, Secrets secrets, Tasks parsers) {
         T apply(MimeMessage message) throws IOException;
     }
 
-    JsonObject read(MailApi.Email request) {
-        StoredEmail email = threads.find(request);
-        return open(request, email)
+    JsonObject read(MailApi.ReadMessage request) {
+        StoredEmail email = threads.find(request.email());
+        return open(request.email(), email)
                 .timeout(WAIT_SECONDS, TimeUnit.SECONDS)
                 .recover(error -> Future.failedFuture(error instanceof FaultException ? error : PENDING.exception()))
-                .compose(file -> parse(file, email, new MessageView(email, secrets)::of))
+                .compose(file ->
+                        parse(file, email, message -> new MessageView(email, secrets).of(message, request.images())))
                 .recover(error -> error instanceof FaultException e
                         ? parsers.run(() -> new MessageView(email, secrets).withoutOriginal(e.fault()))
                         : Future.failedFuture(error))

@@ -58,6 +58,24 @@ final class Life {
 
             A table for {word}.
 
+            From a@example.org Thu Apr  4 09:00:00 2019
+            From: Pen friend {word} <pen@example.org>
+            To: holm@example.org
+            Date: 4 Apr 2019 09:00:00 +0000
+            Subject: A letter
+
+            From a@example.org Thu Apr  4 10:00:00 2019
+            From: holm@example.org
+            To: pen@example.org
+            Date: 4 Apr 2019 10:00:00 +0000
+            Subject: An answer
+
+            From a@example.org Thu Apr  4 11:00:00 2019
+            From: holm@example.org
+            To: pen@example.org
+            Date: 4 Apr 2019 11:00:00 +0000
+            Subject: A postcard
+
             """;
     private static final String CARD = """
             BEGIN:VCARD
@@ -88,6 +106,9 @@ final class Life {
              startDate='2019-04-02 10:00:00 +0000' endDate='2019-04-02 10:50:00 +0000' value='{steps}'/>
             <Record type='HKQuantityTypeIdentifierStepCount' sourceName='Watch of {word}' unit='count'
              startDate='{year}-05-05 10:00:00 +0000' endDate='{year}-05-05 10:10:00 +0000' value='100'/>
+            <Record type='HKCategoryTypeIdentifierSleepAnalysis' sourceName='Watch of {word}'
+             startDate='{year}-05-05 08:00:00 +0000' endDate='{year}-05-05 09:00:00 +0000'
+             value='HKCategoryValueSleepAnalysisAsleepDeep'/>
             <Workout workoutActivityType='HKWorkoutActivityTypeRunning' sourceName='Watch of {word}'
              totalDistance='{steps}' totalDistanceUnit='m'
              startDate='2019-04-02 18:00:00 +0000' endDate='2019-04-02 18:30:00 +0000'/>

@@ -26,13 +26,17 @@ public final class MailApi {
     public static final Call<Email, Json> THREAD = new Call<>("mail.thread.read", DEADLINE);
 
     /** Returns the sanitised and masked content of an email. Fault {@code mail-unknown}. */
-    public static final Call<Email, Json> MESSAGE = new Call<>("mail.message.read", DEADLINE);
+    public static final Call<ReadMessage, Json> MESSAGE = new Call<>("mail.message.read", DEADLINE);
 
     /** Returns an attachment or the original. Faults {@code mail-unknown}, {@code part-unknown} and those of media. */
     public static final Call<OpenFile, MailFile> FILE = new Call<>("mail.file.open", Duration.ofMinutes(10));
 
     /** Returns a page of contacts, by name. */
     public static final Call<ListPeople, Json> PEOPLE = new Call<>("mail.people.list", DEADLINE);
+
+    /** Returns the frequent correspondents who have no contact card. */
+    public static final Call<ListCorrespondents, Json> CORRESPONDENTS =
+            new Call<>("mail.correspondents.list", DEADLINE);
 
     /** Returns a person with a page of shared appointments. Fault {@code contact-unknown}. */
     public static final Call<ReadPerson, Json> PERSON = new Call<>("mail.person.read", DEADLINE);
@@ -45,14 +49,17 @@ public final class MailApi {
     /** Requests the threads that have an email which matches. {@code after} is the last row of the previous page. */
     public record ListThreads(Owner owner, Filter filter, Optional<ItemId> after, int limit) implements BusMessage {}
 
-    /** Conditions that one email must meet. */
-    public record Filter(Optional<String> label, Optional<String> person, Period period) {}
+    /** Conditions that one email must meet. Without {@code junk}, it is not spam or trash unless that is the label. */
+    public record Filter(Optional<String> label, Optional<String> person, Period period, boolean junk) {}
 
     /** Requests the labels. */
     public record ListLabels(Owner owner) implements BusMessage {}
 
     /** An email, by the ID of its entry or search result. */
     public record Email(Owner owner, ItemId id) implements BusMessage {}
+
+    /** Requests the content of an email. With {@code images}, it has the addresses of its remote images. */
+    public record ReadMessage(Email email, boolean images) implements BusMessage {}
 
     /** Requests a part of an email, or without one the whole email. */
     public record OpenFile(Email email, OptionalInt part) implements BusMessage {}
@@ -73,6 +80,9 @@ public final class MailApi {
 
     /** Requests the contacts that contain all words of a query. */
     public record ListPeople(Owner owner, String query, int offset, int limit) implements BusMessage {}
+
+    /** Requests the most frequent correspondents. */
+    public record ListCorrespondents(Owner owner, int limit) implements BusMessage {}
 
     /** Requests a person. The offset and the limit apply to the appointments. */
     public record ReadPerson(Owner owner, String person, int offset, int limit) implements BusMessage {}

@@ -16,13 +16,16 @@ public final class MailKeys {
     public static final long ALL = 0;
 
     private static final Pattern ID = Pattern.compile("<[^<>]+>");
-    private static final Pattern PREFIXES = Pattern.compile(
-            "^(?:\\s*+(?:(?iu:re|aw|sv|vs|antw|odp|rif?|res|fwd?|wg|tr|回复)\\s?[:：]|\\[[^\\]\\d]{1,40}])){1,20}");
+    private static final String REPLY = "(?iu:re|aw|sv|vs|antw|odp|rif?|res|回复)(?:\\[\\d{1,3}])?\\s?[:：]";
+    private static final String LIST = "\\[[^\\]\\d]{1,40}]";
+    private static final Pattern PREFIXES =
+            Pattern.compile("^(?:\\s*+(?:" + REPLY + "|(?i:fwd?|wg|tr)\\s?[:：]|" + LIST + ")){1,20}");
+    private static final Pattern REPLY_PREFIX = Pattern.compile("(?:\\s*+" + LIST + "){0,20}\\s*+" + REPLY);
     private static final Pattern BLANKS = Pattern.compile("\\s+");
 
     private MailKeys() {}
 
-    /** The tag of an address in lower case, which is positive. */
+    /** The tag of an address in lower case, which is positive and odd. A sender also has the even tag before it. */
     public static long address(String address) {
         return (Hash64.of(address) >>> 1) | 1;
     }
@@ -32,14 +35,24 @@ public final class MailKeys {
         return Hash64.of(label) | Long.MIN_VALUE;
     }
 
-    /** The tags of an email. */
+    /** The tags of an email. A mailing list counts as one more address. */
     public static long[] tags(StoredHeaders headers, List<String> people) {
         LongStream addresses = people.stream()
                 .map(person -> Mailbox.parse(person).address())
                 .filter(address -> !address.isEmpty())
                 .mapToLong(MailKeys::address);
         LongStream labels = headers.labels().stream().mapToLong(MailKeys::label);
-        return LongStream.concat(LongStream.of(ALL), LongStream.concat(addresses, labels))
+        LongStream sender = people.stream()
+                .limit(headers.first("From").isEmpty() ? 0 : 1)
+                .map(person -> Mailbox.parse(person).address())
+                .filter(address -> !address.isEmpty())
+                .mapToLong(address -> address(address) - 1);
+        LongStream list = Stream.of(headers.first("List-Id"), headers.first("Mailing-List"))
+                .filter(name -> !name.isEmpty())
+                .limit(1)
+                .mapToLong(name -> address("list " + name));
+        return Stream.of(LongStream.of(ALL), addresses, sender, list, labels)
+                .flatMapToLong(tags -> tags)
                 .distinct()
                 .toArray();
     }
@@ -53,6 +66,13 @@ public final class MailKeys {
     public static long subject(String subject) {
         return Hash64.of(
                 BLANKS.matcher(PREFIXES.matcher(subject).replaceFirst("")).replaceAll(""));
+    }
+
+    /** Whether an email may be threaded by its subject: it is a reply, and Gmail has not already decided. */
+    public static boolean isReply(StoredHeaders headers, String subject) {
+        return REPLY_PREFIX.matcher(subject).lookingAt()
+                && !PREFIXES.matcher(subject).replaceFirst("").isBlank()
+                && headers.all("X-GM-THRID").stream().noneMatch(MailKeys::isDistinct);
     }
 
     /** The keys that an email shares with others of its thread; at least one. */

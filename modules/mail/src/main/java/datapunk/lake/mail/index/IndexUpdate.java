@@ -24,6 +24,7 @@ final class IndexUpdate {
     private final Statements sql;
     private final int shard;
     private final Threading threading;
+    private final SubjectLinks links;
     private final List<Email> pending = new ArrayList<>();
     private final Set<Long> outdated = new TreeSet<>();
 
@@ -38,7 +39,8 @@ final class IndexUpdate {
     }
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Email(long time, String id, String payload, long own, long subject, long[] keys, long[] tags) {
+    private record Email(
+            long time, String id, String payload, long own, long subject, boolean isReply, long[] keys, long[] tags) {
         /** An ID that unrelated emails have connects only those with the same subject. */
         long[] keys(Set<Long> reused) {
             return Arrays.stream(keys)
@@ -51,6 +53,7 @@ final class IndexUpdate {
         this.sql = new Statements(connection);
         this.shard = shard;
         this.threading = new Threading(sql, shard);
+        this.links = new SubjectLinks(threading);
     }
 
     /** Returns whether anything was applied. */
@@ -81,13 +84,23 @@ final class IndexUpdate {
 
     /** Brings the emails of some periods up to date. */
     private void apply(int stream, long[] firsts, long[] lasts) throws SQLException {
-        List<Long> threads = new ArrayList<>();
-        sql.forEach("remove", row -> threads.add(row.getLong(1)), firsts, lasts, shard);
+        Set<Long> shrunk = new TreeSet<>();
+        sql.forEach(
+                "remove",
+                row -> {
+                    shrunk.add(row.getLong(1));
+                    links.note(row.getLong(2), row.getLong(3), row.getLong(4));
+                },
+                firsts,
+                lasts,
+                shard);
+        List<Long> threads = List.copyOf(shrunk);
         for (int i = 0; i < threads.size(); i += THREADS_AT_ONCE) {
             threading.split(threads.subList(i, Math.min(i + THREADS_AT_ONCE, threads.size())));
         }
         sql.forEach("added", row -> add(row, stream), firsts, lasts, shard, stream);
         flush(stream);
+        outdated.addAll(links.update());
     }
 
     private List<Day> nextDays() throws SQLException {
@@ -111,6 +124,7 @@ final class IndexUpdate {
                 row.getString(3),
                 MailKeys.own(headers).orElse(0),
                 MailKeys.subject(row.getString(6)),
+                row.getLong(1) != Long.MIN_VALUE && MailKeys.isReply(headers, row.getString(6)),
                 MailKeys.thread(headers, UUID.fromString(id)),
                 tags));
         if (pending.size() == BATCH) {
@@ -137,9 +151,11 @@ final class IndexUpdate {
                 pending.stream().map(Email::payload).toArray(String[]::new),
                 owns,
                 subjects,
+                pending.stream().map(Email::isReply).toArray(Boolean[]::new),
                 threading.assign(keys),
                 keys.stream().map(IndexUpdate::literal).toArray(String[]::new),
                 pending.stream().map(email -> literal(email.tags())).toArray(String[]::new));
+        pending.forEach(email -> links.note(email.time(), email.own(), email.subject()));
         pending.clear();
     }
 

@@ -1,6 +1,7 @@
 package datapunk.lake.mail.query;
 
 import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.mail.header.LabelRole;
 import datapunk.lake.mail.header.Mailbox;
 import datapunk.lake.mail.header.StoredHeaders;
 import io.vertx.core.json.JsonArray;
@@ -51,6 +52,11 @@ public record StoredEmail(ItemId id, String subject, String text, StoredHeaders 
                 .put("time", isoTime(id))
                 .put("subject", subject)
                 .put("snippet", text)
-                .put("labels", new JsonArray(headers.labels()));
+                .put("labels", new JsonArray(headers.labels()))
+                .put(
+                        "ownLabels",
+                        new JsonArray(headers.labels().stream()
+                                .filter(label -> LabelRole.of(label) == LabelRole.OWN)
+                                .toList()));
     }
 }

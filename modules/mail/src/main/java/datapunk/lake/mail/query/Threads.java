@@ -4,6 +4,7 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.mail.MailApi;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Period;
+import datapunk.lake.mail.header.LabelRole;
 import datapunk.lake.mail.header.MailKeys;
 import datapunk.lake.mail.header.Mailbox;
 import datapunk.lake.mail.header.StoredHeaders;
@@ -43,7 +44,7 @@ public final class Threads {
     /** A page of threads. */
     public JsonObject list(MailApi.ListThreads request) {
         MailApi.Filter filter = request.filter();
-        Long[] label = filter.label().stream().map(MailKeys::label).toArray(Long[]::new);
+        Long[] label = tags(filter.label().stream().toList());
         Long[] any = filter.person()
                 .map(person -> people.addresses(request.owner(), person).stream()
                         .map(MailKeys::address)
@@ -65,12 +66,22 @@ public final class Threads {
                         period.to(),
                         after == null ? period.to() : StoredEmail.sqlTime(after),
                         after == null ? new UUID(0, 0) : after.item(),
-                        request.limit() + 1)
+                        request.limit() + 1,
+                        filter.junk()
+                                        || filter.label()
+                                                .filter(LabelRole.junk()::contains)
+                                                .isPresent()
+                                ? new Long[0]
+                                : tags(LabelRole.junk()))
                 .await();
         List<JsonObject> page = rows.subList(0, Math.min(rows.size(), request.limit()));
         return new JsonObject()
                 .put("threads", new JsonArray(page))
                 .put("next", rows.size() > page.size() ? page.getLast().getString("id") : null);
+    }
+
+    private static Long[] tags(List<String> labels) {
+        return labels.stream().map(MailKeys::label).toArray(Long[]::new);
     }
 
     private static JsonObject row(Row row) {
@@ -88,7 +99,7 @@ public final class Threads {
                 .put("hasAttachments", row.getBoolean(8));
     }
 
-    /** The labels in alphabetical order. */
+    /** The labels in alphabetical order, and for each its role and number of emails. */
     public JsonObject labels(Owner owner) {
         List<String> labels = queries
                 .list(
@@ -101,7 +112,15 @@ public final class Threads {
                 .distinct()
                 .sorted(Collator.getInstance(Locale.ROOT))
                 .toList();
-        return new JsonObject().put("labels", new JsonArray(labels));
+        List<Long> emails = queries.list(
+                        "label_counts", row -> row.getLong(0), owner.shard(), tags(labels), tags(LabelRole.junk()))
+                .await();
+        var counts = new JsonArray();
+        for (int i = 0; i < labels.size(); i++) {
+            counts.add(JsonObject.of(
+                    "label", labels.get(i), "role", LabelRole.of(labels.get(i)).code(), "emails", emails.get(i)));
+        }
+        return new JsonObject().put("labels", new JsonArray(labels)).put("counts", counts);
     }
 
     /** One email; fault {@code mail-unknown}. */

@@ -50,8 +50,8 @@ public final class MessageView {
                 .put("unavailable", new JsonObject().put("code", reason.code()).put("detail", reason.detail()));
     }
 
-    /** The content of the original. */
-    public JsonObject of(MimeMessage message) throws IOException {
+    /** The content of the original, with or without the addresses of its remote images. */
+    public JsonObject of(MimeMessage message, boolean revealsImages) throws IOException {
         List<MimePart> parts = message.parts();
         if (message.isTooComplex()) {
             notices.add(Notice.MIME_TOO_COMPLEX);
@@ -77,7 +77,7 @@ public final class MessageView {
         }
         images.keySet().removeAll(Set.of("", "cid:"));
 
-        var sanitised = new SafeHtml(images);
+        var sanitised = new SafeHtml(images, revealsImages);
         Optional<String> html = html(body(parts, true), sanitised);
         if (html.isPresent()) {
             notices.addAll(sanitised.notices());
@@ -88,7 +88,8 @@ public final class MessageView {
         String text = plain.stream().anyMatch(MessageView::isHtml) ? storedText() : text(plain);
         return json(text, new JsonArray(List.copyOf(files.values())))
                 .put("html", html.orElse(null))
-                .put("blockedImages", html.isPresent() ? sanitised.blockedImages() : 0);
+                .put("blockedImages", html.isPresent() ? sanitised.blockedImages() : 0)
+                .put("remoteImages", html.isPresent() ? sanitised.remoteImages() : 0);
     }
 
     private static boolean isHtml(MimePart part) {
@@ -181,6 +182,7 @@ public final class MessageView {
                                 .getFirst())
                 .putNull("html")
                 .put("blockedImages", 0)
+                .put("remoteImages", 0)
                 .put("attachments", attachments)
                 .put("notices", new JsonArray(notices.stream().map(Notice::json).toList()))
                 .putNull("unavailable");

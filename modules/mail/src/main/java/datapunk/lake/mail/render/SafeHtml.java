@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.owasp.html.CssSchema;
 import org.owasp.html.HtmlPolicyBuilder;
 import org.owasp.html.HtmlSanitizer;
@@ -19,7 +20,8 @@ import org.owasp.html.PolicyFactory;
 
 /**
  * Sanitises the HTML of one email, so that it runs nothing and loads nothing, and counts what was removed. An inline
- * image gets the number of its part as {@code data-part} instead of a source.
+ * image gets the number of its part as {@code data-part} instead of a source. On request, a remote image gets its
+ * address as {@code data-remote}.
  */
 final class SafeHtml {
     /** The sanitiser drops the text of anything nested deeper. */
@@ -29,6 +31,9 @@ final class SafeHtml {
     private static final int MOST_ELEMENTS = 50_000;
 
     private static final String PART = "data-part";
+    private static final String ADDRESS = "data-remote";
+    private static final Pattern LOADABLE = Pattern.compile("(?i)(?:https?:)?//[^/\\\\\\s]");
+    private static final Pattern PIXEL = Pattern.compile("\\s*[01](?:px)?\\s*");
     private static final Pattern LINK = Pattern.compile("(?is)\\s*(?:https?://|mailto:|tel:).*");
     private static final Pattern REMOTE = Pattern.compile("(?i)(?:https?:|ftp:|//)");
     private static final Pattern REMOTE_CSS = Pattern.compile("(?i)url\\([\\s'\"]{0,9}(?:https?:|//)");
@@ -69,7 +74,7 @@ final class SafeHtml {
             .allowAttributes("href")
             .matching(LINK)
             .onElements("a")
-            .allowAttributes("src", "alt", PART)
+            .allowAttributes("src", "alt", PART, ADDRESS)
             .onElements("img")
             .allowUrlProtocols("http", "https", "mailto", "tel", "data")
             .allowStyling(CssSchema.union(
@@ -81,12 +86,15 @@ final class SafeHtml {
     private final HtmlEvents events = new HtmlEvents();
     private final Set<Integer> usedParts = new HashSet<>();
     private final Set<Notice> notices = EnumSet.noneOf(Notice.class);
+    private final boolean revealsImages;
     private int blockedImages;
+    private int remoteImages;
     private int elements;
 
     /** @param images the parts that are raster images, by {@code cid:} URL or content location */
-    SafeHtml(Map<String, Integer> images) {
+    SafeHtml(Map<String, Integer> images, boolean revealsImages) {
         this.images = images;
+        this.revealsImages = revealsImages;
     }
 
     /** Appends a part of the body. */
@@ -112,6 +120,11 @@ final class SafeHtml {
         return blockedImages;
     }
 
+    /** The number of images that can be loaded on request. */
+    int remoteImages() {
+        return remoteImages;
+    }
+
     Set<Integer> usedParts() {
         return usedParts;
     }
@@ -122,7 +135,7 @@ final class SafeHtml {
 
     private void replaceSource(Map<String, String> attributes) {
         String source = attributes.getOrDefault("src", "").strip();
-        attributes.keySet().removeAll(Set.of("src", PART));
+        attributes.keySet().removeAll(Set.of("src", PART, ADDRESS));
         Integer part = images.get(
                 source.regionMatches(true, 0, "cid:", 0, 4) ? "cid:" + unescaped(source.substring(4)) : source);
         Optional<String> data = embedded(source);
@@ -132,11 +145,25 @@ final class SafeHtml {
         } else if (data.isPresent()) {
             attributes.put("src", data.get());
         } else if (REMOTE.matcher(source).lookingAt() || attributes.containsKey("srcset")) {
-            blockedImages++;
+            replaceRemote(attributes, source);
         } else if (!source.isEmpty()) {
             notices.add(Notice.IMAGE_UNAVAILABLE);
         }
         attributes.putIfAbsent("alt", "");
+    }
+
+    /** A tracking pixel shows nothing, so it stays blocked. */
+    private void replaceRemote(Map<String, String> attributes, String source) {
+        boolean isPixel = Stream.of("width", "height")
+                .allMatch(
+                        side -> PIXEL.matcher(attributes.getOrDefault(side, "")).matches());
+        boolean isLoadable = !isPixel && LOADABLE.matcher(source).lookingAt();
+        remoteImages += isLoadable ? 1 : 0;
+        if (isLoadable && revealsImages) {
+            attributes.put(ADDRESS, source.startsWith("//") ? "https:" + source : source);
+        } else {
+            blockedImages++;
+        }
     }
 
     private static String unescaped(String contentId) {

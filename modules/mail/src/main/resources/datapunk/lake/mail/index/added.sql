@@ -1,7 +1,8 @@
 -- The emails of some periods that have no row yet, with the headers that threads and labels depend on.
 select mail_millis(i.t), i.id, i.payload, coalesce(i.people, '{}'),
        (select coalesce(jsonb_object_agg(key, value), '{}') from jsonb_each(i.attributes)
-        where lower(key) in ('message-id', 'references', 'in-reply-to', 'x-gm-thrid', 'x-gmail-labels')),
+        where lower(key) in ('message-id', 'references', 'in-reply-to', 'x-gm-thrid', 'x-gmail-labels', 'from', 'list-id',
+                             'mailing-list')),
        coalesce(i.title, '')
 from unnest(?::bigint[], ?::bigint[]) d(first, last)
 cross join lateral (

@@ -1,4 +1,4 @@
--- Deletes the emails of some periods whose items are gone or have another version, and returns their threads.
+-- Deletes the emails of some periods whose items are gone or have another version, and returns them.
 with gone as (
     delete from mail_message
     where ctid = any (array(
@@ -19,4 +19,4 @@ with gone as (
         select (select ctid from mail_key k where k.shard_key = g.shard_key and k.key = u.key)
         from gone g, unnest(g.keys) u(key)))
 )
-select distinct thread from gone
+select thread, time, own, subject from gone

@@ -42,6 +42,19 @@ class MailKeysTest {
     }
 
     @Test
+    void onlyRepliesWithASubjectAndWithoutAGmailThreadAreThreadedBySubject() {
+        var none = new StoredHeaders(new JsonObject());
+        for (String subject : List.of("Re: Tea", "[club] AW: Tea", "RE: Re[2]: Tea", "Re: Fwd: Tea")) {
+            assertTrue(MailKeys.isReply(none, subject), subject);
+            assertEquals(MailKeys.subject("Tea"), MailKeys.subject(subject), subject);
+        }
+        for (String subject : List.of("Tea", "Fwd: Re: Tea", "Re: ", "Re: [club] Re:", "Report: Tea")) {
+            assertFalse(MailKeys.isReply(none, subject), subject);
+        }
+        assertFalse(MailKeys.isReply(new StoredHeaders(JsonObject.of("X-GM-THRID", "17")), "Re: Tea"));
+    }
+
+    @Test
     void peopleAndLabelsMayContainCommas() {
         var headers = new StoredHeaders(JsonObject.of(
                 "To",

@@ -62,7 +62,7 @@ class MessageViewTest {
     }
 
     private static JsonObject view(String mail) throws IOException {
-        return new MessageView(STORED, SECRETS).of(parse(mail));
+        return new MessageView(STORED, SECRETS).of(parse(mail), false);
     }
 
     private static JsonObject html(String html) throws IOException {
@@ -209,7 +209,7 @@ class MessageViewTest {
             assertEquals(mail, new String(read(MailFiles.original(message, "A", SECRETS)), StandardCharsets.UTF_8));
             assertEquals(
                     "From here\n>From there\n> From afar",
-                    new MessageView(STORED, SECRETS).of(message).getString("text"));
+                    new MessageView(STORED, SECRETS).of(message, false).getString("text"));
         }
     }
 
@@ -261,5 +261,22 @@ class MessageViewTest {
         assertEquals("_CON.txt", MailFiles.safeName("CON.txt", "x"));
         assertEquals("x", MailFiles.safeName("../..", "x"));
         assertEquals("a".repeat(87) + "…aaaaaaaa.pdf", MailFiles.safeName("a".repeat(999) + ".pdf", "x"));
+    }
+
+    @Test
+    void theAddressesOfRemoteImagesAreGivenOnlyOnRequest() throws IOException {
+        String mail = """
+                Content-Type: text/html
+
+                <img src="//a.test/logo.png"><img src="https://a.test/p.gif" width="1" height="1">
+                <img src="ftp://a.test/x.png"><img data-remote="https://a.test/forged.png">
+                """;
+        JsonObject blocked = new MessageView(STORED, SECRETS).of(parse(mail), false);
+        assertFalse(blocked.getString("html").contains("a.test"));
+        assertEquals("3 1", blocked.getValue("blockedImages") + " " + blocked.getValue("remoteImages"));
+        JsonObject shown = new MessageView(STORED, SECRETS).of(parse(mail), true);
+        assertEquals(1, shown.getString("html").split("a\\.test", -1).length - 1);
+        assertTrue(shown.getString("html").contains("data-remote=\"https://a.test/logo.png\""));
+        assertEquals(2, shown.getInteger("blockedImages"));
     }
 }

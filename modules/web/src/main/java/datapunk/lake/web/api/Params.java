@@ -36,6 +36,16 @@ public final class Params {
                 .filter(text -> !text.isEmpty());
     }
 
+    /** A parameter that is {@code true} or {@code false}. */
+    public boolean flag(String name, boolean otherwise) {
+        String text = text(name).orElse(String.valueOf(otherwise));
+        return switch (text) {
+            case "true" -> true;
+            case "false" -> false;
+            default -> throw malformed(name, "must be true or false, not \"" + brief(text) + "\".");
+        };
+    }
+
     /** A whole number within bounds, both included. */
     public int integer(String name, int otherwise, int min, int max) {
         return (int) integer(name, (long) otherwise, min, max);

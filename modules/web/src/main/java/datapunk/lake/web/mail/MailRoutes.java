@@ -32,10 +32,11 @@ public final class MailRoutes {
         router.get("/api/mail/labels")
                 .handler(ctx -> send(ctx, bus.ask(MailApi.LABELS, new MailApi.ListLabels(owner(ctx)))));
         router.get("/api/mail/threads/:id").handler(ctx -> send(ctx, bus.ask(MailApi.THREAD, email(ctx))));
-        router.get("/api/mail/messages/:id").handler(ctx -> send(ctx, bus.ask(MailApi.MESSAGE, email(ctx))));
+        router.get("/api/mail/messages/:id").handler(routes::message);
         router.get("/api/mail/messages/:id/original").handler(ctx -> routes.download(ctx, OptionalInt.empty()));
         router.get("/api/mail/messages/:id/parts/:part")
                 .handler(ctx -> routes.download(ctx, OptionalInt.of(part(ctx))));
+        router.get("/api/mail/correspondents").handler(routes::correspondents);
         router.get("/api/people").handler(routes::people);
         router.get("/api/people/:id").handler(routes::person);
     }
@@ -45,9 +46,20 @@ public final class MailRoutes {
         var filter = new MailApi.Filter(
                 params.text("label"),
                 params.text("person").map(text -> person("person", text)),
-                PeriodParser.of(params));
+                PeriodParser.of(params),
+                params.flag("junk", true));
         Optional<ItemId> after = params.text("after").map(text -> id("after", text));
         send(ctx, bus.ask(MailApi.THREADS, new MailApi.ListThreads(owner(ctx), filter, after, limit(params))));
+    }
+
+    private void message(RoutingContext ctx) {
+        boolean images = new Params(ctx.queryParams()).flag("images", false);
+        send(ctx, bus.ask(MailApi.MESSAGE, new MailApi.ReadMessage(email(ctx), images)));
+    }
+
+    private void correspondents(RoutingContext ctx) {
+        var request = new MailApi.ListCorrespondents(owner(ctx), limit(new Params(ctx.queryParams())));
+        send(ctx, bus.ask(MailApi.CORRESPONDENTS, request));
     }
 
     private void download(RoutingContext ctx, OptionalInt part) {

@@ -12,6 +12,13 @@ public final class SecurityHeaders implements Handler<RoutingContext> {
     private static final Pattern PLAIN_HOST =
             Pattern.compile("[A-Za-z0-9.\\-]{1,253}(:\\d{1,5})?|\\[[0-9A-Fa-f:]{2,39}](:\\d{1,5})?");
 
+    /** An empty page, into which the web interface writes an email once the user has asked for its remote images. */
+    private static final String MAIL_FRAME = "/mail-frame.html";
+
+    private static final String MAIL_FRAME_POLICY =
+            "default-src 'none'; img-src http: https: data: blob:; style-src 'unsafe-inline'; "
+                    + "base-uri 'none'; form-action 'none'; frame-ancestors 'self'";
+
     @Override
     public void handle(RoutingContext ctx) {
         MultiMap headers = ctx.response().headers();
@@ -22,6 +29,9 @@ public final class SecurityHeaders implements Handler<RoutingContext> {
                 .set("Cross-Origin-Opener-Policy", "same-origin")
                 .set("Cross-Origin-Resource-Policy", "same-origin")
                 .set("Permissions-Policy", "camera=(), microphone=(), geolocation=(), payment=(), usb=()");
+        if (MAIL_FRAME.equals(ctx.request().path())) {
+            headers.set("Content-Security-Policy", MAIL_FRAME_POLICY).set("X-Frame-Options", "SAMEORIGIN");
+        }
         ctx.next();
     }
 

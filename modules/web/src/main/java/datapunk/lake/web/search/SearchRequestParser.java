@@ -44,19 +44,10 @@ final class SearchRequestParser {
                 text,
                 params.text("like"),
                 mode,
-                flag(params, "parse", mode.isEmpty()),
+                params.flag("parse", mode.isEmpty()),
                 filters,
                 page,
                 ZoneId.of(params.zone()));
-    }
-
-    static boolean flag(Params params, String name, boolean otherwise) {
-        String text = params.text(name).orElse(String.valueOf(otherwise));
-        return switch (text) {
-            case "true" -> true;
-            case "false" -> false;
-            default -> throw invalid(name, "true or false", text);
-        };
     }
 
     private static List<String> kinds(MultiMap values) {

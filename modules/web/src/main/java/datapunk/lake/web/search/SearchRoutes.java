@@ -36,7 +36,7 @@ public final class SearchRoutes {
         MultiMap values = SearchParams.of(ctx, SearchRequestParser.NAMES);
         var request =
                 SearchRequestParser.parse(Caller.of(ctx).owner(), Caller.of(ctx).allowed(), values);
-        boolean days = SearchRequestParser.flag(new Params(values), "days", false);
+        boolean days = new Params(values).flag("days", false);
         send(ctx, bus.ask(SearchApi.SEARCH, request).map(results -> SearchJson.results(results, days)));
     }
 
