@@ -77,8 +77,17 @@ public sealed interface Correction {
      */
     record PreferPayload(String source, String payload, OptionalLong at) implements Correction {}
 
-    /** How the person moved. @param mode such as {@code train} */
-    record SetMode(long at, String mode, Optional<Span> within) implements Correction {
+    /**
+     * How the person moved.
+     *
+     * @param mode such as {@code train}
+     * @param detail such as {@code tram}, or an empty string for none; if absent, a move of the same mode keeps its own
+     */
+    record SetMode(long at, String mode, Optional<Span> within, Optional<String> detail) implements Correction {
+        public SetMode(long at, String mode, Optional<Span> within) {
+            this(at, mode, within, Optional.empty());
+        }
+
         public SetMode(long at, String mode) {
             this(at, mode, Optional.empty());
         }
@@ -95,10 +104,22 @@ public sealed interface Correction {
      * and the distance before it saves the correction.
      *
      * @param mode such as {@code train}
+     * @param detail such as {@code tram}, or empty
      */
     record AddMove(
-            long start, long end, String mode, Optional<Position> from, Optional<Position> to, OptionalInt metres)
-            implements Correction {}
+            long start,
+            long end,
+            String mode,
+            Optional<Position> from,
+            Optional<Position> to,
+            OptionalInt metres,
+            String detail)
+            implements Correction {
+        public AddMove(
+                long start, long end, String mode, Optional<Position> from, Optional<Position> to, OptionalInt metres) {
+            this(start, end, mode, from, to, metres, "");
+        }
+    }
 
     /**
      * The time that a corrected stay or move lay within. It keeps the correction on the same part of the day when a later

@@ -95,7 +95,13 @@ public final class AddedMoves {
                             limit));
         }
         return new AddMove(
-                move.start(), move.end(), move.mode(), Optional.of(from), Optional.of(to), OptionalInt.of(metres));
+                move.start(),
+                move.end(),
+                move.mode(),
+                Optional.of(from),
+                Optional.of(to),
+                OptionalInt.of(metres),
+                move.detail());
     }
 
     private static Optional<Position> neighbour(List<Stay> stays, List<Move> moves, long time, boolean isBefore) {
@@ -132,6 +138,7 @@ public final class AddedMoves {
                 move.metres().orElseThrow(),
                 0,
                 true,
-                path);
+                path,
+                move.detail());
     }
 }

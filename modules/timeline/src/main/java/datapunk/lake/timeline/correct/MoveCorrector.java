@@ -50,7 +50,7 @@ final class MoveCorrector {
         TravelMode mode = TravelMode.ofCode(set.mode());
         List<Move> legs = set.within().map(span -> legs(span, mode)).orElse(List.of());
         if (!legs.isEmpty()) {
-            moves.replaceAll(m -> legs.contains(m) ? m.by(mode) : m);
+            moves.replaceAll(m -> legs.contains(m) ? correct(m, set) : m);
             return;
         }
         int i = Corrector.nearest(moves, Move::start, Move::end, set.at());
@@ -58,12 +58,19 @@ final class MoveCorrector {
             return;
         }
         Move move = moves.get(i);
+        boolean differs =
+                move.mode() != mode || !set.detail().orElse(move.detail()).equals(move.detail());
         if (set.within().isEmpty()) {
-            moves.set(i, move.by(mode));
-        } else if (move.mode() != mode && set.within().get().overlap(move.start(), move.end()) > 0) {
+            moves.set(i, correct(move, set));
+        } else if (differs && set.within().get().overlap(move.start(), move.end()) > 0) {
             // The corrected move has become a small part of a longer one.
-            insert(MoveSlices.of(move, set.within().get()).by(mode));
+            insert(correct(MoveSlices.of(move, set.within().get()), set));
         }
+    }
+
+    private static Move correct(Move move, SetMode set) {
+        Move corrected = move.by(TravelMode.ofCode(set.mode()));
+        return set.detail().map(corrected::withDetail).orElse(corrected);
     }
 
     /** The moves that a corrected one has become. Walks to and from a vehicle stay walks. */

@@ -28,6 +28,11 @@ public record Move(
         return new Move(start, end, right, metres, fixes, true, path, right == mode ? detail : "");
     }
 
+    /** The same move with another vehicle or activity within its mode. */
+    public Move withDetail(String newDetail) {
+        return new Move(start, end, mode, metres, fixes, isCorrected, path, newDetail);
+    }
+
     /** The same move at other times. */
     public Move during(long newStart, long newEnd) {
         return new Move(

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Added moves and corrected modes. Times are minutes; all routes lead north from the equator. */
@@ -53,6 +54,16 @@ class MoveCorrectorTest {
 
     private static SetMode set(int at, String mode, int start, int end) {
         return new SetMode(at * MINUTE, mode, Optional.of(new Span(start * MINUTE, end * MINUTE)));
+    }
+
+    @Test
+    void aCorrectionSetsClearsOrKeepsTheDetail() {
+        List<Move> tram = List.of(new Move(0, 10 * MINUTE, TravelMode.TRAIN, 3000, 5).withDetail("tram"));
+        List<String> details = Stream.of(Optional.of("subway"), Optional.of(""), Optional.<String>empty())
+                .map(detail -> new SetMode(MINUTE, "train", Optional.empty(), detail))
+                .map(set -> Corrector.moves(tram, List.of(set)).getFirst().detail())
+                .toList();
+        assertEquals(List.of("subway", "", "tram"), details);
     }
 
     @Test

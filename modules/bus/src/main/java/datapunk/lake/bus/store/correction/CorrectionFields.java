@@ -176,6 +176,27 @@ final class CorrectionFields {
         throw malformed("mode must be walk, run, cycle, car, bus, train, ferry or plane.");
     }
 
+    /** The vehicle or activity within the mode. An empty string means none. */
+    static Optional<String> modeDetail(JsonObject json) {
+        Object value = json.getValue("mode_detail");
+        if (value == null) {
+            return Optional.empty();
+        }
+        List<String> known = switch (mode(json)) {
+            case "walk" -> List.of("hiking", "wheelchair");
+            case "cycle" -> List.of("e_bike", "scooter");
+            case "car" -> List.of("taxi", "motorcycle");
+            case "train" -> List.of("subway", "tram", "light_rail", "funicular", "cable_car");
+            case "ferry" -> List.of("boat");
+            default -> List.of();
+        };
+        if (value instanceof String detail && (detail.isEmpty() || known.contains(detail))) {
+            return Optional.of(detail);
+        }
+        throw malformed("mode_detail must be empty" + (known.isEmpty() ? "" : " or one of " + String.join(", ", known))
+                + " for the mode " + mode(json) + ".");
+    }
+
     static int degrees(JsonObject json, String name, int most) {
         if (json.getValue(name) instanceof Number number && Math.abs(number.doubleValue()) <= most) {
             return (int) Math.round(number.doubleValue() * 1e7);

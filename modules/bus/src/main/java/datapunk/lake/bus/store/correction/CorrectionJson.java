@@ -6,6 +6,7 @@ import static datapunk.lake.bus.store.correction.CorrectionFields.device;
 import static datapunk.lake.bus.store.correction.CorrectionFields.malformed;
 import static datapunk.lake.bus.store.correction.CorrectionFields.metres;
 import static datapunk.lake.bus.store.correction.CorrectionFields.mode;
+import static datapunk.lake.bus.store.correction.CorrectionFields.modeDetail;
 import static datapunk.lake.bus.store.correction.CorrectionFields.name;
 import static datapunk.lake.bus.store.correction.CorrectionFields.note;
 import static datapunk.lake.bus.store.correction.CorrectionFields.optionalPosition;
@@ -79,8 +80,7 @@ public final class CorrectionJson {
             }
             case Delete(long start, long end) ->
                 kind("delete").put("start", text(start)).put("end", text(end));
-            case SetMode(long at, String mode, Optional<Span> within) ->
-                withSpan(kind("set-mode").put("at", text(at)).put("mode", mode), within);
+            case SetMode set -> of(set);
             case DisableMode(String mode) -> kind("disable-mode").put("mode", mode);
             case SetNote(NoteSubject subject, String text) ->
                 kind("set-note").mergeIn(of(subject)).put("text", text);
@@ -116,11 +116,20 @@ public final class CorrectionJson {
         return withSpan(json, stay.within());
     }
 
+    private static JsonObject of(SetMode set) {
+        JsonObject json = kind("set-mode").put("at", text(set.at())).put("mode", set.mode());
+        set.detail().ifPresent(detail -> json.put("mode_detail", detail));
+        return withSpan(json, set.within());
+    }
+
     private static JsonObject of(AddMove move) {
         JsonObject json = kind("add-move")
                 .put("start", text(move.start()))
                 .put("end", text(move.end()))
                 .put("mode", move.mode());
+        if (!move.detail().isEmpty()) {
+            json.put("mode_detail", move.detail());
+        }
         move.from().ifPresent(from -> json.put("from", position(from.lon(), from.lat())));
         move.to().ifPresent(to -> json.put("to", position(to.lon(), to.lat())));
         move.metres().ifPresent(metres -> json.put("metres", metres));
@@ -191,7 +200,7 @@ public final class CorrectionJson {
                 requireOrder(json, "start", "end");
                 yield new Delete(time(json, "start"), time(json, "end"));
             }
-            case "set-mode" -> new SetMode(time(json, "at"), mode(json), within(json));
+            case "set-mode" -> new SetMode(time(json, "at"), mode(json), within(json), modeDetail(json));
             case "disable-mode" -> disableMode(json);
             case "set-note" -> new SetNote(subject(json), note(json));
             case "add-move" -> addMove(json);
@@ -218,6 +227,7 @@ public final class CorrectionJson {
                 mode(json),
                 optionalPosition(json, "from"),
                 optionalPosition(json, "to"),
-                metres(json));
+                metres(json),
+                modeDetail(json).orElse(""));
     }
 }

@@ -45,11 +45,12 @@ class CorrectionJsonTest {
                 new HideStay(8),
                 new ConfirmStay(5, 9, -1_800_000_000, 900_000_000),
                 new CarryDevice(5, 9, "google.records", "a1"),
-                new SetMode(5, "bus", Optional.of(new Correction.Span(4, 9))),
+                new SetMode(5, "bus", Optional.of(new Correction.Span(4, 9)), Optional.of("")),
                 new Delete(5, 9),
                 new DisableMode("ferry"),
                 new SetNote(new NoteSubject.Day(LocalDate.of(2020, 1, 2)), "Two\nlines"),
-                new AddMove(5, 9, "bus", Optional.of(new Position(1, 2)), Optional.empty(), OptionalInt.of(7)),
+                new AddMove(
+                        5, 9, "train", Optional.of(new Position(1, 2)), Optional.empty(), OptionalInt.of(7), "tram"),
                 new ExcludePoints(List.of(new Point(9, 1, 2), new Point(5, -3, 4))),
                 new PreferPayload("google.records", "newest-export", OptionalLong.of(5)));
         for (Correction correction : all) {
@@ -57,6 +58,13 @@ class CorrectionJsonTest {
             assertEquals(correction, CorrectionJson.read(new JsonObject(text)), text);
         }
         assertEquals(Correction.class.getPermittedSubclasses().length, all.size());
+    }
+
+    @Test
+    void aDetailMustBelongToItsMode() {
+        var json =
+                JsonObject.of("kind", "set-mode", "at", "2020-01-01T00:00:00Z", "mode", "car", "mode_detail", "tram");
+        assertTrue(problem(json.encode()).contains("one of taxi, motorcycle for the mode car"));
     }
 
     private static String problem(String json) {
