@@ -47,7 +47,7 @@ class WorkoutSplitsGolden {
             List<JsonObject> miles = readSplits(lake, "fit/gpsbabel__fit-sample.fit");
             assertEquals(LAPS.size(), miles.size());
             for (int i = 0; i < LAPS.size(); i++) {
-                assertEquals(LAPS.get(i), miles.get(i).getDouble("seconds"), 2, miles::toString);
+                assertEquals(LAPS.get(i), miles.get(i).getDouble("seconds"), 1, miles::toString);
             }
             // The fourteen laps of this file add up to 10,746.51 m in 3,922.99 s.
             List<JsonObject> walked = readSplits(lake, "tcx/gpsbabel__gtrnctr-lap_s.tcx");

@@ -7,6 +7,7 @@ import datapunk.lake.bus.store.vitals.VitalQuestions;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.store.query.json.JsonAnswer;
 import datapunk.lake.store.query.scan.LakeSnapshot;
+import datapunk.lake.store.query.workout.ReportedWorkout;
 import datapunk.lake.store.query.workout.WorkoutRecording;
 import datapunk.lake.store.query.workout.WorkoutWriter;
 import java.time.ZoneId;
@@ -30,17 +31,24 @@ public final class WorkoutAnswer {
                         .exception());
         long start = workout.getFirst().entry().start();
         long end = workout.stream().mapToLong(told -> told.entry().end()).max().orElse(start);
-        OptionalDouble metres = workout.stream()
-                .mapToDouble(told -> told.details().numbers().getOrDefault("distanceMeters", 0.0))
-                .filter(stated -> stated > 0)
-                .findFirst();
+        var reported = new ReportedWorkout(
+                new Period(start, end + 1),
+                findNumber(workout, "distanceMeters"),
+                findNumber(workout, "movingSeconds"));
         List<String> sources =
                 workout.stream().map(told -> told.entry().source()).toList();
-        var recording = WorkoutRecording.read(snapshot, new Period(start, end + 1), sources, metres);
+        var recording = WorkoutRecording.read(snapshot, reported, sources);
         return JsonAnswer.of(snapshot, 1 << 15, out -> {
             EntriesAnswer.brief(out, workout, new Whereabouts(snapshot, new Period(start, start + 1), viewer));
             out.writeStringField("sport", WorkoutsAnswer.sport(workout).name().toLowerCase(Locale.ROOT));
             WorkoutWriter.write(out, recording, question.inMiles() ? MILE : 1000);
         });
+    }
+
+    private static OptionalDouble findNumber(List<Told> workout, String name) {
+        return workout.stream()
+                .mapToDouble(told -> told.details().numbers().getOrDefault(name, 0.0))
+                .filter(number -> number > 0)
+                .findFirst();
     }
 }

@@ -1,10 +1,11 @@
 package datapunk.lake.store.query.workout;
 
-import datapunk.lake.bus.store.Period;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.IntStream;
 
 /** The distance of a workout over time, as legs without the pauses. */
 record Progress(List<Leg> legs) {
@@ -32,47 +33,62 @@ record Progress(List<Leg> legs) {
     record Split(long start, long end, double metres, double seconds) {}
 
     /** The progress along a route, if that is dense enough and fits the reported metres. */
-    static Optional<Progress> along(List<TrackPoint> route, Period period, OptionalDouble reported) {
+    static Optional<Progress> along(List<TrackPoint> route, ReportedWorkout reported) {
         List<Sample> steps = new ArrayList<>();
         for (int i = 0; i < route.size(); i++) {
             steps.add(new Sample(route.get(i).time(), i == 0 ? 0 : route.get(i).metresSince(route.get(i - 1))));
         }
         if (route.isEmpty() || !(route.getLast().odometer() > 0)) {
-            return of(steps).flatMap(progress -> progress.scaledTo(reported));
+            return of(steps, reported).flatMap(progress -> progress.scaledTo(reported.metres()));
         }
         // A watch counts the distance before its first position too.
-        double missing =
-                reported.orElse(0) - steps.stream().mapToDouble(Sample::value).sum();
+        double missing = reported.metres().orElse(0)
+                - steps.stream().mapToDouble(Sample::value).sum();
         double before = Math.min(missing, route.getFirst().odometer());
-        if (before > 0 && route.getFirst().time() > period.from()) {
+        if (before > 0 && route.getFirst().time() > reported.period().from()) {
             steps.set(0, new Sample(route.getFirst().time(), before));
-            steps.addFirst(new Sample(period.from(), 0));
+            steps.addFirst(new Sample(reported.period().from(), 0));
         }
-        return of(steps);
+        return of(steps, reported);
     }
 
     /** The progress from distance measurements, as on a treadmill. */
-    static Optional<Progress> counted(List<Sample> distances, Period period, OptionalDouble reported) {
+    static Optional<Progress> counted(List<Sample> distances, ReportedWorkout reported) {
         List<Sample> steps = new ArrayList<>(distances);
-        steps.addFirst(new Sample(period.from(), 0));
-        return reported.isEmpty() ? Optional.empty() : of(steps).flatMap(progress -> progress.scaledTo(reported));
+        steps.addFirst(new Sample(reported.period().from(), 0));
+        return reported.metres().isEmpty()
+                ? Optional.empty()
+                : of(steps, reported).flatMap(progress -> progress.scaledTo(reported.metres()));
     }
 
     /** Each step has the metres since the one before. */
-    private static Optional<Progress> of(List<Sample> steps) {
+    private static Optional<Progress> of(List<Sample> steps, ReportedWorkout reported) {
         long usual = Sample.medianInterval(steps);
-        long pause = Math.max(SHORTEST_PAUSE, 3 * usual);
         List<Leg> legs = new ArrayList<>();
         for (int i = 1; i < steps.size(); i++) {
             var leg = new Leg(
                     steps.get(i - 1).time(), steps.get(i).time(), steps.get(i).value());
-            if (leg.end() - leg.start() >= pause && leg.metres() < STANDING * leg.seconds()) {
-                legs.add(new Leg(leg.end(), leg.end(), leg.metres()));
-            } else {
-                legs.add(leg.metres() <= IMPOSSIBLE * leg.seconds() ? leg : new Leg(leg.start(), leg.end(), 0));
-            }
+            legs.add(leg.metres() <= IMPOSSIBLE * leg.seconds() ? leg : new Leg(leg.start(), leg.end(), 0));
         }
+        removePauses(legs, Math.max(SHORTEST_PAUSE, 3 * usual), reported.pausedMillis());
         return Optional.of(new Progress(legs)).filter(progress -> usual <= SPARSE && progress.metres() > 0);
+    }
+
+    /** A watch also falls silent while its timer runs, so only the longest silences within the paused time go. */
+    private static void removePauses(List<Leg> legs, long shortest, long pausedMillis) {
+        List<Integer> silences = IntStream.range(0, legs.size())
+                .filter(i -> legs.get(i).seconds() * 1000 >= shortest
+                        && legs.get(i).metres() < STANDING * legs.get(i).seconds())
+                .boxed()
+                .sorted(Comparator.comparingDouble(i -> -legs.get(i).seconds()))
+                .toList();
+        long left = Math.max(0, pausedMillis);
+        for (int i : silences) {
+            Leg leg = legs.get(i);
+            long pause = Math.min(left, leg.end() - leg.start());
+            legs.set(i, new Leg(leg.start() + pause, leg.end(), leg.metres()));
+            left -= pause;
+        }
     }
 
     /** Positions cut corners and wander, so the reported distance is the better total. */

@@ -3,19 +3,18 @@ package datapunk.lake.store.query.workout;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.model.table.FixTable;
 import datapunk.lake.model.table.MeasurementTable;
 import datapunk.lake.store.query.area.AreaFilter;
 import datapunk.lake.store.query.scan.BlockScan;
 import datapunk.lake.store.query.scan.CandidateBlocks;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.store.query.scan.SeriesScan;
-import datapunk.lake.store.query.scan.TimeOrder;
+import datapunk.lake.store.query.scan.StoredPart;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -41,20 +40,15 @@ public final class WorkoutRecording {
         this.sources = sources;
     }
 
-    /**
-     * Reads the period of a workout.
-     *
-     * @param sources the feeds that report the workout, best first
-     * @param metres the distance that they report
-     */
-    public static WorkoutRecording read(
-            LakeSnapshot snapshot, Period period, List<String> sources, OptionalDouble metres) {
+    /** Reads the period of a workout. The sources are the feeds that report it. */
+    public static WorkoutRecording read(LakeSnapshot snapshot, ReportedWorkout reported, List<String> sources) {
+        Period period = reported.period();
         var recording = new WorkoutRecording(snapshot, period, sources);
         if (period.to() - period.from() <= LONGEST) {
             recording.route = recording.readRoute();
             recording.heartRates = recording.readMeasurements(ObservationKind.HEART_RATE);
-            recording.progress = Progress.along(recording.route, period, metres)
-                    .or(() -> Progress.counted(recording.readMeasurements(ObservationKind.DISTANCE), period, metres))
+            recording.progress = Progress.along(recording.route, reported)
+                    .or(() -> Progress.counted(recording.readMeasurements(ObservationKind.DISTANCE), reported))
                     .orElse(Progress.NONE);
         }
         return recording;
@@ -80,18 +74,20 @@ public final class WorkoutRecording {
         long step = 1 + ((period.to() - period.from()) / MOST_POINTS);
         Map<Device, List<TrackPoint>> routes = newDeviceMap();
         var days = new CandidateBlocks(snapshot, AreaFilter.EVERYWHERE, period).all();
-        TimeOrder.each(snapshot, BlockScan.parts(snapshot, days, period), Optional.empty(), (of, row) -> {
-            long time = of.table().time(row);
-            if (period.contains(time)) {
-                String feed = snapshot.feeds().getOrDefault(of.key().stream(), "");
-                var points =
-                        routes.computeIfAbsent(new Device(feed, of.table().devices()[row]), _ -> new ArrayList<>());
-                if (points.isEmpty() || time - points.getLast().time() >= step) {
-                    points.add(TrackPoint.of(of.table(), row));
+        for (StoredPart part : BlockScan.parts(snapshot, days, period)) {
+            String feed = snapshot.feeds().getOrDefault(part.key().stream(), "");
+            // Only whole blocks have the attributes, which hold the device's own distance.
+            FixTable table =
+                    BlockScan.whole(snapshot, List.of(part), false).getFirst().table();
+            for (int row = 0; row < table.size(); row++) {
+                var points = routes.computeIfAbsent(new Device(feed, table.devices()[row]), _ -> new ArrayList<>());
+                long time = table.time(row);
+                if (period.contains(time)
+                        && (points.isEmpty() || time - points.getLast().time() >= step)) {
+                    points.add(TrackPoint.of(table, row));
                 }
             }
-            return true;
-        });
+        }
         return chooseDevice(routes);
     }
 
