@@ -57,18 +57,19 @@
 
   const page = $derived(router.route.page)
   const isLocked = $derived(isSystemPage(page) && !lake.isOwner)
-  const loading = $derived(isLocked ? import('./pages/AdministratorOnlyPage.svelte') : PAGES[page]())
+  const isWorkout = $derived(page === 'vitals' && !!router.route.id)
+  const loading = $derived(isLocked ? import('./pages/AdministratorOnlyPage.svelte') : isWorkout ? import('./pages/WorkoutPage.svelte') : PAGES[page]())
 
   onMount(() => void (invitation.code || lake.connect()))
 
   $effect(() => {
-    document.title = `${[w.pages[page], page === 'mail' || page === 'people' ? '' : router.route.id].filter(Boolean).join(' ')} · Datapunk Lake`
+    document.title = `${[w.pages[page], page === 'mail' || page === 'people' || isWorkout ? '' : router.route.id].filter(Boolean).join(' ')} · Datapunk Lake`
   })
 
   /** Moves the focus to the content of a new page, so that screen readers continue there. */
   let previousPage = ''
   $effect(() => {
-    const next = page
+    const next = isWorkout ? 'workout' : page
     if (previousPage && previousPage !== next && !isTyping(document.activeElement)) {
       const focusMain = () => document.getElementById('main')?.focus({ preventScroll: true })
       // A page is only rendered after its import has resolved and other callbacks have run.

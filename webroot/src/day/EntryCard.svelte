@@ -1,15 +1,17 @@
 <script lang="ts">
   import * as api from '../api/lake'
   import type { Entry, Statement } from '../api/types'
+  import { type Night, sleepNights } from '../api/vitals'
   import { factsOf, familyOf, nameOf } from '../logic/entries'
   import { entryClock, entryZoneLabel } from '../logic/entry-time'
-  import { distanceText, fileName, spanText } from '../logic/format'
+  import { dayOf, distanceText, fileName, isoOf, spanText } from '../logic/format'
   import { sourceName } from '../logic/sources'
   import ItemActions from '../parts/ItemActions.svelte'
   import PhotoPreview from '../photos/PhotoPreview.svelte'
   import { devices } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'
   import { href } from '../state/router.svelte'
+  import NightChart from '../vitals/NightChart.svelte'
   import { w } from '../words'
   import Curve from './Curve.svelte'
 
@@ -29,8 +31,11 @@
   let statements = $state.raw<Statement[] | undefined>()
   let heart = $state.raw<Line>([])
   let height = $state.raw<Line>([])
+  let night = $state.raw<Night | undefined>()
 
   const family = $derived(familyOf(entry))
+  /** A night has the title of its first phase. */
+  const title = $derived((family !== 'sleep' && entry.title) || w.entries.untitled[family])
   const end = $derived(entry.end ?? entry.start)
   const people = $derived([...new Set(statements?.flatMap((s) => s.people ?? []).map(nameOf))])
   const links = $derived([...new Set(statements?.flatMap((s) => s.links ?? []))])
@@ -51,6 +56,10 @@
     statements = undefined
     heart = height = []
     api.entry(entry.id, asked, stop.signal).then((found) => (statements = found.statements), report)
+    if (family === 'sleep') {
+      const day = dayOf(new Date(end).toISOString())
+      sleepNights({ from: isoOf(day - 1), to: isoOf(day + 2), zone: asked }, stop.signal).then((all) => (night = all.find((one) => one.start < end && one.end > entry.start)), report)
+    }
     if (family === 'workout') {
       const period = { from: new Date(entry.start).toISOString(), to: new Date(end + 1).toISOString() }
       api.measured('heart_rate', period, stop.signal).then((lines) => (heart = longest(lines)), report)
@@ -78,10 +87,11 @@
   const first = (el: HTMLElement) => el.focus({ preventScroll: true })
 </script>
 
-<div class="card" role="dialog" tabindex="-1" aria-label={entry.title || w.entries.untitled[family]} {onkeydown} {@attach first} data-testid="entry-card">
-  <h2>{entry.title || w.entries.untitled[family]}</h2>
+<div class="card" role="dialog" tabindex="-1" aria-label={title} {onkeydown} {@attach first} data-testid="entry-card">
+  <h2>{title}</h2>
   {#if !entry.wholeDay}<p class="dim num">{[entry.start, ...(end > entry.start ? [end] : [])].map((t) => entryClock(entry, zone, t)).join(' – ')} {entryZoneLabel(entry, zone)}</p>{/if}
   {#if family === 'photo'}<PhotoPreview {entry} />{/if}
+  {#if night}<NightChart {night} />{/if}
   {#if text}<p class="text">{text}</p>{/if}
   {#if heart.length >= FEWEST}<Curve rows={heart} from={entry.start} to={end} name={w.entries.heart} tell={w.entries.perMinute} colour="var(--bad)" room={40} />{/if}
   {#if height.length >= FEWEST}<Curve rows={height} from={entry.start} to={end} name={w.entries.height} tell={w.entries.metres} colour="var(--text)" room={50} />{/if}
@@ -95,7 +105,8 @@
     <p class="cut">{#if /^https?:\/\//.test(link)}<a class="link" href={link} target="_blank" rel="noreferrer noopener">{link}</a>{:else}{link}{/if}</p>
   {/each}
   {#if statements}
-    {#each statements as s, i (i)}
+    <!-- A night has a record for each phase, and its chart shows them all. -->
+    {#each statements.filter((s) => family !== 'sleep' || s === statements?.find(({ source }) => source === s.source)) as s, i (i)}
       <details>
         <summary>{w.entries.toldBy(sourceName(s.source))}</summary>
         <table class="facts small"><tbody>
@@ -108,6 +119,7 @@
   {:else}<p class="dim">{w.entries.loading}</p>{/if}
   <div class="actions">
     {#if statements?.some((s) => s.source === 'mail')}<a class="button primary" href={href('mail', entry.id)}>{w.mail.read}</a>{/if}
+    {#if family === 'workout'}<a class="button primary" href={href('vitals', entry.id)}>{w.vitals.workout.open}</a>{/if}
     <button type="button" class="button" onclick={onclose}>{w.close}</button>
     <ItemActions ids={[entry.id]} title={entry.title ?? ''} ondone={onclose} />
   </div>

@@ -1,23 +1,25 @@
 <script lang="ts">
   import { SvelteMap } from 'svelte/reactivity'
-  import { type Interval, type VitalKind, vitalKinds } from '../api/vitals'
+  import { type VitalKind, vitalKinds } from '../api/vitals'
   import { dayOf, hereOn, isoOf, today } from '../logic/format'
   import { formatRoute } from '../logic/url'
   import Choice from '../parts/Choice.svelte'
   import Pager from '../parts/Pager.svelte'
   import { lake } from '../state/lake.svelte'
   import { router } from '../state/router.svelte'
-  import { routeAt, type Shown, shownOf, slotName } from '../vitals/period'
+  import Nights from '../vitals/Nights.svelte'
+  import { periodName, routeAt, type Shown, shownOf, ZOOMS } from '../vitals/period'
   import SeriesSection from '../vitals/SeriesSection.svelte'
+  import Summary from '../vitals/Summary.svelte'
+  import type { Trend } from '../vitals/trend'
   import { kindName, MAIN_KINDS } from '../vitals/units'
   import Workouts from '../vitals/Workouts.svelte'
   import { isTyping } from '../logic/keys'
   import { w } from '../words'
 
-  const INTERVALS: Interval[] = ['day', 'month', 'year']
   const { zone } = hereOn(today())
   let kinds = $state.raw<VitalKind[] | undefined>()
-  const loaded = new SvelteMap<string, Shown>()
+  const loaded = new SvelteMap<string, { shown: Shown; trend: Trend | undefined }>()
 
   function load(signal?: AbortSignal) {
     vitalKinds(zone, signal).then((all) => (kinds = all), (e: unknown) => lake.report(e, () => load()))
@@ -42,10 +44,15 @@
   const period = $derived(JSON.stringify(shownOf(options, first, last)))
   const shown = $derived(JSON.parse(period) as Shown)
 
-  const name = $derived(shown.by === 'year' ? w.vitals.allYears : slotName(shown.by === 'day' ? 'month' : 'year', shown.from))
-  const before = $derived(shown.from > first ? routeAt(shown.by, isoOf(dayOf(shown.from) - 1), extra?.kind) : undefined)
-  const next = $derived(shown.to <= last ? routeAt(shown.by, shown.to, extra?.kind) : undefined)
-  const labels = $derived(shown.by === 'day' ? w.vitals.month : w.vitals.year)
+  const name = $derived(shown.zoom === 'year' ? w.vitals.allYears : periodName(shown))
+  const before = $derived(shown.from > first ? routeAt(shown.zoom, isoOf(dayOf(shown.from) - 1), extra?.kind) : undefined)
+  const next = $derived(shown.to <= last ? routeAt(shown.zoom, shown.to, extra?.kind) : undefined)
+  const labels = $derived(shown.zoom === 'week' ? w.vitals.week : shown.zoom === 'day' ? w.vitals.month : w.vitals.year)
+  const cards = $derived(charted.map(({ kind }) => {
+    const done = loaded.get(kind)
+    return { kind, isLoaded: done?.shown === shown, trend: done?.shown === shown ? done.trend : undefined }
+  }))
+  const hasNights = $derived(shown.by === 'day' && main.some((k) => k.kind === 'sleep'))
   const change = (part: Record<string, string>) => router.update({ options: { ...options, ...part } }, true)
 
   function onkeydown(e: KeyboardEvent) {
@@ -58,14 +65,11 @@
 
 <svelte:window {onkeydown} />
 
-<div class="page" data-idle={!!kinds && charted.every((k) => loaded.get(k.kind) === shown)}>
-  <h1>{w.pages.vitals}</h1>
-  {#if kinds?.length === 0}
-    <p class="lead dim">{w.vitals.empty}</p>
-    <p class="actions"><a class="button primary" href="#/add">{w.bar.addData}</a></p>
-  {:else if kinds}
-    <div class="controls">
-      <Choice label={w.vitals.interval} options={INTERVALS.map((by) => [by, w.vitals.by[by]] as const)} value={shown.by} onchoose={(by) => change({ by })} />
+<div class="page" data-idle={!!kinds && cards.every((card) => card.isLoaded)}>
+  <div class="controls">
+    <h1>{w.pages.vitals}</h1>
+    {#if kinds?.length}
+      <Choice label={w.vitals.interval} options={ZOOMS.map((zoom) => [zoom, w.vitals.zooms[zoom]] as const)} value={shown.zoom} onchoose={(by) => change({ by })} />
       <Pager before={labels.before} next={labels.next} beforeHref={before && formatRoute(before)} nextHref={next && formatRoute(next)}>
         <b class="period" aria-live="polite" data-testid="period">{name}</b>
       </Pager>
@@ -75,14 +79,25 @@
           {#each others as k (k.kind)}<option value={k.kind}>{kindName(k.kind)}</option>{/each}
         </select>
       {/if}
-    </div>
-    <div class={workouts && charted.length ? 'columns' : 'single'}>
+    {/if}
+  </div>
+  {#if kinds?.length === 0}
+    <p class="lead dim">{w.vitals.empty}</p>
+    <p class="actions"><a class="button primary" href="#/add">{w.bar.addData}</a></p>
+  {:else if kinds}
+    {#if cards.length}<Summary {cards} />{/if}
+    <div class={(workouts || hasNights) && charted.length ? 'columns' : 'single'}>
       {#if charted.length}
-        <div class="charts">
-          {#each charted as kind (kind.kind)}<SeriesSection {kind} {shown} {zone} extra={extra?.kind} onloaded={(done) => loaded.set(kind.kind, done)} />{/each}
+        <div class="charts" style:--rows={Math.ceil(charted.length / 2)}>
+          {#each charted as kind (kind.kind)}<SeriesSection {kind} {shown} {zone} extra={extra?.kind} onloaded={(done, trend) => loaded.set(kind.kind, { shown: done, trend })} />{/each}
         </div>
       {/if}
-      {#if workouts}{#key shown}<Workouts {shown} {zone} />{/key}{/if}
+      {#key shown}
+        <div>
+          {#if hasNights}<Nights {shown} {zone} />{/if}
+          {#if workouts}<Workouts {shown} {zone} />{/if}
+        </div>
+      {/key}
     </div>
   {/if}
 </div>
@@ -95,7 +110,6 @@
     gap: var(--s8) var(--s24);
   }
 
-  .controls,
   .single,
   .lead,
   .actions {
@@ -114,10 +128,23 @@
   }
 
   .charts {
+    /* The window's height below the summary, divided among the rows, less each chart's title and links. */
+    --plot: max(180px, (100dvh - 270px) / var(--rows) - 96px);
+
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(440px, 100%), 1fr));
+    grid-template-columns: repeat(auto-fit, minmax(min(max(400px, 34%), 100%), 1fr));
     align-content: start;
-    gap: var(--s24) var(--s40);
+    gap: var(--s12) var(--s40);
+  }
+
+  @media (max-width: 700px) {
+    .charts {
+      --plot: 200px;
+    }
+
+    h1 {
+      width: 100%;
+    }
   }
 
   .charts > :global(*) {

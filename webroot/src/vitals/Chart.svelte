@@ -6,7 +6,7 @@
   import { w } from '../words'
   import { inSlots, overall, type Shown, slotName, tickName } from './period'
   import { drawPlot } from './plot'
-  import { detailText, kindName, scaleOf, valueText } from './units'
+  import { colourOf, detailText, kindName, scaleOf, valueText } from './units'
 
   interface Props {
     series: Series
@@ -17,7 +17,7 @@
   /** One series as a chart, and as a table for the keyboard and screen readers. */
   let { series, shown, into }: Props = $props()
 
-  const HEIGHT = 200
+  let height = $state(0)
   let width = $state(0)
   let pointed = $state<number | undefined>()
   let hasTable = $state(false)
@@ -40,14 +40,14 @@
 
   function draw(target: HTMLElement) {
     void look.theme
-    if (!width) return
-    const ticks = shown.slots.map((date) => tickName(shown.by, date))
-    return drawPlot(target, { points, ticks, factor: scale.factor, width, height: HEIGHT, onpoint: (slot) => (pointed = slot), onopen: open })
+    if (!width || !height) return
+    const ticks = shown.slots.map((date) => tickName(shown.zoom, date))
+    return drawPlot(target, { points, ticks, factor: scale.factor, hue: colourOf(series.kind), width, height, onpoint: (slot) => (pointed = slot), onopen: open })
   }
 </script>
 
 <p class="readout dim num" data-testid="readout">{readout}</p>
-<div class="plot" class:opens={points[pointed ?? -1]} style:height="{HEIGHT}px" role="img" aria-label={w.vitals.chart(name, summary)} bind:clientWidth={width}>
+<div class="plot" class:opens={points[pointed ?? -1]} role="img" aria-label={w.vitals.chart(name, summary)} bind:clientWidth={width} bind:clientHeight={height}>
   <div {@attach draw}></div>
 </div>
 <details bind:open={hasTable}>
@@ -77,6 +77,7 @@
   }
 
   .plot {
+    height: var(--plot);
     overflow: hidden;
   }
 

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { Entry } from '../api/types'
-  import { workouts } from '../api/vitals'
-  import { clock, dayOf, distanceText, hereOn, shortDayAndYear, spanText } from '../logic/format'
+  import { type ListedWorkout, workouts } from '../api/vitals'
+  import { clock, dayOf, hereOn, shortDayAndYear } from '../logic/format'
   import { formatRoute } from '../logic/url'
   import { lake } from '../state/lake.svelte'
   import { w } from '../words'
+  import { briefText, totalsText } from './pace'
   import type { Shown } from './period'
 
   /** The workouts of a period, newest first, a page at a time. Create it again for another period. */
@@ -12,12 +12,13 @@
 
   /** Time zones differ by up to 26 hours, so a wider period is requested and then filtered by local date. */
   const MARGIN_DAYS = 2
-  let all = $state.raw<Entry[] | undefined>()
+  const STEP = 20
+  let listed = $state(STEP)
+  let all = $state.raw<ListedWorkout[] | undefined>()
   let next = $state<string | undefined>()
   let busy = $state(false)
 
-  const dateOf = (e: Entry) => new Date(e.start).toLocaleDateString('sv', { timeZone: e.zone ?? zone })
-  const facts = (e: Entry) => [e.end && spanText(e.end - e.start), e.distanceMeters && distanceText(e.distanceMeters), e.energyKcal && w.entries.kcal(e.energyKcal)].filter(Boolean).join(', ')
+  const dateOf = (e: ListedWorkout) => new Date(e.start).toLocaleDateString('sv', { timeZone: e.zone ?? zone })
 
   async function load(after?: string) {
     busy = true
@@ -31,21 +32,27 @@
     busy = false
   }
   $effect(() => void load())
+
+  function showMore() {
+    listed += STEP
+    if (next && !busy && listed > (all?.length ?? 0)) void load(next)
+  }
 </script>
 
 <section data-testid="workouts" aria-busy={busy}>
   <h2>{w.entries.names.workout}</h2>
+  {#if all?.length && !next}<p class="dim num" data-testid="totals">{totalsText(all)}</p>{/if}
   <ol class="rows">
-    {#each all ?? [] as e (e.id)}
+    {#each all?.slice(0, listed) ?? [] as e (e.id)}
       <li>
-        <a href={formatRoute({ page: 'day', id: dateOf(e), entry: e.id })}>
+        <a href={formatRoute({ page: 'vitals', id: e.id })}>
           <span><b>{e.title || w.entries.untitled.workout}</b> <span class="dim small num">{shortDayAndYear(dayOf(dateOf(e)))}, {clock(e.start, e.zone ?? zone)}</span></span>
-          <span class="dim num">{facts(e)}</span>
+          <span class="dim num">{briefText(e)}</span>
         </a>
       </li>
     {/each}
   </ol>
-  {#if next}<button class="button" onclick={() => busy || load(next)}>{w.vitals.moreWorkouts}</button>
+  {#if next || listed < (all?.length ?? 0)}<button class="button" onclick={showMore}>{w.vitals.moreWorkouts}</button>
   {:else if all?.length === 0}<p class="dim">{w.vitals.noWorkouts}</p>{/if}
 </section>
 

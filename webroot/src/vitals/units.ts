@@ -1,4 +1,4 @@
-import type { Point, Series } from '../api/vitals'
+import type { Phase, Point, Series } from '../api/vitals'
 import { decimal, spanText, words } from '../logic/format'
 import { locale } from '../logic/locale'
 import { w } from '../words'
@@ -8,6 +8,14 @@ export const MAIN_KINDS = ['steps', 'heart_rate', 'sleep', 'weight']
 
 /** Measurements of devices, surroundings or single workouts, which say little about a day. */
 const NOT_DAILY = new Set(['battery', 'temperature', 'altitude', 'speed', 'cadence', 'power'])
+
+/** The phases of sleep from the deepest up, each with the name of its colour. */
+export const PHASES: Record<Phase, string> = { deep: '--town6', light: '--town0', rem: '--town4', awake: '--town1' }
+
+const COLOURS: Record<string, string> = { heart_rate: '--town3', sleep: '--days3', weight: '--town9' }
+
+/** The name of a kind's colour. */
+export const colourOf = (kind: string): string => COLOURS[kind] ?? '--town8'
 
 type Measured = Pick<Series, 'kind' | 'unit'>
 
@@ -33,12 +41,16 @@ export function valueText(series: Measured, value: number): string {
   return decimal(value * factor, digits) + (unit && `\u00a0${unit}`)
 }
 
+/** The phases that a night has, in words. */
+const phasesText = (phases: Record<Phase, number>): string =>
+  (Object.keys(PHASES) as Phase[]).filter((phase) => phases[phase]).map((phase) => `${w.vitals.phases[phase]} ${spanText(phases[phase] * 1000)}`).join(', ')
+
 /** What there is to say besides a point's value: its range, its total, or that it is time in bed. */
 export function detailText(series: Measured, p: Point): string {
   const { factor, digits } = scaleOf(series)
   const [min, max] = [decimal(p.min * factor, digits), decimal(p.max * factor, digits)]
   const spread = p.total === undefined ? min !== max && `${min}–${valueText(series, p.max)}` : p.days > 1 && w.vitals.total(valueText(series, p.total), p.days)
-  return [spread, p.inBedDays && w.vitals.inBed(p.inBedDays, p.days)].filter(Boolean).join(', ')
+  return [spread, p.phases && phasesText(p.phases), p.inBedDays && w.vitals.inBed(p.inBedDays, p.days)].filter(Boolean).join(', ')
 }
 
 export const kindName = (kind: string): string => (w.vitals.kinds as Record<string, string>)[kind] ?? words(kind)

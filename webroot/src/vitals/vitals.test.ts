@@ -6,7 +6,9 @@ import { dayOf } from '../logic/format'
 import { contentTitle } from '../logic/titles'
 import { formatRoute, parseRoute } from '../logic/url'
 import { sectionsOf, shownInBar } from '../parts/sections'
+import { figuresOf, paceText, stopwatch } from './pace'
 import { inSlots, overall, routeInto, shownOf } from './period'
+import { trendOf } from './trend'
 import { detailText, ofDay, valueText } from './units'
 
 const point = (date: string, value: number, more: Partial<Point> = {}): Point => ({ date, days: 1, value, min: value, max: value, ...more })
@@ -18,7 +20,34 @@ test('the page opens on the last month with data, and keeps other periods within
   expect(shownOf({}, FIRST, LAST)).toMatchObject({ by: 'day', from: '2024-02-01', to: '2024-03-01', slots: { length: 29 } })
   expect(shownOf({ by: 'month', at: '1999-01' }, FIRST, LAST)).toMatchObject({ from: '2021-01-01', to: '2022-01-01', slots: { length: 12 } })
   expect(shownOf({ by: 'year' }, FIRST, LAST).slots).toEqual(['2021-01-01', '2022-01-01', '2023-01-01', '2024-01-01'])
-  expect(shownOf({ by: 'week', at: '2023-13' }, FIRST, LAST)).toEqual(shownOf({}, FIRST, LAST))
+  expect(shownOf({ by: 'fortnight', at: '2023-13' }, FIRST, LAST)).toEqual(shownOf({}, FIRST, LAST))
+})
+
+test('a week starts on the first day of the week, also across the end of a year', () => {
+  expect(shownOf({ by: 'week', at: '2023-01-01' }, FIRST, LAST)).toMatchObject({ by: 'day', before: '2022-12-19', from: '2022-12-26', to: '2023-01-02', slots: { length: 7 } })
+  expect(shownOf({ by: 'week', at: '2023-05' }, FIRST, LAST).from).toBe('2023-05-29')
+  expect(shownOf({ by: 'week' }, FIRST, LAST).from).toBe('2024-02-05')
+})
+
+test('a trend compares daily averages with the period before, or the last year with the one before it', () => {
+  const steps = series('steps', '1', point('2024-01-03', 4000), point('2024-02-01', 5000), point('2024-02-02', 6000))
+  expect(trendOf(steps, shownOf({}, FIRST, LAST))).toEqual({ value: '5,500', change: { direction: 'up', text: 'Up 1,500 from the month before' } })
+  expect(trendOf(steps, shownOf({ by: 'week' }, FIRST, LAST))).toBeUndefined()
+  const years = (...kilograms: [number, number][]) => trendOf(series('weight', 'kg', ...kilograms.map(([year, kg]) => point(`${year}-01-01`, kg))), shownOf({ by: 'year' }, FIRST, LAST))
+  expect(years([2021, 90], [2022, 71], [2023, 70.5])).toMatchObject({ year: '2023', change: { text: 'Down 0.5\u00a0kg from the year before' } })
+  expect(years([2022, 70.02], [2023, 70])?.change?.direction).toBe('same')
+  expect(years([2021, 90], [2023, 70])?.change).toBeUndefined()
+})
+
+test('each sport has its usual measure of speed', () => {
+  expect(['run', 'ride', 'swim'].map((sport) => plain(paceText(sport, 10 / 3)))).toEqual(['5:00 /km', '12 km/h', '0:30 /100 m'])
+  expect([59.6, 3599.7, 3750].map(stopwatch)).toEqual(['1:00', '1:00:00', '1:02:30'])
+})
+
+test('a workout without reported figures takes them from its splits, without the pauses', () => {
+  const splits = [{ start: 0, end: 400_000, meters: 1000, seconds: 300 }, { start: 400_000, end: 550_000, meters: 500, seconds: 150 }]
+  const figures = figuresOf({ id: 'a', kind: 'workout', start: 0, end: 550_000, sources: [], sport: 'run', route: [], speed: [], heartRate: [], altitude: [], splits })
+  expect(figures.map(([name, value]) => `${name} ${plain(value)}`)).toEqual(['Distance 1.5 km', 'Time 7:30', 'Pace 5:00 /km'])
 })
 
 test('a click leads from a year to its months, to its days, to the day', () => {

@@ -97,6 +97,28 @@ class HealthPageIT extends BrowserTestCase {
     }
 
     @Test
+    void aWeekHasItsTrendAndTheNightsTheirPhases() {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
+            session.go("#/vitals");
+            session.page.getByRole(AriaRole.RADIO).first().click();
+            session.byTestId("trend-steps")
+                    .getByText("Up 3,265 from the week before")
+                    .waitFor();
+            session.page.locator("a[aria-label='Previous week']").click();
+            session.byTestId("night").getByText("no sleep was recorded").waitFor();
+            session.page.getByLabel("The night that ends on").selectOption("2024-03-04");
+            session.byTestId("night").getByText("Deep").waitFor();
+            assertEquals(
+                    "7 h asleep Awake 30 min Light 3 h Deep 4 h In bed 1 h",
+                    session.byTestId("night")
+                            .innerText()
+                            .replaceAll("(?U)\\s+", " ")
+                            .replaceFirst(" \\d+:.*", ""));
+            session.awaitIdle().assertAccessible();
+        }
+    }
+
+    @Test
     void aPhoneReachesChartsWorkoutsAndDays() {
         try (BrowserSession session = open(Screen.PHONE)) {
             session.go("#/memories").page.locator("main").getByText("Health").click();
@@ -118,7 +140,9 @@ class HealthPageIT extends BrowserTestCase {
                     .locator("a")
                     .first()
                     .click();
-            session.awaitTrue("() => location.hash.startsWith('#/day/2024-01-25?entry=')");
+            session.awaitText("There are no splits");
+            session.byTestId("figures").getByText("30:00").waitFor();
+            session.page.locator("a[href^='#/day/2024-01-25?entry=']").click();
             session.awaitText("Source: Apple Health");
         }
     }
