@@ -12,12 +12,12 @@
   import Undo2 from '@lucide/svelte/icons/undo-2'
   import { untrack } from 'svelte'
   import { corrections, type MadeCorrection } from '../api/settings'
-  import type { Correction, Mode } from '../api/types'
+  import type { Correction, Move } from '../api/types'
   import { clock, count, distanceText, spanText } from '../logic/format'
   import { distance, type LonLat } from '../logic/geo'
   import { matches } from '../logic/search'
   import { sourceName } from '../logic/sources'
-  import { MODES, type Part } from '../logic/story'
+  import { MODE_CHOICES, type Part } from '../logic/story'
   import { correct, takeBack } from '../state/corrections.svelte'
   import { lake } from '../state/lake.svelte'
   import { places } from '../state/places.svelte'
@@ -48,7 +48,7 @@
   let form = $state<Form>('menu')
   let name = $state('')
   let filter = $state('')
-  let mode = $state<Mode>('walk')
+  let mode = $state.raw<Required<Pick<Move, 'mode' | 'mode_detail'>>>({ mode: 'walk', mode_detail: '' })
   let times = $state<number[]>([])
   let busy = $state(false)
 
@@ -67,6 +67,10 @@
   const at = $derived(instant(part.from + (part.to - part.from) / 2))
   /** A row can be several moves, and all of them get the mode. A recent one may still be growing. */
   const within = $derived(whole.to < Date.now() - HOUR / 4 ? { start: instant(whole.from), end: instant(whole.to) } : undefined)
+  const wrongTimes = $derived.by(() => {
+    const [start = NaN, end = NaN] = times
+    return form === 'times' && !(start < end) ? w.fix.timesWrong : form === 'split' && !(whole.from < start && start < whole.to) ? w.fix.cutWrong : ''
+  })
   const next = $derived(parts.find((p) => p.kind === 'stay' && p.from >= part.to))
   const known = $derived(places.all?.find((p) => p.id === stay?.place.id))
   const near = $derived.by(() => {
@@ -99,7 +103,7 @@
   function open(f: Form) {
     untrack(() => {
       name = stay?.place.name ?? ''
-      if (part.kind === 'move') mode = part.move.mode
+      if (part.kind === 'move') mode = { mode: part.move.mode, mode_detail: part.move.mode_detail ?? '' }
       times = f === 'split' ? [whole.from + (whole.to - whole.from) / 2] : [whole.from, whole.to]
     })
     form = f
@@ -143,8 +147,8 @@
   const first = (el: HTMLElement) => el.querySelector<HTMLElement>('input, button')?.focus({ preventScroll: true })
 </script>
 
-{#snippet buttons(text: string, run: () => void, kind = 'primary')}
-  <div class="actions"><button type="button" class="button {kind}" disabled={busy} onclick={run} data-testid="do">{text}</button><button type="button" class="button plain" onclick={onclose}>{w.cancel}</button></div>
+{#snippet buttons(text: string, run: () => void)}
+  <div class="actions"><button type="button" class="button primary" disabled={busy || !!wrongTimes} onclick={run} data-testid="do">{text}</button><button type="button" class="button plain" onclick={onclose}>{w.cancel}</button></div>
 {/snippet}
 
 <div class="card" role="dialog" tabindex="-1" aria-label={title} {onkeydown} data-testid="actions">
@@ -181,11 +185,13 @@
       {:else if form === 'times'}
         <h2>{w.fix.times}</h2>
         <TimeHandles from={whole.from - room} to={whole.to + room} zone={part.zone} bind:values={times} labels={[w.fix.begins, w.fix.ends]} hue={stay?.hue ?? 0} names={[title]} />
+        <p class="wrong" role="alert">{wrongTimes}</p>
         <p class="dim">{w.fix.timesText}</p>
         {@render buttons(w.save, () => void send({ kind: 'retime-stay', at, start: instant(times[0] ?? 0), end: instant(times[1] ?? 0) }, w.fix.timed(title)))}
       {:else if form === 'split'}
         <h2>{w.fix.split}</h2>
         <TimeHandles from={whole.from} to={whole.to} zone={part.zone} bind:values={times} labels={[w.fix.cut]} hue={stay?.hue ?? 0} names={[title, title]} />
+        <p class="wrong" role="alert">{wrongTimes}</p>
         <p class="dim">{w.fix.splitText}</p>
         {@render buttons(w.fix.doSplit, () => void send({ kind: 'split-stay', at: instant(times[0] ?? 0) }, w.fix.wasSplit(title)))}
       {:else if form === 'merge' && next?.kind === 'stay'}
@@ -194,8 +200,8 @@
         {@render buttons(w.fix.doMerge, () => void send({ kind: 'merge-stays', first: at, last: instant(next.from + (next.to - next.from) / 2) }, w.fix.merged(title)))}
       {:else if form === 'mode'}
         <h2>{w.fix.mode}</h2>
-        <div class="modes">{#each MODES as m (m)}<button type="button" class="chip" aria-pressed={mode === m} onclick={() => (mode = m)}>{w.modes[m]}</button>{/each}</div>
-        {@render buttons(w.save, () => void send({ kind: 'set-mode', at, mode, within }, w.fix.moded(w.modes[mode])))}
+        <div class="modes">{#each MODE_CHOICES as m (m)}<button type="button" class="chip" aria-pressed={modeName(mode) === modeName(m)} onclick={() => (mode = m)}>{modeName(m)}</button>{/each}</div>
+        {@render buttons(w.save, () => void send({ kind: 'set-mode', at, ...mode, within }, w.fix.moded(modeName(mode))))}
       {:else if form === 'why'}
         {@const told = part.kind === 'stay' ? part.stay : part.move}
         <h2>{w.fix.why}</h2>
@@ -258,7 +264,11 @@
   .modes {
     display: grid;
     grid-template-columns: 1fr 1fr;
-    gap: var(--s8);
+    gap: var(--s4) var(--s8);
+  }
+
+  .chip {
+    padding-inline: var(--s8);
   }
 
   table + p {

@@ -1,4 +1,4 @@
-import type { Bounds } from '../api/types'
+import type { Bounds, Entry } from '../api/types'
 import { boundsOf, type LonLat } from '../logic/geo'
 import { breaksOf, type Part, pieces, positionAt } from '../logic/story'
 import type { Colour, Disc, Marks, Way } from '../map/scene'
@@ -43,3 +43,7 @@ export function ringAt(parts: Part[], discs: Disc[], moment: number | undefined)
 /** What the map of a day shows: all its places and ways. */
 export const boundsOfDay = (parts: Part[]): Bounds | undefined =>
   boundsOf(parts.flatMap((p): LonLat[] => (p.kind === 'stay' ? [[p.stay.lon, p.stay.lat]] : p.kind === 'move' ? p.move.path : [])))
+
+/** The moves that lie mostly within a workout, or that it lies mostly within. */
+export const movesDuring = (parts: Part[], { start, end = start }: Entry): Part[] =>
+  parts.filter((p) => p.kind === 'move' && 2 * (Math.min(end, p.to) - Math.max(start, p.from)) > Math.min(p.to - p.from, end - start))

@@ -1,9 +1,10 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import type { Correction, Mode } from '../api/types'
+  import type { Correction } from '../api/types'
   import { instantOf, wallClock } from '../logic/editing'
   import { locale } from '../logic/locale'
-  import { MODES } from '../logic/story'
+  import { MODE_CHOICES } from '../logic/story'
+  import { modeName } from '../logic/titles'
   import Choice from '../parts/Choice.svelte'
   import { correct } from '../state/corrections.svelte'
   import { places } from '../state/places.svelte'
@@ -29,7 +30,7 @@
   let kind = $state<'stay' | 'move'>('stay')
   let start = $state(untrack(() => minuteOf(from)))
   let end = $state(untrack(() => minuteOf(to)))
-  let mode = $state<Mode>('walk')
+  let mode = $state('walk')
   let length = $state<number | null>(null)
   const empty = (): { text: string; value: Chosen | undefined } => ({ text: '', value: undefined })
   let fields = $state({ place: empty(), from: empty(), to: empty() })
@@ -64,7 +65,7 @@
     const period = { start: new Date(begins).toISOString(), end: new Date(ends).toISOString() }
     const correction: Correction = kind === 'stay'
       ? { kind: 'confirm-stay', ...period, ...position(fields.place.value) }
-      : { kind: 'add-move', ...period, mode, from: position(fields.from.value), to: position(fields.to.value), metres: length === null ? undefined : length * (locale.miles ? MILE : 1000) }
+      : { kind: 'add-move', ...period, ...MODE_CHOICES.find((m) => (m.mode_detail || m.mode) === mode), from: position(fields.from.value), to: position(fields.to.value), metres: length === null ? undefined : length * (locale.miles ? MILE : 1000) }
     busy = true
     if (await correct([correction], kind === 'stay' ? s.stayAdded : s.moveAdded, (refused) => (wrong = s.refused(refused.code, refused.message)))) editor.close()
     busy = false
@@ -79,7 +80,7 @@
   {#if kind === 'stay'}
     <PlaceField label={s.place} placeholder={w.places.filter} bind:text={fields.place.text} bind:value={fields.place.value} active onfocus={() => (active = 'place')} testid="add-place" />
   {:else}
-    <label><span class="small dim">{s.mode}</span><select class="input" bind:value={mode} data-testid="add-mode">{#each MODES as m (m)}<option value={m}>{w.modes[m]}</option>{/each}</select></label>
+    <label><span class="small dim">{s.mode}</span><select class="input" bind:value={mode} data-testid="add-mode">{#each MODE_CHOICES as m (m)}<option value={m.mode_detail || m.mode}>{modeName(m)}</option>{/each}</select></label>
     <PlaceField label={s.origin} placeholder={s.before} bind:text={fields.from.text} bind:value={fields.from.value} active={active === 'from'} onfocus={() => (active = 'from')} testid="add-from" />
     <PlaceField label={s.destination} placeholder={s.after} bind:text={fields.to.text} bind:value={fields.to.value} active={active === 'to'} onfocus={() => (active = 'to')} testid="add-to" />
     <label><span class="small dim">{s.distance(locale.miles)}</span><input class="input" type="number" min="0.01" max="49000" step="any" inputmode="decimal" placeholder={s.straight} bind:value={length} /></label>

@@ -196,3 +196,10 @@ export function topicOf(parts: Part[], night: string | undefined, home?: string)
 }
 
 export const MODES: Mode[] = ['walk', 'run', 'cycle', 'car', 'bus', 'train', 'ferry', 'plane']
+
+const DETAILS: Partial<Record<Mode, string[]>> = {
+  walk: ['hiking', 'wheelchair'], cycle: ['e_bike', 'scooter'], car: ['taxi', 'motorcycle'], train: ['subway', 'tram', 'light_rail', 'funicular', 'cable_car'], ferry: ['boat'],
+}
+
+/** Every travel mode that a day can show: each mode by itself, followed by its details. */
+export const MODE_CHOICES = MODES.flatMap((mode) => ['', ...(DETAILS[mode] ?? [])].map((mode_detail) => ({ mode, mode_detail })))

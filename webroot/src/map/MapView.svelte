@@ -10,8 +10,9 @@
   import { w } from '../words'
   import Dots from './Dots.svelte'
   import Loading from './Loading.svelte'
+  import { shareRoom } from './markers'
   import { openMap } from './open'
-  import type { Dot, LakeMap, MapEvents, Scene } from './scene'
+  import type { Cover, Dot, LakeMap, MapEvents, Scene } from './scene'
 
   interface Props {
     scene: Scene
@@ -27,7 +28,10 @@
     overlay?: Snippet<[View]>
   }
   let { scene: given, start, subject, dots = [], events = {}, map = $bindable(), label, overlay }: Props = $props()
-  const scene = $derived<Scene>({ ...given, streets: streets.all })
+  let covers = $state.raw<Cover[]>([])
+  const discs = $derived(given.discs)
+  shareRoom({ discs: () => discs, cover: (all) => (covers = all) })
+  const scene = $derived<Scene>({ ...given, streets: streets.all, covers })
   const credits = $derived(attributions(streets.all))
   let isSimple = $state(false)
   let drawn = $state.raw<View | undefined>()

@@ -145,7 +145,7 @@ function paintNames(g: Context, scene: Scene, view: View, width: number, height:
   g.lineWidth = 3.2
   g.strokeStyle = valueOf('--ground')
   g.fillStyle = valueOf('--text')
-  const labels = placeLabels(scene.discs, pathsOf(scene), { view, width, height, measure: (text) => g.measureText(text).width })
+  const labels = placeLabels(scene.discs, pathsOf(scene), { view, width, height, measure: (text) => g.measureText(text).width }, scene.covers)
   for (const d of scene.discs) {
     const box = labels.get(d.id)?.box
     if (!box) continue

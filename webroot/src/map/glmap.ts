@@ -87,7 +87,7 @@ export function glMap(el: HTMLElement, view: View, first: Scene, events: MapEven
     const routes = (scene.tiles?.isOfPlace ? map.queryRenderedFeatures({ layers: ['tile-way'] }) : [])
       .flatMap(({ geometry: g }) => (g.type === 'LineString' ? [g.coordinates] : g.type === 'MultiLineString' ? g.coordinates : []) as LonLat[][])
     const canvas = { view: viewNow(), width: el.clientWidth, height: el.clientHeight, measure: (text: string) => pen.measureText(text).width }
-    const labels = placeLabels(scene.discs, [...pathsOf(scene), ...routes], canvas)
+    const labels = placeLabels(scene.discs, [...pathsOf(scene), ...routes], canvas, scene.covers)
     const { data } = labelSource(scene.discs, (id) => labels.get(id)?.side)
     const before = labelled
     labelled = JSON.stringify(data)
@@ -147,7 +147,7 @@ export function glMap(el: HTMLElement, view: View, first: Scene, events: MapEven
       for (const [name, source] of Object.entries(SOURCES)) {
         if (PART[name]?.(before) !== PART[name]?.(next)) void map.getSource<ml.GeoJSONSource>(name)?.setData(source(next).data as never)
       }
-      if (before.discs !== next.discs || before.ways !== next.ways || before.lines !== next.lines) relabel()
+      if (before.discs !== next.discs || before.ways !== next.ways || before.lines !== next.lines || before.covers !== next.covers) relabel()
     },
     reload() {
       if (scene.tiles) loadTiles(scene.tiles.url)

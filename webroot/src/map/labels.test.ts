@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { type LonLat, toLonLat, worldSize } from '../logic/geo'
 import { placeLabels } from './labels'
+import { placeMarkers } from './markers'
 import type { Disc } from './scene'
 
 const canvas = { view: { lon: 0, lat: 0, zoom: 10 }, width: 390, height: 400, measure: (text: string) => 7 * text.length }
@@ -24,4 +25,16 @@ test('labels never overlap, and the most important one is always there', () => {
   expect(labels.has('Home')).toBe(true)
   expect(boxes.length).toBeGreaterThan(5)
   expect(boxes.filter((a) => boxes.some((b) => a !== b && a[0] < b[2] && a[2] > b[0] && a[1] < b[3] && a[3] > b[1]))).toEqual([])
+})
+
+test('a photo marker stands above its position unless it would hide a disc or another marker', () => {
+  const offsets = (discs: Disc[], ...positions: LonLat[]) => placeMarkers(positions, discs, 10, 60).map((cover) => cover.offset)
+  expect(offsets([disc('Lisbon', 200, 200)], at(200, 200))).toEqual([[0, -52]])
+  expect(offsets([disc('Lisbon', 200, 200), disc('Porto', 195, 150)], at(200, 200))).toEqual([[41, -41]])
+  expect(offsets([], at(200, 200), at(200, 190))[1]).not.toEqual([0, -52])
+})
+
+test('a label avoids photo markers', () => {
+  const covers = placeMarkers([at(150, 250)], [], 10, 60)
+  expect(placeLabels([disc('Porto', 100, 200)], [], canvas, covers).get('Porto')?.side).toBe('left')
 })

@@ -1,6 +1,6 @@
 import { type LonLat, offsetIn } from '../logic/geo'
 import type { View } from '../logic/url'
-import type { Disc } from './scene'
+import type { Cover, Disc } from './scene'
 
 /** The sides of a disc on which its label can stand, the preferred one first, with their directions on the screen. */
 const SIDES = {
@@ -74,10 +74,10 @@ function boxOn(side: Side, [x, y]: Point, radius: number, width: number): Box {
 }
 
 /**
- * Places the label of each visible disc, by disc id: clear of discs and more important labels, inside the map, and on as few
- * lines as possible. A label for which no side is free is left out.
+ * Places the label of each visible disc, by disc id: clear of discs, covers and more important labels, inside the map, and on
+ * as few lines as possible. A label for which no side is free is left out.
  */
-export function placeLabels(discs: Disc[], lines: LonLat[][], { view, width, height, measure }: Canvas): Map<string, Label> {
+export function placeLabels(discs: Disc[], lines: LonLat[][], { view, width, height, measure }: Canvas, covers: Cover[] = []): Map<string, Label> {
   const screen = (at: LonLat): Point => {
     const [x, y] = offsetIn(view, at)
     return [width / 2 + x, height / 2 + y]
@@ -89,6 +89,10 @@ export function placeLabels(discs: Disc[], lines: LonLat[][], { view, width, hei
   const labels = new Map<string, Label>()
   if (!visible.length) return labels
   const taken = visible.map(({ disc: { radius }, at: [x, y] }): Box => [x - radius, y - radius, x + radius, y + radius])
+  for (const { at, offset: [dx, dy], size } of covers) {
+    const [x, y] = screen(at)
+    taken.push([x + dx - size / 2, y + dy - size / 2, x + dx + size / 2, y + dy + size / 2])
+  }
   const linesIn = lineCounter(lines.map((line) => line.map(screen)), width, height)
   const isInside = (box: Box) => box[0] >= PADDING && box[1] >= PADDING && box[2] <= width - PADDING && box[3] <= height - PADDING
   visible.forEach(({ disc, at }, own) => {

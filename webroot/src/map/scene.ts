@@ -40,6 +40,13 @@ export interface Disc {
   isRimless?: boolean
 }
 
+/** A square over the map, such as a photo, that labels avoid. Its centre is `offset` pixels from `at`. */
+export interface Cover {
+  at: LonLat
+  offset: [x: number, y: number]
+  size: number
+}
+
 /** What is pointed at: rings around positions and lines in the colour of text. */
 export interface Marks {
   rings: { at: LonLat; radius: number }[]
@@ -93,6 +100,8 @@ export interface Scene {
   names: boolean
   /** The map view adds them by itself. */
   streets?: StreetMaps | undefined
+  /** The map view adds them by itself. */
+  covers?: Cover[]
 }
 
 export const EMPTY_SCENE: Omit<Scene, 'theme'> = { areas: [], lines: [], ways: [], ends: [], discs: [], marks: NO_MARKS, names: false }

@@ -65,9 +65,9 @@
 
   const invite = (account: Account, request: typeof inviteMember) => change(async () => (invited = await request(account.id)))
 
-  const toggle = (account: Account, disabled: boolean): Promise<void> => change(async () => {
+  const toggle = (account: Account, disabled: boolean, isUndo = false): Promise<void> => change(async () => {
     await setDisabled(account.id, disabled)
-    toasts.info(disabled ? s.disabled(account.name) : s.enabled(account.name), { label: w.undo, run: () => void toggle(account, !disabled) })
+    toasts.info(disabled ? s.disabled(account.name) : s.enabled(account.name), isUndo ? undefined : { label: w.undo, run: () => void toggle(account, !disabled, true) })
   })
 
   const remove = (account: Account) => change(async () => {

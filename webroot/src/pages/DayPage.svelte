@@ -4,7 +4,7 @@
   import * as api from '../api/lake'
   import { type Device, devices as recorders } from '../api/settings'
   import type { Bounds, Entry } from '../api/types'
-  import { boundsOfDay, discsOf, ringAt, waysOf } from '../day/scene'
+  import { boundsOfDay, discsOf, movesDuring, ringAt, waysOf } from '../day/scene'
   import Actions from '../day/Actions.svelte'
   import { DayData } from '../day/data.svelte'
   import DayDock from '../day/DayDock.svelte'
@@ -25,9 +25,11 @@
   import { type DayNumber, dayOf, fullDay, isoOf } from '../logic/format'
   import { including, type LonLat, viewOf } from '../logic/geo'
   import { dayAt, lastKnown, lonLat, type OpenWay, openWayOf, stayAt, withOpenWay } from '../logic/live'
+  import { photosAmong, whereOf } from '../logic/photos'
   import { type Part, partsOf } from '../logic/story'
   import { contentTitle, dayTitle, todayTitle, tripTitle, workoutTitle } from '../logic/titles'
   import MapView from '../map/MapView.svelte'
+  import { MARKER_ROOM } from '../map/markers'
   import { EMPTY_SCENE, nearestFor, ownDot, type Scene } from '../map/scene'
   import Sheet from '../parts/Sheet.svelte'
   import DayMarkers from '../photos/DayMarkers.svelte'
@@ -46,6 +48,9 @@
   let moment = $state<number | undefined>()
   /** Where somebody clicked on the map to say that they were there. */
   let picked = $state.raw<LonLat | undefined>()
+  /** The stay or move whose actions are open. */
+  let acting = $state.raw<(Part & { kind: 'stay' | 'move' }) | undefined>()
+  let entry = $state.raw<{ entry: Entry; zone: string } | undefined>()
   let width = $state(0)
   let height = $state(0)
   let mapWidth = $state(0)
@@ -99,10 +104,15 @@
   })
   const marks = $derived(picked ? { rings: [{ at: picked, radius: 9 }], lines: [] } : ringAt(parts, discs, moment))
   const scene = $derived<Scene>({ ...EMPTY_SCENE, ...(!isLoading && { ...ways, discs, marks }), names: true, theme: look.theme, tiles: { show: 'ways', url: `${location.origin}/api/ways/{z}/{x}/{y}.mvt`, faint: true } })
-  const padding = $derived(isPhone ? { top: 44, right: 96, bottom: Math.round(height * 0.56) + 24, left: 32 } : { top: 56, right: 130, bottom: 48, left: 90 })
+  const selected = $derived(boundsOfDay(acting ? [acting] : entry?.entry.kind === 'workout' ? movesDuring(parts, entry.entry) : []))
+  const hasMarkers = $derived(photosAmong(entries).some(whereOf))
+  /** The card of a selection covers the left of the map. */
+  const padding = $derived(isPhone
+    ? { top: hasMarkers ? MARKER_ROOM.phone : 44, right: 96, bottom: Math.round(height * 0.56) + 24, left: 32 }
+    : { top: hasMarkers ? MARKER_ROOM.desktop : 56, right: 130, bottom: 48, left: selected ? Math.min(400, mapWidth / 2) : 90 })
   const lived = $derived((track ? track.bounds : boundsOfDay(parts)) ?? entries.reduce<Bounds | undefined>((all, e) => (e.at ? including(all, e.at) : all), undefined))
-  const bounds = $derived(editor.focus?.bounds ?? (here ? including(lived, lonLat(here)) : lived))
-  const view = $derived(bounds ? viewOf(bounds, mapWidth || width, height - (isPhone ? 0 : 180), padding, editor.focus ? 16 : nearestFor(ways.ways.length + discs.length)) : { lon: 10, lat: 30, zoom: 1.5 })
+  const bounds = $derived(editor.focus?.bounds ?? selected ?? (here ? including(lived, lonLat(here)) : lived))
+  const view = $derived(bounds ? viewOf(bounds, mapWidth || width, height - (isPhone ? 0 : 180), padding, editor.focus ? 16 : selected ? 15.5 : nearestFor(ways.ways.length + discs.length)) : { lon: 10, lat: 30, zoom: 1.5 })
 
   /** There is no map without positions, unless one is being added. The layout stays as it is until a day has loaded. */
   let hasMap = $state(false)
@@ -119,7 +129,6 @@
     moment = start + Math.max(0, Math.min(0.9999, (e.clientX - b.left) / b.width)) * (end - start)
   }
   // The actions of a row stand beside it, on a phone at the bottom.
-  let acting = $state.raw<(Part & { kind: 'stay' | 'move' }) | undefined>()
   let opener = $state.raw<HTMLElement | undefined>()
   const actingTop = $derived(opener ? Math.max(0, opener.getBoundingClientRect().top - 72) : 0)
   let picks = $state(false)
@@ -130,7 +139,6 @@
     acting = acting?.from === p.from ? undefined : p
     opener = row
   }
-  let entry = $state.raw<{ entry: Entry; zone: string } | undefined>()
   function openEntry(e: Entry, zone: string, row: HTMLElement) {
     acting = undefined
     entry = entry?.entry.id === e.id ? undefined : { entry: e, zone }
@@ -221,7 +229,7 @@
     <div class="beside" style:--top="{actingTop}px">{#key entry}<EntryCard entry={entry.entry} zone={entry.zone} asked={shown?.diary?.zone ?? entry.zone} onclose={close} />{/key}</div>
   {/if}
   <div class="map-side" bind:clientWidth={mapWidth}>
-    {#if width && shown && hasMap}<div class="map" class:whole={!life}><MapView {scene} start={view} subject={bounds && `${shown.day} ${editor.focus?.id}`} dots={ownDot(here)} label={w.day.map} events={{ idle: (is) => (idle = is), picked: pick }}>{#snippet overlay(drawn)}{#if editor.panel}<EditLayer {editor} view={drawn} />{:else}<DayMarkers {entries} view={drawn} />{/if}{/snippet}</MapView>{#if life}<p class="legend small dim">{w.day.otherDays}</p>{/if}</div>{/if}
+    {#if width && shown && hasMap}<div class="map" class:whole={!life}><MapView {scene} start={view} subject={bounds && `${shown.day} ${editor.focus?.id} ${selected && (acting?.from ?? entry?.entry.id)}`} dots={ownDot(here)} label={w.day.map} events={{ idle: (is) => (idle = is), picked: pick }}>{#snippet overlay(drawn)}{#if editor.panel}<EditLayer {editor} view={drawn} />{:else}<DayMarkers {entries} view={drawn} />{/if}{/snippet}</MapView>{#if life}<p class="legend small dim">{w.day.otherDays}</p>{/if}</div>{/if}
     {#if !isPhone && life}<DayDock {life} {day} width={Math.max(100, mapWidth - 48)} onopen={go} hours={hourRibbon} />{/if}
   </div>
 </div>

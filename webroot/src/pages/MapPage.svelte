@@ -18,6 +18,7 @@
   import Loading from '../map/Loading.svelte'
   import { placeDiscs } from '../places/discs'
   import MapView from '../map/MapView.svelte'
+  import { MARKER_ROOM } from '../map/markers'
   import { EMPTY_SCENE, type LakeMap, ownDot, type Scene, type Tiles } from '../map/scene'
   import SpotCard from '../places/SpotCard.svelte'
   import StreetsOffer from '../places/StreetsOffer.svelte'
@@ -33,7 +34,6 @@
 
   /** From here on towns open into their places. */
   const TOWN_ZOOM = 7
-  const PADDING = { top: 60, right: 80, bottom: 60, left: 80 }
   /** The zoom that shows one town, and the greatest at which the map opens on the routes of a small life. */
   const [TOWN_VIEW, NEAREST] = [12, 15]
   const STEPS = [1, 3, 10, 30, 100]
@@ -55,6 +55,7 @@
   const life = $derived(lake.life)
   /** The layer is in the URL, so that it is still on after a visit to the gallery. Without routes it is on at first. */
   const showsPhotos = $derived(hasPhotos() && (router.route.id ? router.route.id === 'photos' : life === null && !lake.summary?.fixes))
+  const padding = $derived({ top: showsPhotos ? MARKER_ROOM.desktop : 60, right: 80, bottom: 60, left: 80 })
   const isPhone = $derived(width <= 700)
   const range = $derived(router.route.range)
   const period = $derived<Period | undefined>(life && range ? { from: Math.max(life.first, dayOf(range.from)), to: Math.min(life.last, dayOf(range.to) - 1) } : undefined)
@@ -62,7 +63,7 @@
 
   const world = $derived(life ? (period ? worldOf(life, period) : extentOf(life)) : (lake.summary?.bounds ?? undefined))
   const nearest = $derived(world && world === life?.overview.bounds ? NEAREST : TOWN_VIEW)
-  const start = $derived(view ?? (world ? viewOf(world, width, height, PADDING, nearest) : { lon: 10, lat: 30, zoom: 1.5 }))
+  const start = $derived(view ?? (world ? viewOf(world, width, height, padding, nearest) : { lon: 10, lat: 30, zoom: 1.5 }))
   const isFar = $derived(start.zoom < TOWN_ZOOM)
 
   const seen = $derived((places.all ?? []).filter((p) => !range || (p.first < range.to && p.last > range.from)))
@@ -78,7 +79,7 @@
   let isPlaced = untrack(() => !!view)
   $effect(() => {
     if (isPlaced || !world) return
-    map?.fit(world, PADDING, nearest)
+    map?.fit(world, padding, nearest)
     isPlaced = true
   })
 
@@ -115,7 +116,7 @@
       <button class="chip" aria-pressed={hasPlaces} onclick={() => (hasPlaces = !hasPlaces)}><MapPin size={18} strokeWidth={1.75} aria-hidden="true" />{w.map.places}</button>
       {#if hasPhotos()}<button class="chip" aria-pressed={showsPhotos} onclick={() => router.update({ id: showsPhotos ? 'routes' : 'photos' })} data-testid="photo-layer"><Image size={18} strokeWidth={1.75} aria-hidden="true" />{w.pages.photos}</button>{/if}
       <button class="chip" aria-pressed={hasNights} onclick={() => (hasNights = !hasNights)}><BedDouble size={18} strokeWidth={1.75} aria-hidden="true" />{w.map.nights}</button>
-      {#if here}<button class="chip now" title={w.live.showNow} onclick={() => map?.fit(including(undefined, lonLat(here)), PADDING, Math.max(TOWN_VIEW, view?.zoom ?? 0))}><LocateFixed size={18} strokeWidth={1.75} aria-hidden="true" />{w.live.now}</button>{/if}
+      {#if here}<button class="chip now" title={w.live.showNow} onclick={() => map?.fit(including(undefined, lonLat(here)), padding, Math.max(TOWN_VIEW, view?.zoom ?? 0))}><LocateFixed size={18} strokeWidth={1.75} aria-hidden="true" />{w.live.now}</button>{/if}
       <a class="chip" href="#/geofences">{w.pages.geofences}</a>
       <a class="chip" href="#/family">{w.pages.family}</a>
     </div>

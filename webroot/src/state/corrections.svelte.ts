@@ -6,6 +6,11 @@ import { diary } from './diary.svelte'
 import { lake } from './lake.svelte'
 import { toasts } from './toasts.svelte'
 
+interface Made {
+  id: string
+  correction: Correction
+}
+
 async function shown(): Promise<void> {
   diary.forget()
   await lake.refresh()
@@ -16,7 +21,7 @@ export async function correct(corrections: Correction[], said: string, onrefused
   try {
     const ids = await api.correct(corrections)
     await shown()
-    toasts.info(said, { label: w.undo, run: () => void undo(ids) })
+    toasts.info(said, { label: w.undo, run: () => undo(ids) })
     return true
   } catch (e) {
     if (onrefused && e instanceof ApiError && e.status === 400) onrefused(e)
@@ -26,13 +31,13 @@ export async function correct(corrections: Correction[], said: string, onrefused
 }
 
 /** Replaces corrections by others, and offers to undo that. The new ones are stored first, so that a failure loses nothing. */
-export async function replace(before: { id: string; correction: Correction }[], after: Correction[], said: string): Promise<boolean> {
+export async function replace(before: Made[], after: Correction[], said: string): Promise<boolean> {
   try {
-    const added: typeof before = []
-    for (const correction of after) added.push(...(await api.correct([correction])).map((id) => ({ id, correction })))
+    const added: string[] = []
+    for (const correction of after) added.push(...(await api.correct([correction])))
     for (const { id } of before) await api.takeBack(id)
     await shown()
-    toasts.info(said, { label: w.undo, run: () => void replace(added, before.map((made) => made.correction), w.undone) })
+    toasts.info(said, { label: w.undo, run: () => undo(added, before) })
     return true
   } catch (e) {
     lake.report(e)
@@ -40,14 +45,24 @@ export async function replace(before: { id: string; correction: Correction }[], 
   }
 }
 
-async function undo(ids: string[]): Promise<void> {
-  try {
-    for (const id of ids.toReversed()) await api.takeBack(id)
-    await shown()
-    toasts.info(w.undone)
-  } catch (e) {
-    lake.report(e)
-  }
+/** A correction that an undo restores gets a new ID, which earlier undo steps must use. */
+const newIds = new Map<string, string>()
+const currentId = (id: string): string => (newIds.has(id) ? currentId(newIds.get(id) ?? '') : id)
+let lastUndo = Promise.resolve()
+
+/** Restores some corrections and takes others back, after all earlier undo steps have ended. */
+function undo(added: string[], removed: Made[] = [], said = w.undone): void {
+  lastUndo = lastUndo.then(async () => {
+    try {
+      for (const { id, correction } of removed) for (const newId of await api.correct([correction])) newIds.set(id, newId)
+      for (const id of added.toReversed()) await api.takeBack(currentId(id))
+      await shown()
+      toasts.withdraw(said)
+      toasts.info(said)
+    } catch (e) {
+      lake.report(e)
+    }
+  })
 }
 
 /** Takes a correction back that was made earlier, says so, and offers to make it again. */
@@ -55,7 +70,7 @@ export async function takeBack(id: string, correction: Correction): Promise<void
   try {
     await api.takeBack(id)
     await shown()
-    toasts.info(w.undone, { label: w.undo, run: () => void correct([correction], w.redone) })
+    toasts.info(w.undone, { label: w.undo, run: () => undo([], [{ id, correction }], w.redone) })
   } catch (e) {
     lake.report(e)
   }

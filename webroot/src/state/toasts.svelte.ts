@@ -1,3 +1,5 @@
+import { w } from '../words'
+
 export interface Toast {
   id: number
   kind: 'info' | 'error'
@@ -8,30 +10,37 @@ export interface Toast {
 const DURATION = 6000
 /** For those that offer to take something back. */
 const LONG_DURATION = 15_000
+const UNDO_STEPS = 50
 
 /** Short messages at the bottom of the page. Errors stay until they are dismissed, others as long as somebody points at them. */
 class Toasts {
   list = $state<Toast[]>([])
   #next = 1
   #timers = new Map<number, ReturnType<typeof setTimeout>>()
-  #latest: Toast['action']
+  /** The actions that have not been run yet, the latest last. */
+  #undoable: NonNullable<Toast['action']>[] = []
 
   /** Says that something is done. The action may take it back. */
   info(text: string, action?: Toast['action']): void {
-    const once = action && {
+    const once: Toast['action'] = action && {
       label: action.label,
       run: () => {
-        this.#latest = undefined
+        this.#undoable = this.#undoable.filter((other) => other !== once)
+        this.dismiss(id)
         action.run()
       },
     }
-    this.#latest = once ?? this.#latest
-    this.release(this.#add({ kind: 'info', text, action: once }))
+    const id = this.#add({ kind: 'info', text, action: once })
+    if (once) this.#undoable = [...this.#undoable.slice(1 - UNDO_STEPS), once]
+    this.release(id)
   }
 
-  /** Runs the action of the latest message, also when that is gone. */
+  /** Runs the latest action that has not been run, also when its message is gone. */
   undo(): void {
-    this.#latest?.run()
+    const latest = this.#undoable.at(-1)
+    if (latest) return latest.run()
+    this.withdraw(w.nothingToUndo)
+    this.info(w.nothingToUndo)
   }
 
   error(text: string, action?: Toast['action']): void {
