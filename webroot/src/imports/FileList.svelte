@@ -6,6 +6,7 @@
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert'
   import X from '@lucide/svelte/icons/x'
   import { bytes, fileName } from '../logic/format'
+  import { shownPath } from '../logic/ledger'
   import type { FileState } from '../logic/handover'
   import FilePicker from '../parts/FilePicker.svelte'
   import { handover } from '../upload/handover.svelte'
@@ -30,7 +31,7 @@
       {@const Icon = ICONS[file.state]}
       <li class="note {file.state}" data-testid="upload">
         <Icon size={20} strokeWidth={1.75} aria-hidden="true" />
-        <span class="name"><b>{fileName(file.name)}</b> <span class="size dim">{bytes(file.bytes)}</span></span>
+        <span class="name"><b>{fileName(shownPath(file.name))}</b> <span class="size dim">{bytes(file.bytes)}</span></span>
         {#if file.state !== 'bad'}
           <span class="dim num">{file.state === 'reading' || file.state === 'sending' ? w.add.percent(file.share) : file.text}</span>
         {:else if upload}

@@ -2,7 +2,7 @@
   import type { ImportId, LedgerFile } from '../api/types'
   import { bytes, count, words } from '../logic/format'
   import { foundText, problemOf, sourceName } from '../logic/handover'
-  import { byCount, chosenOptions, fewerText, offersOptions } from '../logic/ledger'
+  import { byCount, chosenOptions, fewerText, noteText, offersOptions } from '../logic/ledger'
   import { w } from '../words'
   import ReadOptionsForm from './ReadOptionsForm.svelte'
   import RejectList from './RejectList.svelte'
@@ -22,7 +22,7 @@
     <span class="dim num">{foundText([file]) || w.add.nothingInside}</span>
   </p>
   {#if problem && (file.partial || !file.message)}<p class="problem">{problem}</p>{/if}
-  {#if file.message}<p class={problem && !file.partial ? 'problem' : 'dim'} lang="en">{file.message}</p>{/if}
+  {#if file.message}<p class={problem && !file.partial ? 'problem' : 'dim'} lang="en">{noteText(file.message)}</p>{/if}
   {#if !file.readAgain && chosenOptions(file).length}<p class="dim">{w.add.options.used(chosenOptions(file).map(([, value]) => w.add.options.orders[value] ?? value))}</p>{/if}
   {#if offersOptions(file)}<ReadOptionsForm {id} {file} />{/if}
   {#if file.masked}<p class="dim" data-testid="masked">{w.add.masked(file.masked)}</p>{/if}

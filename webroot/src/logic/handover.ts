@@ -1,7 +1,8 @@
 import { countsOf } from './entries'
 import type { ImportStatus, Ledger, LedgerFile, Progress, Source } from '../api/types'
 import { w } from '../words'
-import { hasEnded } from './ledger'
+import { fileName } from './format'
+import { hasEnded, noteText, shownPath } from './ledger'
 import { liveName, sourceName as feedName } from './sources'
 import { fileShare, type UploadPhase } from './upload'
 
@@ -70,7 +71,7 @@ export function foundText(files: (Pick<LedgerFile, 'read' | 'observations'> & { 
   const kinds = observationsOf(files)
   const [points, read] = [Math.max(0, (kinds['fix'] ?? 0) - sum(files.map((f) => f.repeatedFixes ?? 0))), sum(files.map((f) => f.read - (f.rejected ?? 0)))]
   const others = countsOf(kinds).slice(0, points ? MOST - 1 : MOST).map(([family, n]) => w.entries.many[family](n))
-  const found = [...(points ? [w.add.points(points)] : []), ...others]
+  const found = [...(points ? [w.add.points(points)] : []), ...others, ...(kinds['contact'] ? [w.add.contacts(kinds['contact'])] : [])]
   return found.length || !read ? found.join(', ') : w.add.entries(read)
 }
 
@@ -78,7 +79,7 @@ export function foundText(files: (Pick<LedgerFile, 'read' | 'observations'> & { 
 export function problemOf(f: LedgerFile): string {
   if (f.partial) return w.add.cutOff
   if (f.status !== 'failed') return ''
-  return f.bytes ? w.add.unreadable((f.message ?? '').replace(/ Expected an? .*$/, '')) : w.add.empty
+  return f.bytes ? w.add.unreadable(noteText(f.message ?? '').replace(/ Expected an? .*$/, '')) : w.add.empty
 }
 
 /** The files of an import, in the order in which they are read. */
@@ -144,7 +145,7 @@ export function nameOf(files: HandedFile[], ledgers: Ledger[]): string {
   const [first] = files
   if (files.length !== 1 || !first) return w.add.files(files.length)
   const [source, ...others] = new Set(ledgers.flatMap((l) => l.files).filter((f) => !CONTAINER.test(f.format)).map((f) => sourceName(f.format)))
-  return source && !others.length ? source : (first.name.split('/').at(-1) ?? first.name)
+  return source && !others.length ? source : fileName(shownPath(first.name))
 }
 
 /** The size that is missing on a full disk, such as "2.1 GB"; undefined when something else is waited for. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Balance, Ledger } from '../api/types'
-import { byCount, canUndo, fewerText, filesWithRecords, foldReplaced, hasEnded, importTitle, isBalanced, isUnreadEntry, pathShortener, segments } from './ledger'
+import { byCount, canUndo, fewerText, filesWithRecords, foldReplaced, hasEnded, importTitle, isBalanced, isUnreadEntry, noteText, pathShortener, segments } from './ledger'
 
 const balance = (stored: number, duplicate: number, superseded: number, rejected: number): Balance => ({
   read: stored + duplicate + superseded + rejected, stored, duplicate, superseded, rejected,
@@ -32,6 +32,25 @@ describe('imports', () => {
     expect(importTitle(ledger({ files: [file('a/x.zip!T/R.json'), file('a/x.zip!T/S.json')] }))).toBe('x.zip')
     expect(importTitle(ledger({ files: [file('x-1.zip!R.json'), file('x-2.zip!S.json')] }))).toBe('x-1.zip and 1 more')
     expect(importTitle(ledger({ sample: true }))).toBe('Sample data')
+  })
+  test('an import of folders has their names', () => {
+    const title = (...paths: string[]) => importTitle(ledger({ files: paths.map((path) => file(path)) }))
+    expect(title('Pictures/* (photo)')).toBe('Pictures')
+    expect(title('Pictures/* (photo)', 'Pictures/* (video)', 'Pictures/2019/notes.txt')).toBe('Pictures')
+    expect(title('Pictures/* (photo)', 'Pictures/a.txt', 'Mail/* (eml)')).toBe('Pictures and 1 more')
+  })
+  test('notes name no option of the command line', () => {
+    expect([
+      'The times have no time zone; assumed UTC. Use --zone to change it.',
+      'The date order is ambiguous; assumed day first (dmy). Use --date-order mdy or ymd to change it. Some text is not UTF-8. Use --encoding to change it.',
+      'No columns were found. Check the encoding, or use --encoding auto.',
+      '--date-order had no effect: the dates are unambiguous.',
+    ].map(noteText)).toEqual([
+      'The times have no time zone; assumed UTC.',
+      'The date order is ambiguous; assumed day first (dmy). Some text is not UTF-8.',
+      'No columns were found. Check the encoding.',
+      '“Date order” had no effect: the dates are unambiguous.',
+    ])
   })
   test('an archive that only contains files is not listed itself', () => {
     const f = (path: string, read: number, message: string | null = null) => ({ path, read, message }) as Ledger['files'][number]

@@ -39,13 +39,26 @@ export const progressShare = (p: Progress): number => (p.totalBytes > 0 ? Math.m
 
 export const importTitle = (l: Ledger): string => {
   if (l.sample) return w.add.sampleName
-  const [first] = l.files
+  const paths = l.files.map((f) => shownPath(f.path.split('!')[0] ?? f.path).split('/').filter(Boolean))
+  const [first] = paths
   if (!first) return w.add.nameless
-  const container = first.path.split('!')[0] ?? first.path
-  const name = container.split('/').filter(Boolean).at(-1) ?? container
-  const others = new Set(l.files.map((f) => f.path.split('!')[0])).size - 1
-  return others > 0 ? w.add.andMore(name, others) : name
+  // The file or folder that contains everything, or else the first of those that were handed in.
+  const shared = first.findIndex((name, i) => paths.some((path) => path[i] !== name))
+  if (shared !== 0) return first.at(shared < 0 ? -1 : shared - 1) ?? w.add.nameless
+  return w.add.andMore(first[0] ?? '', new Set(paths.map(([name]) => name)).size - 1)
 }
+
+/** A path for people. The server lists all photos of a folder in one line, named `* (photo)`; that becomes the folder. */
+export const shownPath = (path: string): string => path.replace(/\/\*(?: \([^/]*\))?$/, '/')
+
+const OPTIONS = { zone: 'zone', 'date-order': 'dateOrder', encoding: 'encoding' } as const
+
+/** A reader's note without its advice for the command line. The page has a form for these options. */
+export const noteText = (message: string): string =>
+  message
+    .replace(/ ?Use --(?:zone|date-order|encoding)\b[^.]*\./g, '')
+    .replace(/, or use --encoding auto/g, '')
+    .replace(/--(zone|date-order|encoding)\b/g, (_, flag: keyof typeof OPTIONS) => `“${w.add.options.names[OPTIONS[flag]]}”`)
 
 /** An import, and the earlier ones whose place it has taken, newest first. */
 export interface FoldedImport {
@@ -76,7 +89,7 @@ export const isUnreadEntry = (f: LedgerFile): boolean => f.path.includes('!/') &
 /** A function that shortens paths: it removes the name of the archive if all files are in the same one. */
 export function pathShortener(l: Ledger): (path: string) => string {
   const archives = new Set(l.files.map((f) => f.path.split('!/')[0]))
-  return (path) => (archives.size === 1 && path.includes('!/') ? path.slice(path.indexOf('!/') + 2) : path)
+  return (path) => shownPath(archives.size === 1 && path.includes('!/') ? path.slice(path.indexOf('!/') + 2) : path)
 }
 
 /** Names and counts, the largest count first. */

@@ -6,6 +6,7 @@
   import WhySection from '../cache/WhySection.svelte'
   import { requests } from '../logic/cache'
   import { clock, dateTime } from '../logic/format'
+  import StatusText from '../parts/StatusText.svelte'
   import { cache } from '../state/cache.svelte'
   import { imports } from '../state/imports.svelte'
   import { lake } from '../state/lake.svelte'
@@ -23,7 +24,8 @@
 <div class="page" data-idle={imports.loaded && cache.status !== 'loading'}>
   {#if status}
     <p><a class="link" href="#/status">{w.settings.system}</a></p>
-    <h1 lang="en" data-testid="verdict">{status.verdict}</h1>
+    <h1>{w.settings.cache}</h1>
+    <div class="lead" data-testid="verdict"><StatusText detail={status.verdict} /></div>
     <div class="about">
       <NodeStatus node={status.node} />
       {#if cache.status === 'failed'}<p class="outdated num" role="status">{s.asOf(clock(cache.receivedAt), cache.error)}</p>
@@ -48,8 +50,9 @@
 </div>
 
 <style>
-  h1 {
+  .lead {
     max-width: 1000px;
+    margin-top: var(--s8);
   }
 
   .about,

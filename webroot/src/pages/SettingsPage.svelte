@@ -10,6 +10,7 @@
   import Rich from '../parts/Rich.svelte'
   import SystemLinks from '../parts/SystemLinks.svelte'
   import Town from '../parts/Town.svelte'
+  import StatusText from '../parts/StatusText.svelte'
   import ApiKeys from '../settings/ApiKeys.svelte'
   import Corrections from '../settings/Corrections.svelte'
   import Devices from '../settings/Devices.svelte'
@@ -123,7 +124,7 @@
           <div class="line">
             <span>{s.backups}
               {#if lastBackup && backups.status === 'up'}<span class="dim">{s.backupsText(lastBackup, health.metrics.get('lake_backups') ?? 0, health.metrics.get('lake_backups_bytes') ?? 0)}</span>
-              {:else}<span class="dim" lang="en">{backups.detail}</span>{/if}
+              {:else}<span class="dim"><StatusText detail={backups.detail} /></span>{/if}
             </span>
           </div>
         {/if}

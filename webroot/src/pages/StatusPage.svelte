@@ -3,9 +3,11 @@
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert'
   import { rebuild } from '../api/settings'
   import { memory, millis, percent, regionName, shortDuration } from '../logic/cache'
-  import { clock, count, duration, fileName, recentDay, words } from '../logic/format'
+  import { clock, count, duration, recentDay, words } from '../logic/format'
+  import { importTitle } from '../logic/ledger'
   import { stages } from '../logic/metrics'
   import Rich from '../parts/Rich.svelte'
+  import StatusText from '../parts/StatusText.svelte'
   import SystemLinks from '../parts/SystemLinks.svelte'
   import { saveAs } from '../settings/saveFile'
   import { cache } from '../state/cache.svelte'
@@ -68,7 +70,7 @@
             <li class="part {p.status}">
               {#if p.status === 'up'}<Check size={18} aria-label={s.status['up']} />{:else}<TriangleAlert size={18} aria-label={s.status[p.status]} />{/if}
               <b>{#if p.name === 'cluster' || p.name === 'shards'}<a class="link" href="#/cluster">{name(p.name)}</a>{:else}{name(p.name)}{/if}</b>
-              <span class="dim" lang="en">{p.detail}</span>
+              <div class="dim" data-testid="detail"><StatusText detail={p.detail} /></div>
               <span class="num">{figures[p.name] ?? ''}</span>
             </li>
           {:else}
@@ -103,7 +105,7 @@
       <h2>{s.log}</h2>
       <ol class="rows">
         {#each log as l (l.id)}
-          <li><time class="dim num" datetime={l.finished}>{time(l.finished ?? l.started)}</time><span>{fileName(l.files[0]?.path ?? '')} <span class="dim">{duration(l.seconds)}</span></span></li>
+          <li><time class="dim num" datetime={l.finished}>{time(l.finished ?? l.started)}</time><span>{importTitle(l)} <span class="dim">{duration(l.seconds)}</span></span></li>
         {:else}<li class="dim">{s.logNone}</li>{/each}
       </ol>
       <p class="actions">

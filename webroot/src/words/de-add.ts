@@ -306,6 +306,7 @@ export const add: typeof import('./en-add').add = {
   sampleText: 'Entferne sie, bevor du eigene Daten importierst.',
   sampleName: 'Beispieldaten',
   nameless: 'Import ohne Namen',
+  contacts: (n) => plural(n, 'Kontakt', 'Kontakte'),
   andMore: (name, others) => `${name} und ${plural(others, 'weitere', 'weitere')}`,
   remove: 'Entfernen',
   removing: 'Wird entfernt …',

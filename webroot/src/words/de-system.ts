@@ -1,7 +1,10 @@
 import { count, plural } from '../logic/format'
+import { describeStatus } from './de-status'
 
 export const system: typeof import('./en-system').system = {
   healthPage: {
+    describe: describeStatus,
+    original: 'Originalmeldung (Englisch)',
     well: '*Alle Systeme laufen*',
     degraded: (part) => `*Eingeschränkt:* ${part}`,
     down: (part) => `*Ausgefallen:* ${part}`,

@@ -309,6 +309,7 @@ export const add = {
   sampleText: 'Remove it before importing your own.',
   sampleName: 'Sample data',
   nameless: 'Unnamed import',
+  contacts: (n: number) => plural(n, 'contact'),
   andMore: (name: string, others: number) => `${name} and ${count(others)} more`,
   remove: 'Remove',
   removing: 'Removing…',

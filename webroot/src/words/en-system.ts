@@ -3,6 +3,9 @@ import { count, plural } from '../logic/format'
 /** The pages about the system: health and cache. */
 export const system = {
   healthPage: {
+    /** A status report of the server in the page's language, with the original if a part of it has no translation. */
+    describe: (detail: string): { text: string; original?: string } => ({ text: detail }),
+    original: 'Original message',
     well: '*All systems operational*',
     degraded: (part: string) => `*Needs attention:* ${part}`,
     down: (part: string) => `*Unavailable:* ${part}`,

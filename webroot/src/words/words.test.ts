@@ -4,9 +4,9 @@ import { en } from './en'
 
 /** Texts that are the same in German, and functions that only put values together. */
 const SAME = [
-  '–', 'Cluster', 'etcd', 'Host', 'Hosts', 'Quorum', 'Shard', 'Shards', 'Standby', 'Timeline', 'Traces', 'Import',
+  '–', 'Cluster', 'etcd', 'Host', 'Hosts', 'Quorum', 'Shard', 'Shards', 'Standby', 'vitals.workout.start', 'Timeline', 'Traces', 'Import',
   '*Datapunk Lake*', 'add.percent', 'App', 'Apple Health', 'Apps', 'Bus', 'Cache', 'Café Jules', 'day.inTown', 'Details', 'entries.kcal', 'entries.metres', 'entries.workout', 'Format', 'Garmin', 'Gateway', 'Geofences', 'Google Takeout', 'GPSLogger',
-  'Immich', 'Index', 'kind:note', 'before:2020 after:2018', 'KML (Google Earth)', 'Name', 'OwnTracks', 'Person', 'Pipeline', 'Polarsteps', 'Pub/Sub', 'Redis', 'Samsung Health', 'search.inArea', 'settings.healthPage.version', 'Status', 'Strava', 'System', 'Taxi', 'URL', 'Version',
+  'Immich', 'Index', 'kind:note', 'before:2020 after:2018', 'KML (Google Earth)', 'Name', 'OwnTracks', 'Person', 'Pipeline', 'Polarsteps', 'Pub/Sub', 'Redis', 'REM', 'Samsung Health', 'search.inArea', 'settings.healthPage.version', 'Status', 'Strava', 'System', 'Taxi', 'URL', 'Version',
 ]
 
 /** The text of each entry by its name; of a function it is the source. */
@@ -24,4 +24,21 @@ test('names that the lake makes up are German on a German page, all others stay'
   expect(['Home in Utrecht', 'Place at sea', 'Place in Delft, mostly Saturdays', 'Work 2 in Den Haag', 'Homeland', 'Place in Delft, mostly harmless'].map(de.placeName)).toEqual([
     'Zuhause in Utrecht', 'Ort auf See', 'Ort in Delft, meist samstags', 'Arbeit 2 in Den Haag', 'Homeland', 'Place in Delft, mostly harmless',
   ])
+})
+
+test('status reports are German, with German numbers and unchanged addresses', () => {
+  const { describe } = de.settings.healthPage
+  expect(describe('The cache served 7% of 1,234 requests in the last hour and saved 0.5 s of database time. Cache warming is off.')).toEqual({
+    text: 'Der Cache hat in der letzten Stunde 7 % von 1.234 Anfragen beantwortet und 0,5 s Datenbankzeit gespart. Das Vorladen ist aus.',
+  })
+  expect(describe('The broker is listening on 127.0.0.1:1883.')).toEqual({ text: 'Der Broker ist unter 127.0.0.1:1883 erreichbar.' })
+  expect(describe('2 backups (31 MB), the latest from 3 May 2025, 03:10. Nightly backups are off (lake.backup.keep is 0).').original).toBeUndefined()
+})
+
+test('what a status report says beyond the known sentences is kept as its original', () => {
+  for (const detail of ['The last sync failed. Connection refused.', 'An import is waiting: the disk is full. It will resume automatically.', 'Something new.']) {
+    const { text, original } = de.settings.healthPage.describe(detail)
+    expect(original).toBe(detail)
+    expect(text).toMatch(/^(Der letzte|Ein Import|Die Einzelheiten)/)
+  }
 })

@@ -42,6 +42,7 @@ class CachePageIT extends BrowserTestCase {
         try (BrowserSession session = open(Screen.DESKTOP)) {
             session.go(CACHE);
             Locator tiles = session.byTestId("region-tiles");
+            assertEquals("Cache", session.page.locator("h1").innerText());
             assertFalse(session.byTestId("verdict").innerText().isBlank());
             assertNotEquals("–", tiles.getByTestId("hit-ratio").innerText());
             String origins = tiles.getByLabel("Served from").getAttribute("aria-label");

@@ -1,5 +1,6 @@
 package datapunk.lake.app.browser;
 
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +12,7 @@ import com.microsoft.playwright.options.BoundingBox;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -161,6 +163,86 @@ class PagesIT extends BrowserTestCase {
             session.awaitText("Correction restored");
             session.page.keyboard().press("Control+z");
             session.byTestId("story").getByText(name).first().waitFor();
+        }
+    }
+
+    private static void changeMode(BrowserSession session, Locator move, String mode) {
+        move.click();
+        session.page.getByRole(AriaRole.MENUITEM).getByText("mode").click();
+        session.button(mode).click();
+        session.byTestId("do").click();
+        session.awaitText("Travel mode changed: " + mode);
+    }
+
+    @Test
+    void anyModeCanBeChosenAndChangesAreUndoneStepByStep() {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
+            Locator story = session.go("#/day/2025-06-14").byTestId("story");
+            Locator moves = story.locator("li.move > button");
+            List<String> before = moves.allInnerTexts();
+            changeMode(session, moves.first(), "Cable car");
+            changeMode(session, moves.last(), "Taxi");
+            assertThat(moves.first()).containsText("Cable car");
+            session.page.keyboard().press("Control+z");
+            assertThat(story).not().containsText("Taxi");
+            assertThat(session.page.getByText("Travel mode changed: Taxi")).hasCount(0);
+            assertThat(moves.first()).containsText("Cable car");
+            session.page.keyboard().press("Control+z");
+            assertThat(story).not().containsText("Cable car");
+            assertEquals(before, moves.allInnerTexts());
+            session.page.keyboard().press("Control+z");
+            session.awaitText("Nothing to undo");
+        }
+    }
+
+    @Test
+    void theMapZoomsToASelectedStayWhoseTimesCanBeTyped() {
+        try (BrowserSession session = openWithWebGl(Screen.DESKTOP)) {
+            Locator stay = session.go("#/day/2025-06-14")
+                    .byTestId("story")
+                    .locator("li.stay strong")
+                    .nth(1);
+            session.awaitTrue("() => window.lakeMap?.getZoom() < 15");
+            stay.click();
+            session.awaitTrue("() => lakeMap.getZoom() > 15");
+            session.page.getByRole(AriaRole.MENUITEM).getByText("Edit times").click();
+            Locator fields = session.byTestId("actions").locator("input[type=time]");
+            LocalTime start = LocalTime.parse(fields.first().inputValue());
+            fields.last().fill(start.minusMinutes(1).toString());
+            session.awaitText("The end must be after the start.");
+            assertThat(session.byTestId("do")).isDisabled();
+            fields.last().fill(start.plusMinutes(11).toString());
+            session.assertAccessible();
+            session.byTestId("do").click();
+            assertThat(session.byTestId("story"))
+                    .containsText(start.plusMinutes(11).toString());
+            session.awaitTrue("() => lakeMap.getZoom() < 15");
+            session.button("Undo").click();
+            session.awaitText("Correction undone");
+        }
+    }
+
+    @Test
+    void theSampleFillsTheHealthPageAndARunHasItsOwn() {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
+            assertThat(session.go("#/vitals").page.locator(".uplot")).hasCount(4);
+            assertThat(session.byTestId("summary").getByText("the month before"))
+                    .hasCount(4);
+            session.byTestId("night").getByText("REM").waitFor();
+            session.byTestId("workouts").locator("a").first().click();
+            assertThat(session.page.getByTestId("curve")).hasCount(3);
+            assertThat(session.byTestId("splits").locator("tbody tr").first()).containsText("/mi");
+            assertThat(session.awaitIdle().byTestId("simple-map")).isVisible();
+            session.assertAccessible();
+        }
+    }
+
+    @Test
+    void everyStatusReportIsGermanOnAGermanPage() {
+        try (BrowserSession session = open(Screen.DESKTOP)) {
+            session.page.addInitScript("localStorage.setItem('lake-look', '{\"language\":\"de\"}')");
+            session.go("#/status").awaitText("Bereit für Importe.");
+            assertEquals(List.of(), session.byTestId("original").allTextContents());
         }
     }
 
