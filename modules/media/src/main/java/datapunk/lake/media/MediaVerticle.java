@@ -19,6 +19,9 @@ import datapunk.lake.media.catalogue.Catalogue;
 import datapunk.lake.media.catalogue.MediaFaults;
 import datapunk.lake.media.image.Renderer;
 import datapunk.lake.media.image.Tools;
+import datapunk.lake.media.image.VideoConverter;
+import datapunk.lake.media.serve.Conversions;
+import datapunk.lake.media.serve.FileContents;
 import datapunk.lake.media.serve.ImmichFiles;
 import datapunk.lake.media.serve.MediaFiles;
 import datapunk.lake.media.serve.ThumbnailBacklog;
@@ -84,6 +87,8 @@ final class MediaVerticle extends VerticleBase {
     private final Workspace workspace;
     private final MediaFiles files;
     private final ImmichFiles immich;
+    private final FileContents contents;
+    private final Conversions conversions;
     private final Thumbnails thumbnails;
     private final ThumbnailBacklog backlog;
     private final Copies copies;
@@ -95,6 +100,7 @@ final class MediaVerticle extends VerticleBase {
     private final ExecutorService readers = threads(READERS, "media-read");
     private final ExecutorService downloads = threads(DOWNLOADS, "media-download");
     private final ExecutorService decoders = threads(DECODERS, "media-decode");
+    private final ExecutorService converter = threads(1, "media-convert");
     private final Map<Owner, MediaApi.LinkKey> interimKeys = new ConcurrentHashMap<>();
     private volatile boolean lacksSpace;
 
@@ -112,6 +118,8 @@ final class MediaVerticle extends VerticleBase {
                 config.folderId());
         files = new MediaFiles(workspace);
         immich = new ImmichFiles(workspace);
+        contents = new FileContents(workspace, files);
+        conversions = new Conversions(workspace, new VideoConverter(config.tools()), converter);
         thumbnails = new Thumbnails(workspace, files);
         backlog = new ThumbnailBacklog(workspace, thumbnails, DECODERS);
         copies = new Copies(workspace, config.confirmAbove());
@@ -157,8 +165,7 @@ final class MediaVerticle extends VerticleBase {
                         item,
                         asset -> Future.succeededFuture(ImmichFiles.describe(asset)),
                         () -> run(readers, () -> files.describe(item))));
-        bus.answer(
-                MediaApi.PLAY, asked -> either(asked.item(), asset -> stream(asset, asked.range()), () -> NO_STREAM));
+        answerViewer();
         bus.answer(MediaApi.THUMBNAIL, this::thumbnail);
         bus.answer(MediaApi.OPEN_WHOLE, item -> run(readers, () -> files.open(item, true)));
         bus.answer(MediaApi.LIST_FILES, asked -> run(readers, () -> files.list(asked)));
@@ -195,6 +202,37 @@ final class MediaVerticle extends VerticleBase {
         });
         maintenance.request();
         return health.start(vertx);
+    }
+
+    private void answerViewer() {
+        bus.answer(
+                MediaApi.PLAY, asked -> either(asked.item(), asset -> stream(asset, asked.range()), () -> NO_STREAM));
+        bus.answer(
+                MediaApi.OPEN_VIDEO,
+                item -> either(
+                        item,
+                        asset -> run(downloads, () -> immich.openVideo(asset)),
+                        () -> run(readers, () -> contents.openVideo(item))));
+        // The details of an asset are not worth downloading its original.
+        bus.answer(
+                MediaApi.DETAILS,
+                item -> either(
+                        item,
+                        _ -> Future.succeededFuture(MediaApi.Details.NONE),
+                        () -> run(readers, () -> contents.readDetails(item))));
+        bus.answer(MediaApi.CONVERT, asked -> convert(asked.item(), asked.format()));
+    }
+
+    private Future<MediaApi.Conversion> convert(MediaApi.Item item, MediaApi.VideoFormat format) {
+        return either(
+                item,
+                asset -> run(
+                        readers,
+                        () -> conversions.poll(item.owner(), asset.id(), format, () -> immich.openVideo(asset))),
+                () -> run(
+                        readers,
+                        () -> conversions.poll(
+                                item.owner(), contents.findFile(item), format, () -> contents.openVideo(item))));
     }
 
     /** The decoders are optional, so a missing one is only mentioned. */
@@ -356,6 +394,7 @@ final class MediaVerticle extends VerticleBase {
         readers.shutdownNow();
         downloads.shutdownNow();
         decoders.shutdownNow();
+        converter.shutdownNow();
         return vertx.executeBlocking(
                         () -> {
                             maintenance.stop();

@@ -60,10 +60,15 @@ public final class Scratch implements Closeable {
         }
     }
 
+    /** The bytes that may still be written to a folder. */
+    public static long room(Path folder) throws IOException {
+        return Math.max(0, Files.getFileStore(folder).getUsableSpace() - RESERVE);
+    }
+
     /** Fails unless a folder has room for these bytes. {@code purpose} is, for example, "download a.zip". */
     public static void requireSpace(Path folder, long bytes, String purpose) throws IOException {
-        long free = Files.getFileStore(folder).getUsableSpace();
-        if (bytes > 0 && free - RESERVE < bytes) {
+        long room = room(folder);
+        if (room < bytes) {
             throw new StoreException(
                     Kind.REFUSED,
                     String.format(
@@ -73,7 +78,7 @@ public final class Scratch implements Closeable {
                             folder,
                             purpose,
                             Math.ceilDiv(bytes, 1_000_000),
-                            Math.max(0, free - RESERVE) / 1_000_000));
+                            room / 1_000_000));
         }
     }
 

@@ -1078,6 +1078,7 @@ paths:
       description: A thread is listed if one of its emails meets all filters, at the time of the newest such email.
       parameters:
         - {name: label, in: query, description: 'A Gmail label.', schema: {type: string}}
+        - {name: junk, in: query, description: 'If false, spam and trash are left out, unless that is the `label`.', schema: {type: boolean, default: true}}
         - {name: person, in: query, description: 'An email address, or the ID of a contact.', schema: {type: string}}
         - {name: from, in: query, description: 'A UTC date or a timestamp.', schema: {type: string}}
         - {name: to, in: query, description: 'The exclusive end of the period.', schema: {type: string}}
@@ -1119,6 +1120,35 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/MailLabels'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/mail/correspondents:
+    get:
+      tags: [mail]
+      operationId: mailCorrespondents
+      x-access: member
+      summary: List frequent correspondents who have no contact card.
+      description: Each address is on at least three emails, and has both sent and received some.
+      parameters:
+        - {name: limit, in: query, description: 'The number of people.', schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
+      responses:
+        '200':
+          description: The correspondents, those with most emails first.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [correspondents, indexing]
+                properties:
+                  correspondents:
+                    type: array
+                    items:
+                      type: object
+                      required: [name, address, emails]
+                      properties:
+                        name: {type: string}
+                        address: {type: string}
+                        emails: {type: integer}
+                  indexing: {type: boolean}
+        default: {$ref: '#/components/responses/Problem'}
   /api/mail/messages/{id}:
     get:
       tags: [mail]
@@ -1126,6 +1156,7 @@ paths:
       x-access: member
       summary: Get the sanitised and masked content of an email.
       parameters:
+        - {name: images, in: query, description: 'Whether remote images have their unmasked address in `data-remote`. The lake never requests it.', schema: {type: boolean, default: false}}
         - {name: id, in: path, required: true, description: 'The ID of an email, from a thread, an entry or a search result.', schema: {type: string}}
       responses:
         '200':
@@ -1897,6 +1928,8 @@ paths:
         - {$ref: '#/components/parameters/PhotoTo'}
         - {$ref: '#/components/parameters/PhotoBox'}
         - {$ref: '#/components/parameters/PhotoPlace'}
+        - {$ref: '#/components/parameters/PhotoAlbum'}
+        - {$ref: '#/components/parameters/PhotoFavourite'}
         - {name: undated, in: query, description: 'List the photos without a date instead, by name.', schema: {type: boolean, default: false}}
         - {name: order, in: query, schema: {type: string, enum: [newest, oldest], default: newest}}
         - {name: skip, in: query, schema: {type: integer, minimum: 0, maximum: 100000000, default: 0}}
@@ -1921,6 +1954,49 @@ paths:
                   more: {type: boolean, description: Whether another page follows.}
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/photos/albums:
+    get:
+      tags: [lake]
+      operationId: photoAlbums
+      x-access: member
+      summary: List the albums of Google Photos exports.
+      parameters:
+        - {$ref: '#/components/parameters/PhotoFrom'}
+        - {$ref: '#/components/parameters/PhotoTo'}
+        - {$ref: '#/components/parameters/PhotoBox'}
+        - {$ref: '#/components/parameters/PhotoPlace'}
+        - {$ref: '#/components/parameters/PhotoAlbum'}
+        - {$ref: '#/components/parameters/PhotoFavourite'}
+        - {$ref: '#/components/parameters/PhotoZone'}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+        - {$ref: '#/components/parameters/LakeGeneration'}
+      responses:
+        '200':
+          description: The albums that have photos that pass the filters, the latest first.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+            Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
+            Lake-Stale-Since: {$ref: '#/components/headers/LakeStaleSince'}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [albums]
+                properties:
+                  albums:
+                    type: array
+                    items:
+                      type: object
+                      required: [id, title, count, cover]
+                      properties:
+                        id: {type: string}
+                        title: {type: string}
+                        count: {type: integer}
+                        firstDay: {type: string, format: date}
+                        lastDay: {type: string, format: date}
+                        cover: {$ref: '#/components/schemas/Photo'}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/photos/days:
     get:
       tags: [lake]
@@ -1932,6 +2008,8 @@ paths:
         - {$ref: '#/components/parameters/PhotoTo'}
         - {$ref: '#/components/parameters/PhotoBox'}
         - {$ref: '#/components/parameters/PhotoPlace'}
+        - {$ref: '#/components/parameters/PhotoAlbum'}
+        - {$ref: '#/components/parameters/PhotoFavourite'}
         - {$ref: '#/components/parameters/PhotoZone'}
         - {$ref: '#/components/parameters/IfNoneMatch'}
         - {$ref: '#/components/parameters/LakeGeneration'}
@@ -1971,6 +2049,8 @@ paths:
         - {$ref: '#/components/parameters/PhotoTo'}
         - {$ref: '#/components/parameters/PhotoBox'}
         - {$ref: '#/components/parameters/PhotoPlace'}
+        - {$ref: '#/components/parameters/PhotoAlbum'}
+        - {$ref: '#/components/parameters/PhotoFavourite'}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 12}}
         - {$ref: '#/components/parameters/PhotoZone'}
         - {$ref: '#/components/parameters/IfNoneMatch'}
@@ -2005,6 +2085,8 @@ paths:
         - {$ref: '#/components/parameters/PhotoTo'}
         - {$ref: '#/components/parameters/PhotoBox'}
         - {$ref: '#/components/parameters/PhotoPlace'}
+        - {$ref: '#/components/parameters/PhotoAlbum'}
+        - {$ref: '#/components/parameters/PhotoFavourite'}
         - {name: zoom, in: query, description: 'A cluster covers an eighth of the width of a tile at this zoom.', schema: {type: integer, minimum: 0, maximum: 22, default: 0}}
         - {$ref: '#/components/parameters/PhotoZone'}
         - {$ref: '#/components/parameters/IfNoneMatch'}
@@ -2327,6 +2409,85 @@ paths:
           content:
             '*/*': {}
         default: {$ref: '#/components/responses/Problem'}
+  /api/media/{id}/details:
+    get:
+      tags: [lake]
+      operationId: mediaDetails
+      x-access: member
+      summary: Read the camera details of a photo or video from its file.
+      description: What the file does not record is omitted. Files of Immich and of deleted periods have none.
+      parameters:
+        - {name: id, in: path, required: true, description: 'The ID of a photo, entry or search result.', schema: {type: string}}
+      responses:
+        '200':
+          description: The details.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [motion]
+                properties:
+                  camera: {type: string}
+                  lens: {type: string}
+                  exposureSeconds: {type: number}
+                  fNumber: {type: number}
+                  iso: {type: number}
+                  focalLength: {type: number, description: Millimetres.}
+                  motion: {type: boolean, description: Whether it is a live or motion photo.}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/media/{id}/motion:
+    get:
+      tags: [lake]
+      operationId: mediaMotion
+      x-access: member
+      summary: Get the video of a live or motion photo, or a range of it.
+      description: A video is returned itself. Anything else fails with `media-no-video` (404).
+      parameters:
+        - {name: id, in: path, required: true, description: 'The ID of a photo, entry or search result.', schema: {type: string}}
+        - {name: link, in: query, description: 'Authorises the request in place of the header.', schema: {type: string}}
+        - {name: Range, in: header, schema: {type: string}}
+      responses:
+        '200':
+          description: The video.
+          content:
+            '*/*': {}
+        '206':
+          description: The range.
+          content:
+            '*/*': {}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/media/{id}/converted:
+    get:
+      tags: [lake]
+      operationId: mediaConverted
+      x-access: member
+      summary: Get a video, or that of a live or motion photo, in a format that browsers play.
+      description: The first request starts the conversion, which ends if no request follows within ten seconds. Fails with `media-too-long` (422) or `media-busy` (429).
+      parameters:
+        - {name: id, in: path, required: true, description: 'The ID of a photo, entry or search result.', schema: {type: string}}
+        - {name: link, in: query, description: 'Authorises the request in place of the header.', schema: {type: string}}
+        - {name: Range, in: header, schema: {type: string}}
+        - {name: to, in: query, description: 'H.264 in MP4, or VP8 in WebM.', schema: {type: string, enum: [mp4, webm], default: mp4}}
+      responses:
+        '200':
+          description: The video.
+          content:
+            '*/*': {}
+        '202':
+          description: It is being converted. Ask again.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [queued, seconds]
+                properties:
+                  queued: {type: boolean, description: Whether another video comes first.}
+                  seconds: {type: number, description: How much of the video is done.}
+        '206':
+          description: The range.
+          content:
+            '*/*': {}
+        default: {$ref: '#/components/responses/Problem'}
   /api/histogram:
     get:
       tags: [lake]
@@ -2501,6 +2662,11 @@ paths:
                               max: {type: number, description: The highest daily total or measurement.}
                               total: {type: number, description: Only for counters and sleep.}
                               inBedDays: {type: integer, description: Days that count time in bed because no sleep was recorded.}
+                              phases:
+                                type: object
+                                description: The seconds of each sleep phase, averaged like `value`. Only if phases were recorded.
+                                required: [light, deep, rem, awake]
+                                properties: {light: {type: number}, deep: {type: number}, rem: {type: number}, awake: {type: number}}
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
   /api/vitals/workouts:
@@ -2532,6 +2698,119 @@ paths:
                 properties:
                   workouts: {type: array, items: {$ref: '#/components/schemas/Entry'}}
                   next: {type: string}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/vitals/workouts/{id}:
+    get:
+      tags: [lake]
+      operationId: workout
+      x-access: member
+      summary: Get a workout with its route, speed, heart rate and splits.
+      parameters:
+        - {name: id, in: path, required: true, description: An ID from `/api/vitals/workouts`., schema: {type: string}}
+        - {name: unit, in: query, description: The length of a split., schema: {type: string, enum: [km, mi], default: km}}
+        - {name: zone, in: query, description: Time zone of days on which the user's own is unknown., schema: {type: string, default: UTC}}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+        - {$ref: '#/components/parameters/LakeGeneration'}
+      responses:
+        '200':
+          description: The fields of its `Entry`, and what was recorded during it. Times are Unix milliseconds.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+            Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
+            Lake-Stale-Since: {$ref: '#/components/headers/LakeStaleSince'}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [id, kind, start, sources, sport, route, speed, heartRate, altitude, splits]
+                properties:
+                  id: {type: string}
+                  kind: {$ref: '#/components/schemas/Kind'}
+                  start: {type: integer, format: int64}
+                  end: {type: integer, format: int64}
+                  zone: {type: string}
+                  title: {type: string}
+                  text: {type: string}
+                  person: {type: string}
+                  at: {type: array, items: {type: number}}
+                  distanceMeters: {type: number}
+                  movingSeconds: {type: number}
+                  energyKcal: {type: number}
+                  averageHeartRate: {type: number}
+                  maxHeartRate: {type: number}
+                  ascentMeters: {type: number}
+                  sport: {type: string, enum: [run, ride, walk, swim, ski, row, other]}
+                  sources: {type: array, items: {type: string}}
+                  route: {type: array, description: 'Up to about 2,000 rows of time, longitude and latitude.', items: {type: array, items: {type: number}}}
+                  speed: {type: array, description: Up to about 300 rows of time and metres per second., items: {type: array, items: {type: number}}}
+                  heartRate: {type: array, description: Rows of time and beats per minute., items: {type: array, items: {type: number}}}
+                  altitude: {type: array, description: Rows of time and metres., items: {type: array, items: {type: number}}}
+                  splits:
+                    type: array
+                    description: Each kilometre or mile, and the rest. Empty if the distance was not recorded over time.
+                    items:
+                      type: object
+                      required: [start, end, meters, seconds]
+                      properties:
+                        start: {type: integer, format: int64}
+                        end: {type: integer, format: int64}
+                        meters: {type: number}
+                        seconds: {type: number, description: Without pauses.}
+                        averageHeartRate: {type: number}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/vitals/sleep:
+    get:
+      tags: [lake]
+      operationId: nightsOfSleep
+      x-access: member
+      summary: List the nights and naps that end on some local days, with their phases.
+      parameters:
+        - {name: from, in: query, required: true, description: The first local day., schema: {type: string, format: date}}
+        - {name: to, in: query, required: true, description: 'The day after the last one, at most 366 days later.', schema: {type: string, format: date}}
+        - {name: zone, in: query, description: Time zone of days on which the user's own is unknown., schema: {type: string, default: UTC}}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+        - {$ref: '#/components/parameters/LakeGeneration'}
+      responses:
+        '200':
+          description: The nights, oldest first. Times are Unix milliseconds, and durations are seconds.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+            Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
+            Lake-Stale-Since: {$ref: '#/components/headers/LakeStaleSince'}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [nights]
+                properties:
+                  nights:
+                    type: array
+                    items:
+                      type: object
+                      required: [date, start, end, counted, asleep, light, deep, rem, awake, zone, phases]
+                      properties:
+                        date: {type: string, format: date}
+                        start: {type: integer, format: int64}
+                        end: {type: integer, format: int64}
+                        counted: {type: number, description: 'Time asleep, or time in bed if no sleep was recorded.'}
+                        asleep: {type: number}
+                        light: {type: number}
+                        deep: {type: number}
+                        rem: {type: number}
+                        awake: {type: number}
+                        zone: {type: string}
+                        phases:
+                          type: array
+                          description: In order, without overlaps.
+                          items:
+                            type: object
+                            required: [phase, start, end]
+                            properties:
+                              phase: {type: string, enum: [deep, rem, light, awake, asleep, in_bed]}
+                              start: {type: integer, format: int64}
+                              end: {type: integer, format: int64}
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
   /api/series:
@@ -4284,6 +4563,8 @@ components:
     PhotoTo: {name: to, in: query, description: The local day after the last one., schema: {type: string, format: date}}
     PhotoBox: {name: bbox, in: query, description: 'west,south,east,north. Inferred positions count.', schema: {type: string}}
     PhotoPlace: {name: place, in: query, description: An ID from `/api/places`., schema: {type: string}}
+    PhotoAlbum: {name: album, in: query, description: An ID from `/api/photos/albums`., schema: {type: string}}
+    PhotoFavourite: {name: favourite, in: query, description: Only the favourites of Google Photos., schema: {type: boolean, default: false}}
     PhotoZone: {name: zone, in: query, description: Applies on days when the user's time zone is unknown., schema: {type: string, default: UTC}}
     Polygon:
       name: polygon
@@ -4420,6 +4701,8 @@ components:
         url: {type: string, description: 'Needs no header, and ends at `expires` or with the session.'}
         downloadUrl: {type: string}
         playbackUrl: {type: string, description: 'For a video, the link to play. It can have another type and size.'}
+        motionUrl: {type: string, description: 'For a still, the link to its video, if it is a live or motion photo.'}
+        convertedUrl: {type: string, description: 'The link to a copy of either video that browsers can play.'}
         expires: {type: string, format: date-time}
     MediaStatus:
       type: object
@@ -5206,7 +5489,9 @@ components:
         inferredAt: {type: array, items: {type: number}, description: Where the user was when a photo without a position was taken.}
         file: {$ref: '#/components/schemas/PhotoFile'}
         place: {type: string, description: The ID of the place where the user was staying.}
+        favourite: {type: boolean, description: Present if it is a favourite in Google Photos.}
         town: {type: string, description: Only present when a single photo is requested.}
+        albums: {type: array, items: {type: string}, description: The IDs of its albums. Only present when a single photo is requested.}
     PhotoFile:
       type: object
       description: The file to show. Absent if only a sidecar was imported.
@@ -5216,6 +5501,7 @@ components:
         type: {type: string, description: MIME type.}
         bytes: {type: integer, format: int64}
         width: {type: integer, description: 'Pixels as stored, before rotation.'}
+        rotated: {type: boolean, description: Present if it is shown with its width and height swapped.}
         height: {type: integer}
         seconds: {type: number}
     Entry:
@@ -5713,6 +5999,8 @@ components:
         - `disable-mode`: a `mode` other than `walk`.
         - `set-note`: `text` and a `subject`, which is `day` with `date`, `place` with `lon` and `lat`, or `trip` with
           `first_day` and `last_day`.
+        - `retime-photo`: `photo`, `local_time`.
+        - `move-photo`: `photo`, `lon`, `lat`. It is refused with `photo-in-deleted-period` if the photo is in one.
         - `delete`: `start`, `end`.
 
         `delete` must be sent on its own. It permanently deletes all location records in the period. Photos and other
@@ -5725,7 +6013,9 @@ components:
       properties:
         kind:
           type: string
-          enum: [name-place, move-stay, retime-stay, merge-stays, split-stay, hide-stay, confirm-stay, carry-device, set-mode, prefer-payload, delete, add-move, exclude-points, set-note, disable-mode]
+          enum: [name-place, move-stay, retime-stay, merge-stays, split-stay, hide-stay, confirm-stay, carry-device, set-mode, prefer-payload, delete, add-move, exclude-points, set-note, disable-mode, retime-photo, move-photo]
+        photo: {type: string, description: 'An ID from `/api/photos`. It is stored as the ID of the photo''s file, if it has one.'}
+        local_time: {type: string, description: 'Such as `2020-01-02T03:04:05`: the time on a clock where the photo was taken.'}
         lon: {type: number, description: Degrees.}
         lat: {type: number, description: Degrees.}
         name: {type: string, maxLength: 200}
@@ -5737,6 +6027,11 @@ components:
         source: {type: string, description: As in `/api/carried`.}
         device: {type: string, description: As in `/api/carried`.}
         mode: {type: string, enum: [walk, run, cycle, car, bus, train, ferry, plane]}
+        mode_detail:
+          type: string
+          description: |
+            Optional for `set-mode` and `add-move`: a vehicle or activity within the mode, as in `Move`. An empty string
+            means none. Without the field, a move whose mode stays the same keeps its detail.
         within:
           type: object
           description: |
@@ -6688,8 +6983,8 @@ components:
             type: object
             required: [type, value, start, end]
             properties:
-              type: {type: string, enum: [time, kind, person, place]}
-              value: {type: string, description: 'For a time, the first and last day, such as `2019-01-01/2019-12-31`, with `..` for an open end.'}
+              type: {type: string, enum: [time, kind, person, place, subject, label, has, not-subject, not-label, not-has]}
+              value: {type: string, description: 'For a time, the first and last day, such as `2019-01-01/2019-12-31`, with `..` for an open end. Several kinds are separated by commas.'}
               start: {type: integer}
               end: {type: integer}
         corrections:
@@ -6701,6 +6996,7 @@ components:
             properties:
               word: {type: string}
               suggestion: {type: string}
+        unknown_operators: {type: array, items: {type: string}, description: 'Words such as `is:unread` that were searched as text. Absent if there are none.'}
         notice: {type: string, description: Why the requested mode could not be used.}
         indexing: {type: boolean, description: Whether some data is not in the word index yet.}
     Mailbox:
@@ -6718,6 +7014,7 @@ components:
         subject: {type: string}
         snippet: {type: string}
         labels: {type: array, items: {type: string}}
+        ownLabels: {type: array, items: {type: string}, description: The labels that the user made.}
         hasAttachments: {type: boolean}
         count: {type: integer}
         senders: {type: array, items: {$ref: '#/components/schemas/Mailbox'}}
@@ -6737,6 +7034,7 @@ components:
         subject: {type: string}
         snippet: {type: string}
         labels: {type: array, items: {type: string}}
+        ownLabels: {type: array, items: {type: string}, description: The labels that the user made.}
         hasAttachments: {type: boolean}
         from: {type: array, items: {$ref: '#/components/schemas/Mailbox'}}
         to: {type: array, items: {$ref: '#/components/schemas/Mailbox'}}
@@ -6756,6 +7054,16 @@ components:
       type: object
       required: [labels, indexing]
       properties:
+        counts:
+          type: array
+          description: The number of emails with each label. Spam and trash count only under their own label.
+          items:
+            type: object
+            required: [label, role, emails]
+            properties:
+              label: {type: string}
+              role: {type: string, enum: [inbox, starred, important, sent, drafts, chat, spam, trash, state, category, own]}
+              emails: {type: integer}
         labels: {type: array, items: {type: string}}
         indexing: {type: boolean, description: 'Whether threads are still being derived, so that some emails are missing.'}
     MailNotice:
@@ -6782,6 +7090,7 @@ components:
         text: {type: string}
         html: {type: [string, 'null'], description: 'Sanitised. An inline image has the number of its part in `data-part`.'}
         blockedImages: {type: integer}
+        remoteImages: {type: integer, description: The number of images whose address `images` adds.}
         attachments: {type: array, items: {$ref: '#/components/schemas/MailAttachment'}}
         notices: {type: array, items: {$ref: '#/components/schemas/MailNotice'}}
         unavailable: {description: Why the original cannot be read., oneOf: [{$ref: '#/components/schemas/MailNotice'}, {type: 'null'}]}

@@ -190,12 +190,16 @@ record Belongings(Account member, TestDatabase database) {
                 "place",
                 find(member.own("GET /api/places"), "places", "Home of").getString("id"));
         member.put("mail", entry(member, "2019-04-02", "Ramen with"));
+        member.put("workout", member.own("GET /api/vitals/workouts").at("/workouts/0/id"));
         member.put("appointment", entry(member, "2019-04-02", "Dinner"));
         member.put("person", member.own("GET /api/people").at("/people/0/id"));
         member.put("video", member.own("GET /api/photos").at("/photos/0/id"));
         member.put("photoFile", member.own("GET /api/photos").at("/photos/1/file/id"));
         member.put("photo", member.own("GET /api/photos").at("/photos/1/id"));
         member.put("photoLink", member.own("GET /api/media/{photo}").at("/url").replaceFirst(".*link=", ""));
+        Await.until(
+                "the video is converted",
+                () -> member.own("GET /api/media/{photo}/converted").status() == 200);
         member.put("videoLink", member.own("GET /api/media/{video}").at("/url").replaceFirst(".*link=", ""));
         member.put(
                 "journal",

@@ -142,13 +142,15 @@ final class Life {
         life.add("Takeout/Calendar/me.ics", CALENDAR);
         life.add("apple_health_export/export.xml", HEALTH);
         life.add("Takeout/Location History/Semantic Location History/2019/2019_APRIL.json", VISIT);
+        life.add("Takeout/Google Photos/Album/metadata.json", "{'albumData':{'title':'Album of {word}'}}");
         String taken = member.fill("{year}-05-05T12:00:00Z");
-        life.addMedia("{word}.jpg", taken, TestPhoto.at(taken).bytes());
         try (InputStream clip = Life.class.getResourceAsStream("/photos/clip.mp4")) {
-            life.addMedia(
-                    "clip.mp4",
-                    "2019-04-02T19:00:00Z",
-                    Objects.requireNonNull(clip).readAllBytes());
+            byte[] video = Objects.requireNonNull(clip).readAllBytes();
+            life.addMedia("clip.mp4", "2019-04-02T19:00:00Z", video);
+            var motionPhoto = new ByteArrayOutputStream();
+            motionPhoto.write(TestPhoto.at(taken).bytes());
+            motionPhoto.write(video);
+            life.addMedia("{word}.jpg", taken, motionPhoto.toByteArray());
         }
         return zip(life.files);
     }

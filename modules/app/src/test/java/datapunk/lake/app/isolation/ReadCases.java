@@ -35,6 +35,7 @@ final class ReadCases {
             GET /api/mail/threads?person={person} | {word}
             GET /api/mail/threads/{mail} | A table for {word}
             GET /api/mail/labels | {word}
+            GET /api/mail/correspondents | Pen friend {word}
             GET /api/mail/messages/{mail} | The soup of {word}
             GET /api/mail/messages/{mail}/original | The soup of {word}
             GET /api/mail/messages/{mail}/parts/{part=1} | The recipe of {word}
@@ -69,6 +70,7 @@ final class ReadCases {
             GET /api/photos | {word}
             GET /api/photos?place={place} | {word}
             GET /api/photos/days | {year}-05-05
+            GET /api/photos/albums | Album of {word}
             GET /api/photos/sample | {word}
             GET /api/photos/clusters?zoom=5 | {lat}
             GET /api/photos/{photo} | {word}
@@ -82,6 +84,9 @@ final class ReadCases {
             GET /api/media/{photoFile}/original | free{word}
             GET /api/media/{mail}/original | The soup of {word}
             GET /api/media/{video}/playback | free{word}
+            GET /api/media/{video}/motion | free{word}
+            GET /api/media/{photo}/converted | video/mp4
+            GET /api/media/{photo}/details | 'motion':true
             GET /api/histogram | {year}-05-01
             GET /api/devices | {word}
             GET /api/sources | 'fixes':{filePoints},
@@ -89,6 +94,8 @@ final class ReadCases {
             GET /api/vitals/days | {year}-05-05
             GET /api/vitals/series | 'total':{steps}.0
             GET /api/vitals/workouts | 'distanceMeters':{steps}.0
+            GET /api/vitals/workouts/{workout} | 'distanceMeters':{steps}.0
+            GET /api/vitals/sleep?from={year}-05-01&to={year}-06-01 | {year}-05-05
             GET /api/series?kind=steps&by=day | ,1,{steps},{steps},
             GET /api/series?kind=steps&by=none&from=2019-04-02T00:00:00Z&to=2019-04-03T00:00:00Z | ,{steps},
             GET /api/imports | {word}
@@ -124,6 +131,10 @@ final class ReadCases {
                 Request.of("GET /api/media/{photo}/original?link={credential}").using("photoLink"), "free{word}"));
         all.add(new Read(
                 Request.of("GET /api/media/{video}/playback?link={credential}").using("videoLink"), "free{word}"));
+        all.add(new Read(
+                Request.of("GET /api/media/{video}/motion?link={credential}").using("videoLink"), "free{word}"));
+        all.add(new Read(
+                Request.of("GET /api/media/{photo}/converted?link={credential}").using("photoLink"), "video/mp4"));
         impersonal().forEach(all::add);
         return all;
     }

@@ -123,6 +123,11 @@ final class WriteCases {
                 "{'corrections':[{'kind':'delete','start':'2019-04-{day}T01:00:00Z','end':'2019-04-{day}T03:00:00Z',"
                         + "'originals':'keep'}]}",
                 "block");
+        add(
+                BY_ID,
+                "POST /api/corrections",
+                "{'corrections':[{'kind':'move-photo','photo':'{photo}','lon':{lon},'lat':{lat}}]}",
+                "correction");
         add(BY_ID, "DELETE /api/corrections/{correction}", "", "correction");
         add(BY_ID, "POST /api/items/restore", "{'ids':['{hidden}']}", "hidden_item");
         add(BY_ID, "POST /api/items/hide", "{'ids':['{appointment}']}", "hidden_item");

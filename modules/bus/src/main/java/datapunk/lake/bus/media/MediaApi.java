@@ -9,9 +9,11 @@ import datapunk.lake.bus.immich.ImmichApi;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.account.PurgeApi;
 import datapunk.lake.model.Owner;
+import datapunk.lake.model.media.Exposure;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
@@ -29,6 +31,12 @@ public final class MediaApi {
     /** Starts to stream a video that Immich has prepared for browsers. Other files are played from {@link #OPEN}. */
     public static final Call<Play, Playback> PLAY = new Call<>("media.video.play", Duration.ofMinutes(3));
 
+    /** Returns a video, or that of a live or motion photo. */
+    public static final Call<Item, MediaFile> OPEN_VIDEO = new Call<>("media.video.open", Duration.ofMinutes(10));
+    /** Returns that video in a format for browsers, or starts or continues its conversion. */
+    public static final Call<Convert, Conversion> CONVERT = new Call<>("media.video.convert", SHORT);
+    /** Reads the camera details of a photo or video from its file. */
+    public static final Call<Item, Details> DETAILS = new Call<>("media.details.read", Duration.ofMinutes(10));
     /** Returns an upright JPEG without metadata, of a photo or of the start of a video. */
     public static final Call<ReadThumbnail, Thumbnail> THUMBNAIL =
             new Call<>("media.thumbnail.read", Duration.ofMinutes(5));
@@ -86,6 +94,31 @@ public final class MediaApi {
 
     /** The stream of a video, if it has one. */
     public record Playback(Optional<ImmichApi.Video> video) implements BusMessage {}
+
+    /** A format that browsers play. */
+    public enum VideoFormat {
+        /** H.264 and AAC. */
+        MP4,
+        /** VP8 and Opus, for browsers without H.264. */
+        WEBM;
+
+        /** Its file extension, which is also its name in the API. */
+        public String extension() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** Requests a converted video. */
+    public record Convert(Item item, VideoFormat format) implements BusMessage {}
+
+    /** The converted video, or else whether it still waits for its turn and how many of its seconds are done. */
+    public record Conversion(Optional<MediaFile> video, boolean queued, double seconds) implements BusMessage {}
+
+    /** The camera of a file, which may be empty, and whether it is a live or motion photo. */
+    public record Details(String camera, Exposure exposure, boolean hasMotion) implements BusMessage {
+        /** Nothing is known. */
+        public static final Details NONE = new Details("", Exposure.UNKNOWN, false);
+    }
 
     /** A JPEG, or a WebP from Immich. */
     public record Thumbnail(Body image, String type) implements BusMessage {

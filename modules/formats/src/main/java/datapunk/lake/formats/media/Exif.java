@@ -9,6 +9,7 @@ import com.drew.metadata.exif.ExifDirectoryBase;
 import com.drew.metadata.exif.ExifIFD0Directory;
 import com.drew.metadata.exif.GpsDirectory;
 import datapunk.lake.formats.media.CaptureTime.Source;
+import datapunk.lake.model.media.Exposure;
 import java.util.OptionalLong;
 
 /** Reads a block of Exif, which is a small TIFF file, and the XMP and IPTC that a TIFF file may contain. */
@@ -49,6 +50,12 @@ final class Exif {
         facts.maker(text(ExifDirectoryBase.TAG_MAKE));
         facts.model(text(ExifDirectoryBase.TAG_MODEL));
         facts.text(text(ExifDirectoryBase.TAG_IMAGE_DESCRIPTION));
+        facts.exposure(new Exposure(
+                text(ExifDirectoryBase.TAG_LENS_MODEL),
+                setting(ExifDirectoryBase.TAG_EXPOSURE_TIME),
+                setting(ExifDirectoryBase.TAG_FNUMBER),
+                setting(ExifDirectoryBase.TAG_ISO_EQUIVALENT),
+                setting(ExifDirectoryBase.TAG_FOCAL_LENGTH)));
         GpsDirectory gps = metadata.getFirstDirectoryOfType(GpsDirectory.class);
         GeoLocation place = gps == null ? null : gps.getGeoLocation();
         if (gps != null && place != null) {
@@ -81,6 +88,17 @@ final class Exif {
     private static long number(Directory directory, int tag) {
         Long number = directory.getLongObject(tag);
         return number == null ? 0 : number;
+    }
+
+    /** The first positive number with this tag; 0 if there is none. */
+    private double setting(int tag) {
+        for (Directory directory : metadata.getDirectoriesOfType(ExifDirectoryBase.class)) {
+            Double value = directory.getDoubleObject(tag);
+            if (value != null && value > 0 && Double.isFinite(value)) {
+                return value;
+            }
+        }
+        return 0;
     }
 
     /** The first text with this tag; empty if there is none. */

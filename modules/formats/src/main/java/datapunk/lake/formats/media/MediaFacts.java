@@ -4,6 +4,7 @@ import datapunk.lake.formats.AttributesBuilder;
 import datapunk.lake.formats.time.ZonelessTimes;
 import datapunk.lake.geo.WallClock;
 import datapunk.lake.model.Shape;
+import datapunk.lake.model.media.Exposure;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ final class MediaFacts {
     private double seconds;
     private int orientation = 1;
     private boolean isTransformed;
+    private Exposure exposure = Exposure.UNKNOWN;
 
     /** Where it was taken in degrees, unless that is nowhere or 0, 0. @param metres above the sea, 0 when unknown */
     void position(double longitude, double latitude, double metres) {
@@ -47,6 +49,18 @@ final class MediaFacts {
 
     void model(String name) {
         model = model.isEmpty() ? name.strip() : model;
+    }
+
+    void exposure(Exposure settings) {
+        exposure = exposure.equals(Exposure.UNKNOWN) ? settings : exposure;
+    }
+
+    FileMetadata metadata() {
+        return new FileMetadata(device(), exposure, orientation, Math.max(width, height));
+    }
+
+    private String device() {
+        return model.startsWith(maker) ? model : (maker + " " + model).strip();
     }
 
     /** What somebody has written into the file. */
@@ -135,7 +149,7 @@ final class MediaFacts {
 
     /** Adds what has no place of its own. */
     void addTo(AttributesBuilder attributes) {
-        put(attributes, "device", model.startsWith(maker) ? model : (maker + " " + model).strip());
+        put(attributes, "device", device());
         put(attributes, "utcOffset", offset);
         if (utcAssumed) {
             attributes.putJson("utcAssumed", "true");
@@ -149,6 +163,9 @@ final class MediaFacts {
         if (width > 0) {
             attributes.putJson("width", Long.toString(width));
             attributes.putJson("height", Long.toString(height));
+        }
+        if (orientation >= 5 && width > height) {
+            attributes.putJson("rotated", "true");
         }
         if (altitude != 0 && Double.isFinite(altitude)) {
             attributes.putJson("altitude", Double.toString(altitude));

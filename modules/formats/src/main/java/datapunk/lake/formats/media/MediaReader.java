@@ -42,7 +42,7 @@ abstract sealed class MediaReader implements FormatReader permits PhotoReader, S
 
     /**
      * Version 2 reads XMP and IPTC, HEIC with its index at the end, and converts local times by position. Version 3
-     * ignores false offsets, reads dates in names, and leaves out the thumbnail caches of other programs.
+     * ignores false offsets, reads dates in names and rotations, and leaves out the thumbnail caches of other programs.
      */
     @Override
     public int version() {
@@ -76,15 +76,7 @@ abstract sealed class MediaReader implements FormatReader permits PhotoReader, S
         var bytes = new MediaBytes(content.bytes());
         var facts = new MediaFacts();
         MediaType type = MediaType.of(new ContentHead(bytes.head())).orElse(MediaType.JPEG);
-        try {
-            if (type.kind() == Kind.PHOTO) {
-                PhotoFile.read(type, bytes, facts);
-            } else if (type.isMadeOfBoxes()) {
-                BoxFile.read(bytes, false, facts);
-            }
-        } catch (EOFException e) {
-            // It is cut or says nonsense; what it said before holds.
-        }
+        readFacts(type, bytes, facts);
         facts.finish(content.name(), new ZonelessTimes(content.options(), sink));
         long size = content.size() < 0 ? bytes.length() : content.size();
         if (content.isAlone() && facts.time().isEmpty() && facts.position().isEmpty()) {
@@ -94,6 +86,18 @@ abstract sealed class MediaReader implements FormatReader permits PhotoReader, S
         }
         sink.count("files");
         sink.record(item(content, type, size, bytes.head(), facts));
+    }
+
+    static void readFacts(MediaType type, MediaBytes bytes, MediaFacts facts) throws IOException {
+        try {
+            if (type.kind() == Kind.PHOTO) {
+                PhotoFile.read(type, bytes, facts);
+            } else if (type.isMadeOfBoxes()) {
+                BoxFile.read(bytes, false, facts);
+            }
+        } catch (EOFException e) {
+            // It is cut or says nonsense; what it said before holds.
+        }
     }
 
     private static ItemRecord item(Content content, MediaType type, long size, byte[] head, MediaFacts facts) {

@@ -113,6 +113,11 @@ enum MediaType {
         return magic.length() > 2 || this == BMP || this == AVCHD ? FormatReader.CERTAIN : 50;
     }
 
+    /** Whether the whole file has the structure of an Exif block. */
+    boolean isTiff() {
+        return this == TIFF || this == TIFF_MOTOROLA || this == OLYMPUS || this == PANASONIC;
+    }
+
     /** Whether {@link BoxFile} reads it. */
     boolean isMadeOfBoxes() {
         return offset == 4 && this != AVCHD;

@@ -51,11 +51,23 @@ public final class MediaFaults {
     public static final Fault UNSUPPORTED =
             Fault.user("media-unsupported", "This format cannot be shown. You can still download the file.");
 
-    /** The decoder is not installed. */
-    public static final Fault TOOL_MISSING = Fault.user(
-            "media-tool-missing",
-            "Showing this file needs libvips (photos) or ffmpeg (videos). Install it on the server and restart the lake.");
-
+    /** The code of the faults that name a missing decoder. */
+    public static final String TOOL_MISSING = "media-tool-missing";
+    /** The decoder of photos is not installed. */
+    public static final Fault VIPS_MISSING =
+            Fault.user(TOOL_MISSING, "Showing this file needs libvips. Install it on the server and restart the lake.");
+    /** The decoder of videos is not installed. */
+    public static final Fault FFMPEG_MISSING =
+            Fault.user(TOOL_MISSING, "Showing this file needs ffmpeg. Install it on the server and restart the lake.");
+    /** It is a still without a video. */
+    public static final Fault NO_VIDEO =
+            Fault.missing("media-no-video", "This file is neither a video nor a live or motion photo.");
+    /** Its conversion exceeds the limit of time or size. */
+    public static final Fault TOO_LONG =
+            Fault.user("media-too-long", "This video is too long to be converted. You can still download the file.");
+    /** The queue of conversions is full. */
+    public static final Fault BUSY =
+            Fault.user("media-busy", "Too many videos are being converted. Try again in a moment.");
     /** It is from a deleted period, and its metadata cannot be removed. */
     public static final Fault NOT_ERASED = Fault.user(
             "media-position-kept",

@@ -13,11 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** Runs a program on untrusted files, with limits on time and memory and without the lake's environment. */
 final class Decoder {
     private static final long MEMORY_KIB = 1_500_000;
+    private static final long CHECK_NANOS = 500_000_000;
     private static final int MAX_ERROR_BYTES = 4096;
 
     private static final List<String> INHERITED = List.of("PATH", "LD_LIBRARY_PATH", "LANG");
@@ -34,7 +37,14 @@ final class Decoder {
             if (mentions("memory", "allocat", "too large", "exceed")) {
                 return MediaFaults.TOO_LARGE;
             }
-            return mentions("not a known", "unsupported", "not supported", "blocked", "not configured", "no decod")
+            return mentions(
+                            "not a known",
+                            "unsupported",
+                            "not supported",
+                            "blocked",
+                            "not configured",
+                            "no decod",
+                            "unknown encoder")
                     ? MediaFaults.UNSUPPORTED
                     : MediaFaults.DAMAGED;
         }
@@ -46,6 +56,12 @@ final class Decoder {
 
     /** Runs a command in a folder, at a low priority if nobody waits for it. */
     static Exit run(List<String> command, Path folder, Duration limit, boolean background) throws IOException {
+        return run(command, folder, limit, background, () -> false);
+    }
+
+    /** The same, but the program is ended like one that timed out as soon as it is abandoned. */
+    static Exit run(List<String> command, Path folder, Duration limit, boolean background, BooleanSupplier abandoned)
+            throws IOException {
         // Some systems refuse a limit, which must not stop the program. CPU time also ends one that outlives the lake.
         long cpuSeconds = Runtime.getRuntime().availableProcessors() * (limit.toSeconds() + 1);
         List<String> words = new ArrayList<>(List.of(
@@ -74,7 +90,7 @@ final class Decoder {
         Process process = builder.start();
         try {
             process.getOutputStream().close();
-            boolean ended = process.waitFor(limit);
+            boolean ended = awaitEnd(process, limit, abandoned);
             try (InputStream in = Files.newInputStream(log)) {
                 String errors = new String(in.readNBytes(MAX_ERROR_BYTES), StandardCharsets.ISO_8859_1);
                 if (errors.contains("No space left")) {
@@ -92,5 +108,16 @@ final class Decoder {
                 children.forEach(ProcessHandle::destroyForcibly);
             }
         }
+    }
+
+    private static boolean awaitEnd(Process process, Duration limit, BooleanSupplier abandoned)
+            throws InterruptedException {
+        long end = System.nanoTime() + limit.toNanos();
+        while (!process.waitFor(Math.min(end - System.nanoTime(), CHECK_NANOS), TimeUnit.NANOSECONDS)) {
+            if (end - System.nanoTime() <= 0 || abandoned.getAsBoolean()) {
+                return false;
+            }
+        }
+        return true;
     }
 }

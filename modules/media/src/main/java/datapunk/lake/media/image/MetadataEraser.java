@@ -76,7 +76,7 @@ public final class MetadataEraser {
         } catch (EOFException _) {
             throw MediaFaults.NOT_ERASED.exception();
         } catch (FaultException e) {
-            throw e.fault().equals(MediaFaults.TOOL_MISSING) ? e : MediaFaults.NOT_ERASED.exception();
+            throw e.fault().code().equals(MediaFaults.TOOL_MISSING) ? e : MediaFaults.NOT_ERASED.exception();
         }
         Files.move(result, file, StandardCopyOption.REPLACE_EXISTING);
     }

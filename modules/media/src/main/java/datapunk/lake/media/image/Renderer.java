@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Turns photos and videos into upright JPEGs without metadata. All methods block. Thread-safe. */
@@ -28,21 +27,8 @@ public final class Renderer {
     /** The largest phone cameras have 200 megapixels. */
     static final long MAX_PIXELS = 268_000_000;
 
-    private static final String JPEG_END = "\u00ff\u00d9";
     private static final int BACKGROUND_PATIENCE = 4;
     private static final String BMP = "image/bmp";
-    /** libvips does not trust its own reader of JPEG XL, so ffmpeg reads that too. */
-    private static final Map<String, String> FFMPEG_FORMATS = Map.of(
-            "image/jxl", "jpegxl_pipe",
-            "video/mp2t", "mpegts",
-            "video/mp4", "mov",
-            "video/quicktime", "mov",
-            "video/3gpp", "mov",
-            "video/x-matroska", "matroska",
-            "video/x-msvideo", "avi",
-            "video/mpeg", "mpeg",
-            "video/x-flv", "flv",
-            "video/x-ms-wmv", "asf");
 
     /** A file whose name has only letters and digits. Its JPEG is written beside it. */
     public record Input(Path file, String type) {
@@ -88,7 +74,7 @@ public final class Renderer {
 
     /** Whether all that can be rendered of a file is a thumbnail, as in a raw file without a large preview. */
     public static boolean hasOnlyThumbnail(Input input) throws IOException {
-        return input.type().equals(TiffFile.TYPE) && TiffFile.read(input.file()).hasOnlyThumbnail();
+        return RawPreviews.hasOnlyThumbnail(input.file(), input.type());
     }
 
     /** Renders one file, or throws the fault that says why it cannot be. */
@@ -109,7 +95,7 @@ public final class Renderer {
                 if (input.type().equals(BMP)) {
                     var bitmap = new Photo(input, input.name(), 1, false);
                     check(input, run(javaThumbnails(List.of(bitmap), target), input, target, 1));
-                } else if (input.type().startsWith("image/") && !FFMPEG_FORMATS.containsKey(input.type())) {
+                } else if (input.type().startsWith("image/") && !FfmpegInput.reads(input.type())) {
                     photos.add(checked(input));
                 } else {
                     check(input, run(frame(input, target), input, target, 1));
@@ -166,12 +152,11 @@ public final class Renderer {
     /** libvips would fill the missing part of a truncated file with grey, and work through a bomb until its time is up. */
     private Photo checked(Input input) throws IOException {
         if (tools.vips().isEmpty() && !List.of("image/jpeg", "image/png").contains(input.type())) {
-            throw MediaFaults.TOOL_MISSING.exception();
+            throw MediaFaults.VIPS_MISSING.exception();
         }
         // libvips drops the extension, so the output has the same name either way.
         String preview = input.name() + ".preview";
-        if (input.type().equals(TiffFile.TYPE)
-                && TiffFile.read(input.file()).extractPreview(input.folder().resolve(preview))) {
+        if (RawPreviews.extract(input.file(), input.type(), input.folder().resolve(preview))) {
             return new Photo(input, preview, 1, false);
         }
         if (isHeif(input)) {
@@ -182,7 +167,7 @@ public final class Renderer {
         if (!ImageFile.knows(input.type())) {
             return new Photo(input, input.name(), 1, false);
         }
-        ImageFile image = input.type().equals("image/jpeg") && endsWith(input.file(), JPEG_END)
+        ImageFile image = input.type().equals("image/jpeg") && endsWith(input.file(), EmbeddedJpeg.END)
                 ? JpegFilter.header(input.file())
                 : ImageFile.filter(input.file(), input.type(), OutputStream.nullOutputStream());
         if (image.pixels() > MAX_PIXELS || image.pixels() < 0) {
@@ -208,7 +193,7 @@ public final class Renderer {
     }
 
     private static boolean isRendered(Input input) throws IOException {
-        return Files.exists(input.output()) && endsWith(input.output(), JPEG_END);
+        return Files.exists(input.output()) && endsWith(input.output(), EmbeddedJpeg.END);
     }
 
     private static boolean endsWith(Path file, String end) throws IOException {
@@ -279,22 +264,12 @@ public final class Renderer {
         List<String> command = ffmpeg(input);
         command.addAll(
                 List.of("-map", "0:v", "-map", "0:a?", "-map_metadata", "-1", "-map_chapters", "-1", "-c", "copy"));
-        command.addAll(List.of("-f", format(input), output.getFileName().toString()));
+        command.addAll(List.of(
+                "-f", FfmpegInput.format(input.type()), output.getFileName().toString()));
         return Decoder.run(command, input.folder(), limit, false).succeeded();
     }
 
-    /** The fixed format keeps a file that is really a playlist from opening other files or URLs. */
     private List<String> ffmpeg(Input input) {
-        String format = format(input);
-        String program =
-                tools.ffmpeg().orElseThrow(MediaFaults.TOOL_MISSING::exception).toString();
-        List<String> command = new ArrayList<>(List.of(program, "-nostdin", "-y", "-v", "error", "-threads", "1"));
-        command.addAll(List.of("-max_pixels", Long.toString(MAX_PIXELS), "-protocol_whitelist", "file"));
-        command.addAll(List.of("-f", format, "-i", input.name()));
-        return command;
-    }
-
-    private static String format(Input input) {
-        return Optional.ofNullable(FFMPEG_FORMATS.get(input.type())).orElseThrow(MediaFaults.UNSUPPORTED::exception);
+        return FfmpegInput.command(tools, input.type(), input.name(), 1);
     }
 }

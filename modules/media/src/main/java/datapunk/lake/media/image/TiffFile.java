@@ -1,12 +1,8 @@
 package datapunk.lake.media.image;
 
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -16,7 +12,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.commons.io.IOUtils;
 
 /**
  * The pictures in a TIFF file. libvips decodes only the first directory, which in raw files built on TIFF, such as DNG,
@@ -38,13 +33,15 @@ final class TiffFile {
     private static final int JPEG_LENGTH = 514;
     private static final int DNG_VERSION = 50706;
     private static final long OLD_JPEG = 6;
-    private static final int MAX_JPEG_SEGMENTS = 100;
+    private static final char CR2_MARK = 0x4352;
+    /** The photometric interpretations of a colour filter array and of linear raw data. */
+    private static final Set<Long> SENSOR_DATA = Set.of(32_803L, 34_892L);
 
     /** RGB and YCbCr. Sensor data, masks and depth maps have other values. */
     private static final Set<Long> COLOUR = Set.of(2L, 6L);
 
-    /** A picture with its longest side: a JPEG at a range of the file, or the directory itself if the length is 0. */
-    private record Preview(long side, TiffDirectory directory, long offset, long length) {}
+    /** A picture with its longest side: a JPEG that ends at a position of the file, or else the directory itself. */
+    private record Preview(long side, TiffDirectory directory, Optional<EmbeddedJpeg> jpeg, long end) {}
 
     private final Path file;
     private final List<TiffDirectory> directories;
@@ -60,7 +57,7 @@ final class TiffFile {
         try (var channel = FileChannel.open(file)) {
             List<TiffDirectory> directories = TiffDirectory.readAll(channel);
             List<Preview> previews = new ArrayList<>();
-            if (!directories.isEmpty() && !isFullPicture(directories.getFirst())) {
+            if (!directories.isEmpty() && (!isDecodable(directories.getFirst()) || isCanonRaw(channel))) {
                 for (TiffDirectory directory : directories) {
                     findPreview(channel, directory).ifPresent(previews::add);
                 }
@@ -69,38 +66,24 @@ final class TiffFile {
         }
     }
 
+    /** The first directory of a CR2 file is a JPEG in a form that libvips does not read. */
+    private static boolean isCanonRaw(FileChannel channel) throws IOException {
+        return TiffDirectory.read(channel, Long.BYTES, 2).getChar(0) == CR2_MARK;
+    }
+
     private static Optional<Preview> findPreview(FileChannel channel, TiffDirectory directory) throws IOException {
         boolean isStrip = directory.value(COMPRESSION) == OLD_JPEG && directory.count(STRIP_OFFSETS) == 1;
         long offset = directory.value(isStrip ? STRIP_OFFSETS : JPEG_OFFSET);
         long length = directory.value(isStrip ? STRIP_LENGTHS : JPEG_LENGTH);
-        long side = length > 2 && offset + length <= channel.size() ? readJpegSide(channel, offset) : 0;
-        if (side > 0) {
-            return Optional.of(new Preview(side, directory, offset, length));
+        Optional<EmbeddedJpeg> jpeg = length > 2 && offset + length <= channel.size()
+                ? EmbeddedJpeg.readAt(channel, offset)
+                : Optional.empty();
+        if (jpeg.isPresent()) {
+            return Optional.of(new Preview(jpeg.get().side(), directory, jpeg, offset + length));
         }
         return hasPixels(directory) && COLOUR.contains(directory.value(PHOTOMETRIC))
-                ? Optional.of(new Preview(side(directory), directory, 0, 0))
+                ? Optional.of(new Preview(side(directory), directory, Optional.empty(), 0))
                 : Optional.empty();
-    }
-
-    /** The longest side of an ordinary JPEG; 0 for anything else, such as losslessly compressed sensor data. */
-    private static long readJpegSide(FileChannel channel, long offset) throws IOException {
-        try {
-            long position = offset + 2;
-            for (int i = 0; i < MAX_JPEG_SEGMENTS; i++) {
-                ByteBuffer segment = TiffDirectory.read(channel, position, 9);
-                int marker = segment.getChar(0);
-                if (marker >= 0xffc0 && marker <= 0xffc2) {
-                    return Math.max(segment.getChar(5), segment.getChar(7));
-                }
-                if (marker < 0xffc4 || marker == 0xffda) {
-                    return 0;
-                }
-                position += 2 + segment.getChar(2);
-            }
-            return 0;
-        } catch (EOFException _) {
-            return 0;
-        }
     }
 
     private static long side(TiffDirectory directory) {
@@ -115,20 +98,31 @@ final class TiffFile {
         return hasPixels(directory) && (directory.value(SUBFILE_TYPE) & 1) == 0;
     }
 
+    private static boolean isDecodable(TiffDirectory directory) {
+        return isFullPicture(directory) && !SENSOR_DATA.contains(directory.value(PHOTOMETRIC));
+    }
+
+    /** The longest side of the largest preview; 0 if there is none. */
+    long previewSide() {
+        return preview.map(Preview::side).orElse(0L);
+    }
+
     /** Whether the first directory is all there is to see: the file has no further pages and no sensor data. */
     boolean isOnePicture() {
         return !directories.isEmpty()
                 && directories.getFirst().count(DNG_VERSION) == 0
+                && !SENSOR_DATA.contains(directories.getFirst().value(PHOTOMETRIC))
                 && directories.stream().skip(1).noneMatch(TiffFile::isFullPicture)
                 && !hasOnlyThumbnail();
     }
 
     /** Whether the best picture that can be decoded is less than half as wide as the file's own. */
     boolean hasOnlyThumbnail() {
-        if (directories.isEmpty() || isFullPicture(directories.getFirst())) {
+        if (directories.isEmpty() || isDecodable(directories.getFirst())) {
             return false;
         }
-        long shown = preview.map(Preview::side).orElse(side(directories.getFirst()));
+        TiffDirectory first = directories.getFirst();
+        long shown = preview.map(Preview::side).orElse(isFullPicture(first) ? 0 : side(first));
         return directories.stream().anyMatch(directory -> side(directory) > 2 * shown);
     }
 
@@ -138,26 +132,16 @@ final class TiffFile {
             return false;
         }
         Preview best = preview.get();
-        if (best.length() > 0) {
-            writeJpeg(best, target);
+        if (best.jpeg().isPresent()) {
+            best.jpeg()
+                    .get()
+                    .extract(file, best.end(), Math.clamp(directories.getFirst().value(ORIENTATION), 1, 8), target);
         } else if (best.directory().equals(directories.getFirst())) {
             return false;
         } else {
             writeTiff(best.directory(), target);
         }
         return true;
-    }
-
-    /** A preview has no orientation of its own, so that of the file is put in front of it. */
-    private void writeJpeg(Preview jpeg, Path target) throws IOException {
-        byte[] exif = Orientation.exif(Math.clamp(directories.getFirst().value(ORIENTATION), 1, 8));
-        try (var channel = FileChannel.open(file);
-                OutputStream out = Files.newOutputStream(target)) {
-            out.write(new byte[] {(byte) 0xff, (byte) 0xd8, (byte) 0xff, (byte) 0xe1, 0, (byte) (8 + exif.length)});
-            out.write("Exif\0\0".getBytes(StandardCharsets.US_ASCII));
-            out.write(exif);
-            IOUtils.copyLarge(Channels.newInputStream(channel.position(jpeg.offset() + 2)), out, 0, jpeg.length() - 2);
-        }
     }
 
     /** Copies the file, and makes the directory its first and only one. */

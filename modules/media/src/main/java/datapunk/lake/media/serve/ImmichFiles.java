@@ -6,6 +6,7 @@ import datapunk.lake.bus.immich.ImmichApi.Asset;
 import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.media.MediaApi.Description;
 import datapunk.lake.bus.media.MediaApi.MediaFile;
+import datapunk.lake.media.catalogue.MediaFaults;
 import datapunk.lake.media.image.MetadataEraser;
 import datapunk.lake.media.source.FileCache;
 import datapunk.lake.media.work.Workspace;
@@ -39,6 +40,14 @@ public record ImmichFiles(Workspace workspace) {
             }
         });
         return new MediaFile(file, 0, Files.size(file), type(asset), name(asset));
+    }
+
+    /** See {@link MediaApi#OPEN_VIDEO}. The videos of live photos are not synced. */
+    public MediaFile openVideo(Asset asset) throws IOException {
+        if (!asset.type().startsWith("video/")) {
+            throw MediaFaults.NO_VIDEO.exception();
+        }
+        return open(asset);
     }
 
     /** Immich's preview without its metadata. */

@@ -14,6 +14,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
@@ -81,11 +82,26 @@ public final class FileCache implements Closeable {
             synchronized (this) {
                 entries.remove(key, entry);
             }
-            if (e.getCause() instanceof RuntimeException cause) {
-                throw cause;
-            }
-            throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
+            throw unwrap(e);
         }
+    }
+
+    /** Returns why a file could not be made, or throws it if it is unchecked. */
+    public static IOException unwrap(ExecutionException error) {
+        if (error.getCause() instanceof RuntimeException cause) {
+            throw cause;
+        }
+        return error.getCause() instanceof IOException cause ? cause : new IOException(error);
+    }
+
+    /** The file, if it has been made. */
+    public synchronized Optional<Path> find(Key key) {
+        Entry entry = entries.get(key);
+        if (entry == null || entry.file.state() != State.SUCCESS) {
+            return Optional.empty();
+        }
+        entry.used = clock.instant();
+        return Optional.of(entry.file.resultNow());
     }
 
     private synchronized Entry entry(Key key, Maker maker) throws IOException {

@@ -170,6 +170,25 @@ class RendererTest {
         }
     }
 
+    @Test
+    void aRawFileIsShownAsItsLargestPreviewWithTheOrientationOfTheFile() throws IOException {
+        byte[] tiff = {'I', 'I', 'R', 'O', 8, 0, 0, 0, 1, 0, 0x12, 1, 3, 0, 1, 0, 0, 0, 6, 0, 0, 0, 0, 0, 0, 0};
+        var raw = new ByteArrayOutputStream();
+        raw.write(tiff);
+        var empty = input("empty", "image/x-olympus-orf", raw.toByteArray());
+        for (int width : List.of(160, 1600, 320)) {
+            raw.write(new byte[65_536 - 1 - raw.size() % 65_536]);
+            BufferedImage preview = ImageIO.read(
+                    new ByteArrayInputStream(new TestPhoto(Instant.EPOCH, width, 100 + width / 4, 1).bytes()));
+            ImageIO.write(preview, "jpeg", raw);
+        }
+        var input = input("raw", "image/x-olympus-orf", raw.toByteArray());
+        assertEquals(Map.of(empty, MediaFaults.UNSUPPORTED), renderer(true).render(List.of(input, empty), SMALL));
+        assertEquals("99x316 .R..", redCorner(ImageIO.read(input.output().toFile())));
+        assertFalse(Renderer.hasOnlyThumbnail(input));
+        assertFalse(MetadataEraser.keepsContent(input.file(), input.type()));
+    }
+
     private Renderer withDecoder(String script, Duration limit) throws IOException {
         Path program = Files.writeString(folder.resolve("decoder"), "#!/bin/sh\n" + script + "\n");
         assertTrue(program.toFile().setExecutable(true));
@@ -211,6 +230,6 @@ class RendererTest {
         var renderer = new Renderer(Tools.installed());
         assertEquals(Map.of(playlist, MediaFaults.DAMAGED), renderer.render(List.of(video, playlist), SMALL));
         assertEquals("237x316 .R..", redCorner(ImageIO.read(video.output().toFile())));
-        assertEquals(Map.of(video, MediaFaults.TOOL_MISSING), renderer(false).render(List.of(video), SMALL));
+        assertEquals(Map.of(video, MediaFaults.FFMPEG_MISSING), renderer(false).render(List.of(video), SMALL));
     }
 }

@@ -59,7 +59,9 @@ public final class Schema {
             "V044_fence",
             "V045_moves",
             "V046_moved_clients",
-            "V047_geofences");
+            "V047_geofences",
+            "V048_mail_subjects",
+            "V049_photo_albums");
 
     private Schema() {}
 

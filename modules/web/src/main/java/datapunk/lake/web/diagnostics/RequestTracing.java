@@ -12,8 +12,12 @@ import java.util.Set;
 /** Traces and times each request. It records the route, never the URL. */
 public final class RequestTracing implements Handler<RoutingContext> {
     /** These last as long as the client wants, so their duration says nothing. */
-    private static final Set<String> UNTRACED =
-            Set.of("GET /ws", "GET /api/events", "GET /api/media/{id}/playback", "POST /api/profile");
+    private static final Set<String> UNTRACED = Set.of(
+            "GET /ws",
+            "GET /api/events",
+            "GET /api/media/{id}/playback",
+            "GET /api/media/{id}/converted",
+            "POST /api/profile");
 
     private static final CharSequence TRACEPARENT = HttpHeaders.createOptimized("traceparent");
 

@@ -19,7 +19,10 @@ public record FormerImmichIds(Bus bus) {
             "/api/media/:id",
             "/api/media/:id/thumbnail",
             "/api/media/:id/original",
-            "/api/media/:id/playback");
+            "/api/media/:id/playback",
+            "/api/media/:id/details",
+            "/api/media/:id/motion",
+            "/api/media/:id/converted");
     private static final Set<String> UNKNOWN = Set.of("entry-unknown", "photo-unknown", "media-unknown");
     private static final String REROUTED = FormerImmichIds.class.getName();
 

@@ -3,7 +3,9 @@ package datapunk.lake.web.media;
 import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.media.MediaStatus;
 import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.model.media.Exposure;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.Locale;
 
 /** The JSON of the media routes. */
@@ -22,6 +24,19 @@ final class MediaJson {
                 .put("previewOnly", file.previewOnly());
         file.problem().ifPresent(fault -> json.put("code", fault.code()).put("reason", fault.detail()));
         return json;
+    }
+
+    static JsonObject of(MediaApi.Details details) {
+        Exposure exposure = details.exposure();
+        var json = JsonObject.of(
+                "camera", details.camera(),
+                "lens", exposure.lens(),
+                "exposureSeconds", exposure.seconds(),
+                "fNumber", exposure.aperture(),
+                "iso", exposure.iso(),
+                "focalLength", exposure.focalLength());
+        json.getMap().values().removeAll(List.of("", 0.0));
+        return json.put("motion", details.hasMotion());
     }
 
     static JsonObject of(MediaStatus status) {

@@ -8,6 +8,7 @@ import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.media.MediaApi.Item;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.Owner;
+import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.Authenticator;
 import datapunk.lake.web.auth.Caller;
 import io.vertx.core.Future;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /** The routes under {@code /api/media}. Requests name items, never paths. */
@@ -48,6 +50,8 @@ public final class MediaRoutes {
     public void addPublic(Router router) {
         router.get("/api/media/:id/original").handler(ctx -> sendLinked(ctx, item -> original(ctx, item)));
         router.get("/api/media/:id/playback").handler(ctx -> sendLinked(ctx, item -> play(ctx, item)));
+        router.get("/api/media/:id/motion").handler(ctx -> sendLinked(ctx, item -> sendMotion(ctx, item)));
+        router.get("/api/media/:id/converted").handler(ctx -> sendLinked(ctx, item -> sendConverted(ctx, item)));
     }
 
     private void sendLinked(RoutingContext ctx, Function<Item, Future<Void>> send) {
@@ -73,6 +77,11 @@ public final class MediaRoutes {
                 .handler(ctx -> original(ctx, item(ctx)).onFailure(ctx::fail));
         router.get("/api/media/:id/playback")
                 .handler(ctx -> play(ctx, item(ctx)).onFailure(ctx::fail));
+        router.get("/api/media/:id/details").handler(this::sendDetails);
+        router.get("/api/media/:id/motion")
+                .handler(ctx -> sendMotion(ctx, item(ctx)).onFailure(ctx::fail));
+        router.get("/api/media/:id/converted")
+                .handler(ctx -> sendConverted(ctx, item(ctx)).onFailure(ctx::fail));
     }
 
     private static MediaApi.Account account(RoutingContext ctx) {
@@ -116,6 +125,32 @@ public final class MediaRoutes {
                                 ? original(ctx, item)
                                         .recover(second -> Future.failedFuture(isMissing(second) ? error : second))
                                 : Future.failedFuture(error));
+    }
+
+    private void sendDetails(RoutingContext ctx) {
+        bus.ask(MediaApi.DETAILS, item(ctx))
+                .onSuccess(details -> send(ctx, MediaJson.of(details)))
+                .onFailure(ctx::fail);
+    }
+
+    private Future<Void> sendMotion(RoutingContext ctx, Item item) {
+        return bus.ask(MediaApi.OPEN_VIDEO, item).compose(video -> FileSender.send(ctx, video, false));
+    }
+
+    private Future<Void> sendConverted(RoutingContext ctx, Item item) {
+        String asked = Objects.requireNonNullElse(ctx.queryParams().get("to"), "mp4");
+        MediaApi.VideoFormat format = Stream.of(MediaApi.VideoFormat.values())
+                .filter(known -> known.extension().equals(asked))
+                .findFirst()
+                .orElseThrow(() -> Params.malformed("to", "must be mp4 or webm."));
+        return bus.ask(MediaApi.CONVERT, new MediaApi.Convert(item, format)).compose(conversion -> {
+            if (conversion.video().isPresent()) {
+                return FileSender.send(ctx, conversion.video().get(), false);
+            }
+            ctx.response().setStatusCode(202).putHeader(HttpHeaders.RETRY_AFTER, "1");
+            send(ctx, JsonObject.of("queued", conversion.queued(), "seconds", conversion.seconds()));
+            return Future.succeededFuture();
+        });
     }
 
     private static boolean isMissing(Throwable error) {
@@ -169,9 +204,13 @@ public final class MediaRoutes {
                 caller.owner(), clock.instant().plus(LINK_TIME).truncatedTo(ChronoUnit.SECONDS), caller.secretHash());
         return bus.ask(MediaApi.LINK_KEY, new MediaApi.Account(caller.owner())).map(key -> {
             String query = "?link=" + link.seal(key.bytes(), id);
-            String url = "/api/media/" + id.text() + "/original" + query;
-            if (json.getString("type").startsWith("video/")) {
-                json.put("playbackUrl", "/api/media/" + id.text() + "/playback" + query);
+            String path = "/api/media/" + id.text();
+            String url = path + "/original" + query;
+            String type = json.getString("type");
+            if (type.startsWith("video/")) {
+                json.put("playbackUrl", path + "/playback" + query).put("convertedUrl", path + "/converted" + query);
+            } else if (type.startsWith("image/")) {
+                json.put("motionUrl", path + "/motion" + query).put("convertedUrl", path + "/converted" + query);
             }
             return json.put("url", url)
                     .put("downloadUrl", url + "&download=true")
