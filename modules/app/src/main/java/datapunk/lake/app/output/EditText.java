@@ -16,6 +16,8 @@ import java.util.stream.Collectors;
 public final class EditText {
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);
     private static final List<String> FIELDS = List.of(
+            "photo",
+            "local_time",
             "at",
             "start",
             "end",

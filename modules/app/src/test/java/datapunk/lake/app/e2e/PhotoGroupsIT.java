@@ -2,6 +2,8 @@ package datapunk.lake.app.e2e;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.testkit.TestPhoto;
 import io.vertx.core.json.JsonArray;
@@ -10,6 +12,7 @@ import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URLEncoder;
+import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -150,6 +153,142 @@ class PhotoGroupsIT {
     private static void change(String action, String id) {
         var response = http.post("/api/items/" + action, JsonObject.of("ids", List.of(id)));
         assertEquals(200, response.statusCode(), response::body);
+    }
+
+    private static HttpResponse<String> correct(String photo, Object... fields) {
+        return http.post(
+                "/api/corrections",
+                JsonObject.of(
+                        "corrections",
+                        List.of(JsonObject.of("photo", photo)
+                                .mergeIn(
+                                        fields.length == 1
+                                                ? JsonObject.of("kind", "retime-photo", "local_time", fields[0])
+                                                : JsonObject.of(
+                                                        "kind", "move-photo", "lon", fields[0], "lat", fields[1])))));
+    }
+
+    private static void undoLastCorrection() {
+        String id = list("/api/corrections", "corrections").getFirst().getString("id");
+        assertEquals(
+                2, http.send(lake.request("/api/corrections/" + id).DELETE()).statusCode() / 100);
+    }
+
+    @Test
+    void aCorrectedTimeOrPositionAppliesEverywhereUntilItIsUndone() throws IOException {
+        load(
+                "Wrong/clock.jpg",
+                camera("1991-07-02T10:00"),
+                "Wrong/clock-edited.jpg",
+                plain(31),
+                "Wrong/lost.jpg.json",
+                sidecar("lost.jpg", "1991-07-03T10:00"),
+                "Wrong/scan.jpg",
+                plain(32));
+        String clock = photo(1991, "clock.jpg").getString("id");
+        String scan = findUndated("scan.jpg");
+        assertPhotos(1991, "clock.jpg 02T10:00 [13,52]", "lost.jpg 03T10:00");
+        assertPhotos(1992);
+
+        correct(clock, "1992-07-10T12:00");
+        correct(photo(1991, "lost.jpg").getString("id"), "1992-07-20T08:00");
+        correct(photo(1992, "lost.jpg").getString("id"), "1992-07-11T08:00");
+        correct(scan, "1992-07-12T09:00");
+        assertPhotos(1991);
+        assertPhotos(1992, "clock.jpg 10T10:00 [13,52]", "lost.jpg 11T08:00", "scan.jpg 12T09:00");
+        for (String path : List.of("/api/photos/", "/api/entries/")) {
+            assertEquals(
+                    photo(1992, "clock.jpg").getString("id"),
+                    http.json(path + clock).getString("id"));
+        }
+
+        // The clock of a photo stays when it moves to another zone.
+        correct(photo(1992, "scan.jpg").getString("id"), 139, 36);
+        change("hide", photo(1992, "clock.jpg").getString("id"));
+        assertPhotos(1992, "lost.jpg 11T08:00", "scan.jpg 12T00:00 [139,36]");
+        assertPhotos(1991);
+        change("restore", list("/api/items/removed", "items").getFirst().getString("id"));
+        undoLastCorrection();
+        undoLastCorrection();
+        assertPhotos(1992, "clock.jpg 10T10:00 [13,52]", "lost.jpg 11T08:00");
+        assertFalse(http.json("/api/photos/" + scan).containsKey("start"));
+
+        int corrections = list("/api/corrections", "corrections").size();
+        change("delete", photo(1992, "lost.jpg").getString("id"));
+        assertEquals(corrections - 2, list("/api/corrections", "corrections").size());
+        undoLastCorrection();
+        assertPhotos(1991, "clock.jpg 02T10:00 [13,52]");
+        change("delete", scan);
+        assertEquals(404, correct("A".repeat(32), "1992-07-10T12:00").statusCode());
+        assertEquals(400, correct(clock, "1992-07-10T12:00Z").statusCode());
+    }
+
+    private static String findUndated(String title) {
+        return list("/api/photos?undated=true", "photos").stream()
+                .filter(photo -> photo.getString("title").equals(title))
+                .findFirst()
+                .orElseThrow()
+                .getString("id");
+    }
+
+    @Test
+    void aDeletedPeriodTakesThePositionsOfCorrectedPhotos() throws Exception {
+        load("Secret/in.jpg", camera("1993-07-05T10:00"), "Secret/out.jpg", camera("1993-07-20T10:00"));
+        correct(photo(1993, "in.jpg").getString("id"), 12, 54);
+        var deletion = JsonObject.of("kind", "delete", "start", "1993-07-05T00:00:00Z", "end", "1993-07-06T00:00:00Z");
+        http.post("/api/corrections", JsonObject.of("corrections", List.of(deletion)));
+        assertFalse(http.json("/api/corrections").encode().contains("move-photo"));
+        assertEquals(400, correct(photo(1993, "in.jpg").getString("id"), 12, 54).statusCode());
+        media.settle();
+        String file = media.url("media", "out.jpg");
+        assertFalse(http.json(file).getBoolean("positionRemoved"));
+        correct(photo(1993, "out.jpg").getString("id"), "1993-07-05T14:00");
+        assertPhotos(1993, "in.jpg 05T10:00", "out.jpg 05T14:00");
+        assertTrue(http.json(file).getBoolean("positionRemoved"));
+    }
+
+    @Test
+    void albumsAndFavouritesComeFromTakeout() throws IOException {
+        byte[] upright = new TestPhoto(Instant.parse("1994-07-02T10:00:00Z"), 64, 48, 6).bytes();
+        JsonObject album =
+                JsonObject.of("title", "Sea & sand", "description", "", "date", JsonObject.of("timestamp", "1"));
+        load(
+                "Photos from 1994/metadata.json",
+                album.copy().put("title", "Photos from 1994"),
+                "Photos from 1994/a.jpg",
+                upright,
+                "Photos from 1994/a.jpg.json",
+                sidecar("a.jpg", "1994-07-02T10:00"),
+                "Photos from 1994/b.jpg.json",
+                sidecar("b.jpg", "1994-07-03T10:00").put("favorited", true),
+                "Sea _ sand/metadata.json",
+                album,
+                "Sea _ sand/a.jpg",
+                upright,
+                "Sea _ sand/a.jpg.json",
+                sidecar("a.jpg", "1994-07-02T10:00"));
+        List<JsonObject> albums = list("/api/photos/albums?from=1994-07-01&to=1994-08-01", "albums");
+        JsonObject cover = (JsonObject) albums.getFirst().remove("cover");
+        assertEquals(
+                List.of(JsonObject.of(
+                        "id",
+                        "Sea _ sand",
+                        "title",
+                        "Sea & sand",
+                        "count",
+                        1,
+                        "firstDay",
+                        "1994-07-02",
+                        "lastDay",
+                        "1994-07-02")),
+                albums);
+        assertTrue(cover.getJsonObject("file").getBoolean("rotated"));
+        assertEquals(List.of(cover), list("/api/photos?album=Sea+_+sand", "photos"));
+        assertEquals(
+                JsonArray.of("Sea _ sand"),
+                http.json("/api/photos/" + cover.getString("id")).getJsonArray("albums"));
+        assertEquals(List.of(photo(1994, "b.jpg")), list("/api/photos?favourite=true", "photos"));
+        assertTrue(photo(1994, "b.jpg").getBoolean("favourite"));
     }
 
     @Test

@@ -50,7 +50,8 @@ public enum LifePart {
             Set.of(ObservationKind.STAY, ObservationKind.MOVE, ObservationKind.MEDIA, ObservationKind.MESSAGE));
 
     Scope scope() {
-        if (this == YEARS) {
+        // Deleting a photo deletes its corrections.
+        if (this == YEARS || this == CORRECTIONS) {
             return WITH_OTHER_DAYS;
         }
         return this == UNASSIGNED

@@ -1,5 +1,6 @@
 package datapunk.lake.model.correction;
 
+import java.time.LocalDateTime;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -138,6 +139,18 @@ public sealed interface Correction {
             return overlap(from, to) > 0 && 2 * overlap(from, to) >= to - from;
         }
     }
+
+    /** A correction of a photo or video. Its files and records stay as they are. */
+    sealed interface PhotoEdit extends Correction {
+        /** The public ID of the photo or of any of its items. The store replaces it by one that outlasts corrections. */
+        String photo();
+    }
+
+    /** A photo was taken at another time. @param clock the local time at its position, or where the user was */
+    record RetimePhoto(String photo, LocalDateTime clock) implements PhotoEdit {}
+
+    /** A photo was taken at another position. */
+    record MovePhoto(String photo, int lon, int lat) implements PhotoEdit {}
 
     /** A position in 1e-7 degrees. */
     record Position(int lon, int lat) {}

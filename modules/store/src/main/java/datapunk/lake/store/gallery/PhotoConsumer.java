@@ -21,13 +21,15 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Keeps the table of photos up to date: with the media items, and with the timeline that places them. */
 public final class PhotoConsumer implements ChangeConsumer {
     /** Its name. */
     public static final String NAME = "photos";
 
-    static final int VERSION = 2;
+    static final int VERSION = 3;
     /** A stay decides the zone of its local days, and a stored time can be wall-clock time. */
     private static final long REACH = 2 * Fix.DAY;
     /** After more changed rows the planner gets new statistics at once. */
@@ -88,9 +90,10 @@ public final class PhotoConsumer implements ChangeConsumer {
         }
     }
 
-    /** Removes the positions of a deleted period at once, even while an import is running. */
+    /** Applies corrections of photos, and removes the positions of a deleted period. It does so at once, even while an import is running. */
     public void follow(Connection connection, int shard, List<Correction> corrections, ChangeBuilder shown)
             throws SQLException {
+        followPhotoEdits(connection, shard, corrections, shown);
         for (Correction correction : corrections) {
             if (correction instanceof Delete(long start, long end)) {
                 place(connection, shard, shown, List.of(new Period(start, end)));
@@ -103,6 +106,23 @@ public final class PhotoConsumer implements ChangeConsumer {
                         (database, table) ->
                                 new Regrouping(database, table).runLocated(new Period(start - REACH, end + REACH)));
             }
+        }
+    }
+
+    private static void followPhotoEdits(
+            Connection connection, int shard, List<Correction> corrections, ChangeBuilder shown) throws SQLException {
+        List<UUID> items = corrections.stream()
+                .flatMap(one ->
+                        one instanceof Correction.PhotoEdit edit ? ItemId.parse(edit.photo()).stream() : Stream.of())
+                .map(ItemId::item)
+                .toList();
+        if (!items.isEmpty()) {
+            Locks.consumer(connection, shard, NAME);
+            update(connection, shard, shown, (database, table) -> new Regrouping(database, table).runItems(items));
+            // No item has changed, so nothing else invalidates the entries of these days.
+            shown.photoDays().stream()
+                    .filter(day -> day != Change.TIMELESS)
+                    .forEach(day -> shown.derived(Set.of(ObservationKind.MEDIA), day - 1, day + 1));
         }
     }
 

@@ -74,8 +74,12 @@ final class PhotoTable {
                 Placement.of(database, photos.stream().map(Photo::capture).toList());
         var rows = new CopyWriter(database.connection(), "copy photo from stdin (format binary)");
         for (int i = 0; i < photos.size(); i++) {
-            write(rows.row(24).int4(database.shard()), photos.get(i));
+            write(rows.row(27).int4(database.shard()), photos.get(i));
             write(rows, placements.get(i));
+            Photo.Filing filing = photos.get(i).filing();
+            rows.bool(photos.get(i).file().filter(MediaFile::isRotated).isPresent())
+                    .bool(filing.isFavourite())
+                    .texts(filing.folders().toArray(String[]::new));
         }
         rows.end();
         var parts = new CopyWriter(

@@ -52,6 +52,24 @@ final class Regrouping {
         List<Row> changed = days.contains(Change.TIMELESS) ? database.own("undated", PhotoConsumer.VERSION) : List.of();
         List<UUID> ids = changed.stream().map(row -> row.getUUID(0)).toList();
         round(days.tailSet(Change.TIMELESS + 1), ids);
+        groupOrphans();
+        if (!changed.isEmpty()) {
+            database.own(
+                    "undated_grouped",
+                    ids.toArray(UUID[]::new),
+                    changed.stream().map(row -> row.getUUID(1)).toArray(UUID[]::new));
+        }
+    }
+
+    /** Regroups the photos that have these items, at whatever time. */
+    void runItems(List<UUID> items) throws SQLException {
+        orphans.addAll(table.remove(database.own("parts_by_id", (Object) items.toArray(UUID[]::new)).stream()
+                .map(PhotoTable::id)
+                .toList()));
+        groupOrphans();
+    }
+
+    private void groupOrphans() throws SQLException {
         for (int round = 1; round < ROUNDS && !orphans.isEmpty(); round++) {
             SortedSet<Integer> dated = new TreeSet<>();
             List<UUID> undated = new ArrayList<>();
@@ -63,12 +81,6 @@ final class Regrouping {
                 }
             }
             round(dated, undated);
-        }
-        if (!changed.isEmpty()) {
-            database.own(
-                    "undated_grouped",
-                    ids.toArray(UUID[]::new),
-                    changed.stream().map(row -> row.getUUID(1)).toArray(UUID[]::new));
         }
         if (!orphans.isEmpty()) {
             LOG.warning("event=photos-ambiguous items=" + orphans.size());

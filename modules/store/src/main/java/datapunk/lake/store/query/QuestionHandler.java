@@ -48,6 +48,7 @@ public final class QuestionHandler {
             entry(EntryQuestions.EntryDays.class, EntryDaysAnswer::of),
             entry(GalleryQuestions.Page.class, GalleryAnswers::page),
             entry(GalleryQuestions.Days.class, GalleryAnswers::days),
+            entry(GalleryQuestions.Albums.class, GalleryAnswers::albums),
             entry(GalleryQuestions.Sample.class, GalleryAnswers::sample),
             entry(GalleryQuestions.Clusters.class, GalleryAnswers::clusters),
             entry(GalleryQuestions.Single.class, GalleryAnswers::single),

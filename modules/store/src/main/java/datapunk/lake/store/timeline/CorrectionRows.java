@@ -160,7 +160,8 @@ final class CorrectionRows {
 
     private static List<Long> times(Correction correction) {
         return switch (correction) {
-            case NamePlace _, CarryDevice _, PreferPayload _, DisableMode _, SetNote _ -> List.of();
+            case NamePlace _, CarryDevice _, PreferPayload _, DisableMode _, SetNote _, Correction.PhotoEdit _ ->
+                List.of();
             case AddMove move -> List.of(move.start(), move.end());
             case ExcludePoints points -> List.of(points.start(), points.end());
             case MoveStay stay -> times(stay.at(), stay.within());

@@ -120,7 +120,8 @@ public final class TimelineConsumer implements ChangeConsumer {
     /** Works out again what these corrections are about, which were added or taken back. */
     public void follow(Connection connection, int shard, List<Correction> corrections, ChangeBuilder shown)
             throws SQLException {
-        if (!corrections.stream().allMatch(Correction.SetNote.class::isInstance)) {
+        if (!corrections.stream()
+                .allMatch(one -> one instanceof Correction.SetNote || one instanceof Correction.PhotoEdit)) {
             new StoredLife(connection, shard, shown).follow(corrections);
         }
         shown.derived(TimelineRows.SHOWN_LIKE, 0, 0);

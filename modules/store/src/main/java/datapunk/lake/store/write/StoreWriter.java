@@ -39,6 +39,7 @@ import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.day.DeletedTime;
 import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.deletion.UnusedLocalities;
+import datapunk.lake.store.gallery.PhotoAnchors;
 import datapunk.lake.store.gallery.PhotoConsumer;
 import datapunk.lake.store.originals.OriginalRows;
 import datapunk.lake.store.originals.Places;
@@ -241,8 +242,9 @@ public final class StoreWriter implements AutoCloseable {
                     .exception();
         }
         return writeConnections.transaction(c -> {
-            List<UUID> ids = timeline.add(c, owner.shard(), corrections);
-            return new Corrected(ids, Optional.empty(), follow(c, owner, corrections));
+            List<Correction> anchored = PhotoAnchors.resolve(c, owner.shard(), corrections);
+            List<UUID> ids = timeline.add(c, owner.shard(), anchored);
+            return new Corrected(ids, Optional.empty(), follow(c, owner, anchored));
         });
     }
 

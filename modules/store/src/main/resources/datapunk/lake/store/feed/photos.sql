@@ -7,14 +7,15 @@ with albums as materialized (
     where s.shard_key = $1 and s.kind = 'memory' and s.feed = 'google.photos' and i.attributes ->> 'folder' is not null
 )
 select p.n, p.utc_day as day, x.stream, photo_time(p.stored) as t, null::timestamptz as t_start, p.id,
-       md5(concat_ws('/', p.title, x.body, x.people, x.links, x.labels, x.is_wall_clock, st_astext(o.geom)))::uuid as payload,
+       md5(concat_ws('/', p.title, x.body, x.people, x.links, x.labels, o.is_wall_clock, st_astext(o.geom)))::uuid as payload,
        p.title, x.body, x.people, x.links, o.geom,
-       jsonb_strip_nulls(jsonb_build_object('folder', x.labels, 'utcAssumed', nullif(x.is_wall_clock, false))) as attributes
+       jsonb_strip_nulls(jsonb_build_object('folder', x.labels, 'utcAssumed', nullif(o.is_wall_clock, false))) as attributes
 from (%s) p
-cross join lateral (select case when not p.inferred then st_point(p.lon / 1e7, p.lat / 1e7) end as geom) o
+cross join lateral (select case when not p.inferred then st_point(p.lon / 1e7, p.lat / 1e7) end as geom,
+                           p.wall_clock or p.taken <> p.stored as is_wall_clock) o
 cross join lateral (
     with parts as materialized (
-        select i.*, s.feed, q.id = p.id and q.stored = p.stored as is_first
+        select i.*, s.feed, q.id = p.id as is_first
         from photo_part q
         join stream s on s.shard_key = $1 and s.kind = 'media'
         cross join lateral (
@@ -28,14 +29,14 @@ cross join lateral (
         where q.shard_key = $1 and q.photo_id = p.id and q.photo_stored = p.stored
     )
     select min(stream) filter (where is_first) as stream,
-           bool_or(attributes ? 'utcAssumed') filter (where is_first) as is_wall_clock,
            (select string_agg(body, e'\n' order by is_file, body)
             from (select body, bool_and(feed = 'media') as is_file from parts group by body) b) as body,
            array(select distinct unnest(people) from parts order by 1) as people,
            array(select distinct unnest(links) from parts order by 1) as links,
            (select string_agg(distinct label, ', ' order by label)
-            from parts, albums,
-                 unnest(array[coalesce(titles ->> (attributes ->> 'folder'), attributes ->> 'folder'), attributes ->> 'keywords',
-                              case when feed <> 'xmp' then nullif(title, p.title) end]) label) as labels
+            from (select coalesce(titles ->> folder, folder) from albums, unnest(p.folders) folder
+                  union all
+                  select unnest(array[attributes ->> 'keywords', case when feed <> 'xmp' then nullif(title, p.title) end])
+                  from parts) l(label)) as labels
     from parts
 ) x

@@ -1,2 +1,8 @@
 -- Also marks the hidden items of an entry that are not in the lake now, because their import was undone.
-update removed_item set deleted = true where shard_key = ? and entry = ?
+-- The corrections of a photo are deleted with it.
+with marked as (
+    update removed_item set deleted = true where shard_key = ? and entry = ? returning shard_key, id, t, any_time
+)
+delete from correction c
+using marked m, photo_edits(m.shard_key) e
+where e.item = m.id and (m.any_time or m.t = photo_time(e.stored)) and c.shard_key = m.shard_key and c.id = e.id

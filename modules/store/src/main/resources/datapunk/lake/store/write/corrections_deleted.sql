@@ -24,6 +24,13 @@ where c.shard_key = p.shard
   and case c.value ->> 'kind'
       when 'delete' then false
       when 'exclude-points' then c.id in (select id from exclusions where points is null)
+      when 'move-photo' then c.id in (
+          select e.id
+          from photo_edits(p.shard) e
+          join photo_part i on i.shard_key = p.shard and i.id = e.item
+          join photo f on f.shard_key = p.shard and f.stored = i.photo_stored and f.id = i.photo_id
+          where (i.stored = e.stored or f.file_id = e.item) and f.stored <> 9223372036854775807
+            and f.t >= mail_millis(p.begins) and f.t < mail_millis(p.ends))
       when 'add-move' then (select overlap > interval '5 minutes' or 2 * overlap >= ends - c.at
                             from (select (c.value ->> 'end')::timestamptz) m(ends),
                                  lateral (select least(m.ends, p.ends) - greatest(c.at, p.begins)) o(overlap))

@@ -87,6 +87,7 @@ public final class Corrector {
             case Delete(long start, long end) -> clear(start, end, REST_OF_DELETED);
             case AddMove move -> clear(move.start(), move.end(), REST);
             case NamePlace _, CarryDevice _, SetMode _, PreferPayload _, DisableMode _, SetNote _, ExcludePoints _ -> {}
+            case Correction.PhotoEdit _ -> {}
         }
     }
 

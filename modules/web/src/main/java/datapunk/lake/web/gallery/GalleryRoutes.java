@@ -28,6 +28,7 @@ public final class GalleryRoutes {
     public static void add(Router router, Bus bus, AnswerSender answers) {
         router.get("/api/photos").handler(ctx -> answers.answer(ctx, GalleryRoutes::page));
         router.get("/api/photos/days").handler(ctx -> answers.answer(ctx, GalleryRoutes::days));
+        router.get("/api/photos/albums").handler(ctx -> answers.answer(ctx, GalleryRoutes::albums));
         router.get("/api/photos/sample").handler(ctx -> answers.answer(ctx, GalleryRoutes::sample));
         router.get("/api/photos/clusters").handler(ctx -> answers.answer(ctx, GalleryRoutes::clusters));
         router.get("/api/photos/:id").handler(ctx -> answers.answer(ctx, GalleryRoutes::single));
@@ -39,8 +40,7 @@ public final class GalleryRoutes {
             if (!PeriodParser.of(params).always()) {
                 throw Params.malformed("undated", "cannot be combined with from or to.");
             }
-            filter = new PhotoFilter(
-                    Change.TIMELESS, PhotoFilter.FIRST_DAY, filter.box(), filter.place(), filter.zone());
+            filter = filter.undated();
         }
         return new GalleryQuestions.Page(
                 owner,
@@ -52,6 +52,10 @@ public final class GalleryRoutes {
 
     private static Question days(Owner owner, Params params) {
         return new GalleryQuestions.Days(owner, filter(params, Change.TIMELESS));
+    }
+
+    private static Question albums(Owner owner, Params params) {
+        return new GalleryQuestions.Albums(owner, filter(params, Change.TIMELESS));
     }
 
     private static Question sample(Owner owner, Params params) {
@@ -85,12 +89,18 @@ public final class GalleryRoutes {
         if (place.isPresent() && !place.get().matches("[0-9a-z]{1,16}")) {
             throw Params.malformed("place", "must be an ID from /api/places.");
         }
+        Optional<String> album = params.text("album");
+        if (album.filter(id -> id.indexOf(0) >= 0).isPresent()) {
+            throw Params.malformed("album", "must be an ID from /api/photos/albums.");
+        }
         Period period = PeriodParser.of(params);
         return new PhotoFilter(
                 period.always() ? firstDay : Math.max(period.firstDay(), PhotoFilter.FIRST_DAY),
                 period.endDay(),
                 AreaParser.of(params).map(Area.Box.class::cast),
                 place,
+                album,
+                choice(params, "favourite", "false", "true"),
                 params.zone());
     }
 

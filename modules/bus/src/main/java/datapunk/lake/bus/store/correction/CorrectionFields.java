@@ -1,6 +1,7 @@
 package datapunk.lake.bus.store.correction;
 
 import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.model.correction.Correction.NamePlace;
 import datapunk.lake.model.correction.Correction.Point;
 import datapunk.lake.model.correction.Correction.Position;
@@ -11,6 +12,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Optional;
@@ -123,6 +125,26 @@ final class CorrectionFields {
         }
         throw malformed(
                 name + " must be a date such as 2020-01-02, in the years " + FIRST_YEAR + " to " + LAST_YEAR + ".");
+    }
+
+    static String photo(JsonObject json) {
+        return ItemId.parse(String.valueOf(json.getValue("photo")))
+                .orElseThrow(() -> malformed("photo must be an ID from /api/photos."))
+                .text();
+    }
+
+    static LocalDateTime localTime(JsonObject json) {
+        try {
+            LocalDateTime time = LocalDateTime.parse(String.valueOf(json.getValue("local_time")));
+            if (time.getYear() >= FIRST_YEAR && time.getYear() <= LAST_YEAR && time.getNano() == 0) {
+                return time;
+            }
+        } catch (DateTimeException e) {
+            // Reported below.
+        }
+        throw malformed(
+                "local_time must be a time such as 2020-01-02T03:04:05, without a zone or a fraction, in the years "
+                        + FIRST_YEAR + " to " + LAST_YEAR + ".");
     }
 
     static void requireOrder(JsonObject json, String first, String last) {

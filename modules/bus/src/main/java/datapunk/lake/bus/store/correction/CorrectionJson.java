@@ -28,10 +28,13 @@ import datapunk.lake.model.correction.Correction.DisableMode;
 import datapunk.lake.model.correction.Correction.ExcludePoints;
 import datapunk.lake.model.correction.Correction.HideStay;
 import datapunk.lake.model.correction.Correction.MergeStays;
+import datapunk.lake.model.correction.Correction.MovePhoto;
 import datapunk.lake.model.correction.Correction.MoveStay;
 import datapunk.lake.model.correction.Correction.NamePlace;
+import datapunk.lake.model.correction.Correction.PhotoEdit;
 import datapunk.lake.model.correction.Correction.Point;
 import datapunk.lake.model.correction.Correction.PreferPayload;
+import datapunk.lake.model.correction.Correction.RetimePhoto;
 import datapunk.lake.model.correction.Correction.RetimeStay;
 import datapunk.lake.model.correction.Correction.SetMode;
 import datapunk.lake.model.correction.Correction.SetNote;
@@ -42,6 +45,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -85,6 +89,7 @@ public final class CorrectionJson {
             case SetNote(NoteSubject subject, String text) ->
                 kind("set-note").mergeIn(of(subject)).put("text", text);
             case AddMove move -> of(move);
+            case PhotoEdit edit -> of(edit);
             case ExcludePoints(List<Point> points) ->
                 kind("exclude-points")
                         .put(
@@ -105,6 +110,15 @@ public final class CorrectionJson {
             case NoteSubject.Trip(LocalDate first, LocalDate last) ->
                 JsonObject.of("subject", "trip", "first_day", first.toString(), "last_day", last.toString());
         };
+    }
+
+    private static JsonObject of(PhotoEdit edit) {
+        JsonObject json = switch (edit) {
+            case RetimePhoto retime ->
+                kind("retime-photo").put("local_time", DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(retime.clock()));
+            case MovePhoto move -> position("move-photo", move.lon(), move.lat());
+        };
+        return json.put("photo", edit.photo());
     }
 
     private static JsonObject of(RetimeStay stay) {
@@ -203,12 +217,15 @@ public final class CorrectionJson {
             case "set-mode" -> new SetMode(time(json, "at"), mode(json), within(json), modeDetail(json));
             case "disable-mode" -> disableMode(json);
             case "set-note" -> new SetNote(subject(json), note(json));
+            case "retime-photo" -> new RetimePhoto(CorrectionFields.photo(json), CorrectionFields.localTime(json));
+            case "move-photo" ->
+                new MovePhoto(CorrectionFields.photo(json), degrees(json, "lon", 180), degrees(json, "lat", 90));
             case "add-move" -> addMove(json);
             case "exclude-points" -> new ExcludePoints(points(json));
             default ->
                 throw malformed("kind must be name-place, move-stay, retime-stay, merge-stays, split-stay, hide-stay,"
                         + " confirm-stay, carry-device, set-mode, add-move, exclude-points, set-note, disable-mode,"
-                        + " prefer-payload or delete.");
+                        + " retime-photo, move-photo, prefer-payload or delete.");
         };
     }
 

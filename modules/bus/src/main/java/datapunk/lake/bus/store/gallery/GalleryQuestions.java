@@ -1,5 +1,6 @@
 package datapunk.lake.bus.store.gallery;
 
+import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.Scope;
@@ -9,6 +10,10 @@ import java.util.Set;
 
 /** Queries about photos and videos. Each appears once, however many sidecars and copies it has. */
 public final class GalleryQuestions {
+    /** No photo has an ID. */
+    public static final Fault PHOTO_UNKNOWN =
+            Fault.missing("photo-unknown", "Photo not found. List photos with GET /api/photos.");
+
     /** A change of the timeline that moves a photo is published as a change of media too. */
     private static final Scope PHOTOS = Scope.of(Period.ALWAYS, Set.of(ObservationKind.MEDIA));
 
@@ -41,6 +46,14 @@ public final class GalleryQuestions {
         @Override
         public String words() {
             return "days with photos";
+        }
+    }
+
+    /** The albums of Google Photos that have such photos. */
+    public record Albums(Owner owner, PhotoFilter filter) implements Filtered {
+        @Override
+        public String words() {
+            return "photo albums";
         }
     }
 

@@ -26,10 +26,12 @@ import datapunk.lake.model.correction.Correction.SplitStay;
 import datapunk.lake.model.correction.NoteSubject;
 import io.vertx.core.json.JsonObject;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Corrections as people send them. */
@@ -48,6 +50,8 @@ class CorrectionJsonTest {
                 new SetMode(5, "bus", Optional.of(new Correction.Span(4, 9)), Optional.of("")),
                 new Delete(5, 9),
                 new DisableMode("ferry"),
+                new Correction.RetimePhoto("A".repeat(32), LocalDateTime.of(1955, 1, 2, 3, 4)),
+                new Correction.MovePhoto("A".repeat(32), 1, 2),
                 new SetNote(new NoteSubject.Day(LocalDate.of(2020, 1, 2)), "Two\nlines"),
                 new AddMove(
                         5, 9, "train", Optional.of(new Position(1, 2)), Optional.empty(), OptionalInt.of(7), "tram"),
@@ -57,7 +61,11 @@ class CorrectionJsonTest {
             String text = CorrectionJson.of(correction).encode();
             assertEquals(correction, CorrectionJson.read(new JsonObject(text)), text);
         }
-        assertEquals(Correction.class.getPermittedSubclasses().length, all.size());
+        assertEquals(
+                Stream.of(Correction.class.getPermittedSubclasses())
+                        .mapToInt(kind -> kind.isSealed() ? kind.getPermittedSubclasses().length : 1)
+                        .sum(),
+                all.size());
     }
 
     @Test

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param isWallClock whether the stored time is what a clock showed, not UTC
  * @param hasWeakTime whether a photo's time is only from its name, or only the creation time in its sidecar
  * @param isDateOnly whether a photo has a date but no time of day
+ * @param isRetimed whether the user has corrected the time of a photo
  * @param recordedZone the zone or offset that a photo or workout was recorded in, if the source has it
  * @param alternatives other instants that its time can mean, because the name of its zone is ambiguous
  * @param file the media file that it stands for; a sidecar has none
@@ -42,6 +43,7 @@ record Details(
         boolean isWallClock,
         boolean hasWeakTime,
         boolean isDateOnly,
+        boolean isRetimed,
         Optional<ZoneId> recordedZone,
         List<Long> alternatives,
         Optional<MediaFile> file) {
@@ -76,6 +78,7 @@ record Details(
                 isSet(attributes, "utcAssumed") || isSet(attributes, "floating"),
                 kind == ObservationKind.MEDIA && attributes.containsKey("timeFrom"),
                 kind == ObservationKind.MEDIA && isSet(attributes, "dateOnly"),
+                false,
                 isRecorded ? recordedZone(attributes) : Optional.empty(),
                 alternatives(attributes),
                 kind == ObservationKind.MEDIA && !SIDECARS.contains(row.getString(ItemScan.FEED))
@@ -93,6 +96,28 @@ record Details(
         return with(text, "", true);
     }
 
+    /** The same at a position that the user has chosen. */
+    Details movedTo(double lon, double lat) {
+        return with(text, JsonArray.of(lon, lat).encode(), false);
+    }
+
+    /** The same for an item of a photo whose clock time the user has corrected, so that its recorded zone is void. */
+    Details retimed(boolean isFirst) {
+        return new Details(
+                text,
+                person,
+                point,
+                numbers,
+                isPositionDeleted,
+                isWallClock || isFirst,
+                hasWeakTime,
+                false,
+                isFirst,
+                Optional.empty(),
+                alternatives,
+                file);
+    }
+
     private Details with(String otherText, String otherPoint, boolean isDeleted) {
         return new Details(
                 otherText,
@@ -103,6 +128,7 @@ record Details(
                 isWallClock,
                 hasWeakTime,
                 isDateOnly,
+                isRetimed,
                 recordedZone,
                 alternatives,
                 file);

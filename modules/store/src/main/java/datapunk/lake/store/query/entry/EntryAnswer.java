@@ -59,7 +59,9 @@ public final class EntryAnswer {
 
     /** The stored times, with wall-clock time converted. A file without a time has that of its entry. */
     private static void times(JsonGenerator out, Told told, Row row, long entryStart) throws IOException {
-        boolean isConverted = told.details().isWallClock() && told.entry().kind() != ObservationKind.EVENT;
+        boolean isConverted = told.details().isWallClock()
+                && !told.details().isRetimed()
+                && told.entry().kind() != ObservationKind.EVENT;
         out.writeNumberField(
                 "start", isConverted ? told.entry().start() : told.stored().orElse(entryStart));
         if (row.getOffsetDateTime(ItemScan.END) != null) {

@@ -9,11 +9,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A photo, video or sound file with its sidecar and copies.
  *
- * @param parts its items at their stored times; the one whose time counts is first
+ * @param parts its items at their stored times; the one whose time counts is first. If the user has corrected its time,
+ *     that item is listed at this time too, before all others
  * @param file the one to show; empty if only a sidecar was imported
  * @param isShown see {@link PhotoGroup#isShown}
  * @param sharedItems see {@link PhotoGroup#sharedItems}
@@ -24,7 +26,8 @@ public record Photo(
         Optional<MediaFile> file,
         Capture capture,
         boolean isShown,
-        List<ItemId> sharedItems) {
+        List<ItemId> sharedItems,
+        Filing filing) {
     private static final Set<String> DEVELOPED =
             Set.of("image/jpeg", "image/png", "image/webp", "image/gif", "image/heic", "image/heif", "image/avif");
 
@@ -42,12 +45,15 @@ public record Photo(
             boolean forbidsInference,
             Optional<ZoneId> recordedZone) {}
 
+    /** The folders that it was found in, which may be albums, and whether it is a favourite in Google Photos. */
+    public record Filing(List<String> folders, boolean isFavourite) {}
+
     /** The photo that consists of these items, which are at their stored times. */
     static Photo of(PhotoGroup group) {
         List<Told> items = group.items();
         Told first = items.getFirst();
-        long stored = first.stored().orElse(ItemId.NO_TIME);
-        boolean isWallClock = first.details().isWallClock() && first.stored().isPresent();
+        long stored = first.placedId().time();
+        boolean isWallClock = first.details().isWallClock() && first.hasTime();
         Optional<ZoneId> zone = isWallClock ? first.details().zoneOfPoint() : Optional.empty();
         boolean isDeleted = items.stream().anyMatch(item -> item.details().isPositionDeleted());
         var capture = new Capture(
@@ -62,12 +68,15 @@ public record Photo(
                         .flatMap(item -> item.details().recordedZone().stream())
                         .findFirst());
         return new Photo(
-                items.stream().map(Told::storedId).toList(),
+                Stream.concat(Stream.of(first.placedId()), items.stream().map(Told::storedId))
+                        .distinct()
+                        .toList(),
                 first.entry().title(),
                 file(items),
                 capture,
                 group.isShown(),
-                group.sharedItems());
+                group.sharedItems(),
+                group.filing());
     }
 
     /** The file to show: a still before a video or raw file, the original before an edited copy, a local one first. */

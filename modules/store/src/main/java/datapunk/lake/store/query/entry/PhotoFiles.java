@@ -88,9 +88,10 @@ public final class PhotoFiles {
         for (PhotoGroup group : around(snapshot, period)) {
             List<Told> photo = group.items();
             if (photo.stream()
-                    .filter(item -> item.stored().isPresent())
+                    .filter(Told::hasTime)
                     .flatMap(item -> Stream.of(item, item.converted(whereabouts)))
-                    .anyMatch(item -> Things.overlaps(item.entry(), period))) {
+                    .anyMatch(item -> Things.overlaps(item.entry(), period)
+                            || period.contains(item.storedId().time()))) {
                 files(photo).forEach(items::add);
             }
         }

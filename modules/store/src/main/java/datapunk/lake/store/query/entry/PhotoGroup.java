@@ -11,7 +11,7 @@ import java.util.UUID;
  * @param sharedItems sidecars of which it has only one payload, which is among the items under an ID of its own
  * @param isShown false if its owner had deleted it, or if it is an XMP sidecar without its file
  */
-record PhotoGroup(List<Told> items, List<ItemId> sharedItems, boolean isShown) {
+record PhotoGroup(List<Told> items, List<ItemId> sharedItems, boolean isShown, Photo.Filing filing) {
     boolean contains(UUID item) {
         return sharedItems.stream().anyMatch(shared -> shared.item().equals(item))
                 || items.stream().anyMatch(told -> told.entry().id().equals(item));

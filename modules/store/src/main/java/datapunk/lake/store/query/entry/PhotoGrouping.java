@@ -1,6 +1,7 @@
 package datapunk.lake.store.query.entry;
 
 import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.model.media.TakeoutAlbums;
 import datapunk.lake.store.query.entry.StoredMedia.Copy;
 import datapunk.lake.timeline.entry.MediaItem;
 import datapunk.lake.timeline.entry.PhotoMatcher;
@@ -26,7 +27,7 @@ final class PhotoGrouping {
     private PhotoGrouping() {}
 
     /** The photos of some items. {@code isDeleted} tells whether a stored time is in a deleted period */
-    static List<PhotoGroup> group(Collection<StoredMedia> items, LongPredicate isDeleted) {
+    static List<PhotoGroup> group(Collection<StoredMedia> items, PhotoEdits edits, LongPredicate isDeleted) {
         Map<Boolean, List<StoredMedia>> isXmp =
                 items.stream().collect(Collectors.partitioningBy(item -> item.isFrom(Photos.XMP)));
         List<List<StoredMedia>> photos = match(isXmp.getOrDefault(false, List.of()));
@@ -37,7 +38,9 @@ final class PhotoGrouping {
                 .map(item -> item.shown().storedId())
                 .filter(id -> !seen.add(id))
                 .collect(Collectors.toSet());
-        return photos.stream().map(photo -> describe(photo, shared, isDeleted)).toList();
+        return photos.stream()
+                .map(photo -> describe(photo, shared, edits, isDeleted))
+                .toList();
     }
 
     private static List<List<StoredMedia>> match(List<StoredMedia> items) {
@@ -103,7 +106,8 @@ final class PhotoGrouping {
                 file.details().file().map(MediaFile::bytes).orElse(0L));
     }
 
-    private static PhotoGroup describe(List<StoredMedia> photo, Set<ItemId> shared, LongPredicate isDeleted) {
+    private static PhotoGroup describe(
+            List<StoredMedia> photo, Set<ItemId> shared, PhotoEdits edits, LongPredicate isDeleted) {
         List<Told> items = new ArrayList<>(photo.size());
         List<ItemId> sharedItems = new ArrayList<>(0);
         for (StoredMedia item : photo) {
@@ -120,7 +124,25 @@ final class PhotoGrouping {
         }
         boolean isOrphan = photo.getFirst().isFrom(Photos.XMP);
         return new PhotoGroup(
-                isOrphan ? items : XmpSidecars.apply(items, isDeleted), sharedItems, !isOrphan && !isTrashed(photo));
+                isOrphan ? items : edits.apply(XmpSidecars.apply(items, isDeleted), isDeleted),
+                sharedItems,
+                !isOrphan && !isTrashed(photo),
+                filing(photo));
+    }
+
+    private static Photo.Filing filing(List<StoredMedia> photo) {
+        List<Copy> copies = photo.stream()
+                .filter(item -> !item.isFrom(Photos.IMMICH))
+                .flatMap(item -> item.copies().stream())
+                .toList();
+        return new Photo.Filing(
+                copies.stream()
+                        .map(copy -> copy.location().folder())
+                        .filter(folder -> !folder.isEmpty() && !TakeoutAlbums.isYear(folder))
+                        .distinct()
+                        .sorted()
+                        .toList(),
+                copies.stream().anyMatch(Copy::isFavourite));
     }
 
     /** The same as the SQL function {@code is_photo_part} computes. */

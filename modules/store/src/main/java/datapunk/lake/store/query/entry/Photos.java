@@ -1,5 +1,6 @@
 package datapunk.lake.store.query.entry;
 
+import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.media.TakeoutName;
 import datapunk.lake.store.query.entry.StoredMedia.Copy;
@@ -43,6 +44,7 @@ public final class Photos {
     private final RowSource source;
     private final Period period;
     private final EntryBudget budget;
+    private final PhotoEdits edits;
     private final Map<Key, StoredMedia> found = new HashMap<>();
     private final Set<Stem> known = new HashSet<>();
     private final List<Stem> unsearched = new ArrayList<>();
@@ -51,6 +53,7 @@ public final class Photos {
         this.source = source;
         this.period = period;
         this.budget = budget;
+        this.edits = new PhotoEdits(source);
     }
 
     /**
@@ -60,6 +63,7 @@ public final class Photos {
     static List<PhotoGroup> around(RowSource source, Period period, EntryBudget budget) {
         var photos = new Photos(source, period, budget);
         photos.loadPeriod();
+        photos.loadRetimed();
         return photos.groups();
     }
 
@@ -99,6 +103,17 @@ public final class Photos {
                 payload = row.getUUID(StoredMedia.PAYLOAD);
             }
         } while (page.size() == EntryBudget.PAGE);
+    }
+
+    private void loadRetimed() {
+        List<ItemId> items = edits.retimedInto(period);
+        if (!items.isEmpty()) {
+            source.rows(
+                            "entry_media_parts",
+                            items.stream().map(ItemId::time).toArray(Long[]::new),
+                            items.stream().map(ItemId::item).toArray(UUID[]::new))
+                    .forEach(this::add);
+        }
     }
 
     private void loadRelatives() {
@@ -158,11 +173,12 @@ public final class Photos {
             loadRelatives();
         }
         known.clear();
-        List<Row> deleted = found.values().stream().anyMatch(item -> item.isFrom(XMP))
+        List<Row> deleted = !edits.isEmpty() || found.values().stream().anyMatch(item -> item.isFrom(XMP))
                 ? source.rows("entry_deleted_periods")
                 : List.of();
         return PhotoGrouping.group(
                 found.values(),
+                edits,
                 time -> deleted.stream().anyMatch(row -> time >= row.getLong(0) && time < row.getLong(1)));
     }
 }

@@ -76,9 +76,9 @@ final class Things {
     }
 
     private static Optional<List<Told>> shown(LakeSnapshot snapshot, PhotoGroup photo, ZoneId viewer) {
-        ItemId first = photo.items().getFirst().storedId();
-        return around(snapshot, first, CONTEXT, viewer)
-                .filter(thing -> thing.getFirst().storedId().equals(first))
+        Told first = photo.items().getFirst();
+        return around(snapshot, first.placedId(), CONTEXT, viewer)
+                .filter(thing -> thing.getFirst().storedId().equals(first.storedId()))
                 .findFirst();
     }
 
@@ -109,7 +109,7 @@ final class Things {
         Set<String> ofOthers = snapshot.ofOthers(
                 photos.stream().map(photo -> photo.getFirst().entry().source()).toList());
         return photos.stream()
-                .filter(photo -> photo.getFirst().stored().isPresent())
+                .filter(photo -> photo.getFirst().hasTime())
                 .filter(photo -> !ofOthers.contains(photo.getFirst().entry().source()))
                 .filter(photo -> overlaps(photo.getFirst().entry(), wide))
                 .map(photo ->

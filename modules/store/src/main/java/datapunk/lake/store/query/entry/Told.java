@@ -43,6 +43,21 @@ record Told(Entry entry, OptionalLong stored, Details details, boolean wholeDay)
         return new ItemId(stored.orElse(ItemId.NO_TIME), entry.id());
     }
 
+    /** Whether it has a time, of its own or from the user. */
+    boolean hasTime() {
+        return stored.isPresent() || details.isRetimed();
+    }
+
+    /** The ID of the item at its stored time, or at the time that the user has given it. */
+    ItemId placedId() {
+        return details.isRetimed() ? new ItemId(entry.start(), entry.id()) : storedId();
+    }
+
+    /** The same with other details. */
+    Told with(Details other) {
+        return new Told(entry, stored, other, wholeDay);
+    }
+
     /** The same at another time, UTC milliseconds. */
     Told at(long start, long end, boolean isWholeDay) {
         var moved = new Entry(entry.id(), entry.source(), entry.kind(), start, end, entry.title(), entry.link());
@@ -57,7 +72,7 @@ record Told(Entry entry, OptionalLong stored, Details details, boolean wholeDay)
 
     /** The same with a wall-clock time converted. Only older readers left one that has a position unconverted. */
     Told converted(Whereabouts whereabouts) {
-        if (!details.isWallClock() || stored.isEmpty()) {
+        if (!details.isWallClock() || !hasTime()) {
             return this;
         }
         ZoneId zone = details.zoneOfPoint().orElseGet(() -> whereabouts.zoneOf(entry.start()));

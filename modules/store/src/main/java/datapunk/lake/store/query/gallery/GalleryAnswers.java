@@ -71,6 +71,36 @@ public final class GalleryAnswers {
         });
     }
 
+    /** The albums, each with one of its photos. */
+    public static Answer albums(LakeSnapshot snapshot, GalleryQuestions.Albums question) {
+        RowSet<Row> rows = new GalleryScan(snapshot, question.filter()).albums();
+        ZoneId viewer = ZoneId.of(question.filter().zone());
+        return JsonAnswer.of(snapshot, (PHOTO_BYTES + 160) * rows.size(), out -> {
+            out.writeArrayFieldStart("albums");
+            for (Row row : rows) {
+                out.writeStartObject();
+                out.writeStringField("id", row.getString(GalleryScan.MORE));
+                out.writeStringField("title", row.getString(GalleryScan.MORE + 1));
+                out.writeNumberField("count", row.getLong(GalleryScan.MORE + 2));
+                if (row.getInteger(GalleryScan.MORE + 3) != null) {
+                    out.writeStringField(
+                            "firstDay",
+                            LocalDate.ofEpochDay(row.getInteger(GalleryScan.MORE + 3))
+                                    .toString());
+                    out.writeStringField(
+                            "lastDay",
+                            LocalDate.ofEpochDay(row.getInteger(GalleryScan.MORE + 4))
+                                    .toString());
+                }
+                out.writeObjectFieldStart("cover");
+                photo(out, row, viewer);
+                out.writeEndObject();
+                out.writeEndObject();
+            }
+            out.writeEndArray();
+        });
+    }
+
     /** A sample, and the number of photos that it was taken from. */
     public static Answer sample(LakeSnapshot snapshot, GalleryQuestions.Sample question) {
         List<Row> rows = new GalleryScan(snapshot, question.filter())
@@ -119,10 +149,14 @@ public final class GalleryAnswers {
                 .findFirst()
                 .or(() -> PhotoFiles.findPhoto(snapshot, id)
                         .flatMap(photo -> scan.single(photo).stream().findFirst()))
-                .orElseThrow(() -> Fault.missing("photo-unknown", "Photo not found. List photos with GET /api/photos.")
-                        .exception());
+                .orElseThrow(GalleryQuestions.PHOTO_UNKNOWN::exception);
         return JsonAnswer.of(snapshot, PHOTO_BYTES, out -> {
             photo(out, row, ZoneId.of(question.zone()));
+            String[] albums = row.getArrayOfStrings(GalleryScan.MORE);
+            if (albums.length > 0) {
+                out.writeFieldName("albums");
+                out.writeArray(albums, 0, albums.length);
+            }
             if (row.getInteger(GalleryScan.LON) != null) {
                 Position at = position(row);
                 out.writeStringField(
@@ -164,6 +198,9 @@ public final class GalleryAnswers {
         if (row.getLong(GalleryScan.PLACE) != null) {
             out.writeStringField("place", Long.toString(row.getLong(GalleryScan.PLACE), Character.MAX_RADIX));
         }
+        if (row.getBoolean(GalleryScan.FAVOURITE)) {
+            out.writeBooleanField("favourite", true);
+        }
         if (row.getLong(GalleryScan.FILE) != null) {
             file(row).write(out);
         }
@@ -181,6 +218,7 @@ public final class GalleryAnswers {
                 row.getLong(at + 3),
                 row.getInteger(at + 4),
                 row.getInteger(at + 5),
-                row.getLong(at + 6));
+                row.getLong(at + 6),
+                row.getBoolean(at + 7));
     }
 }

@@ -36,13 +36,16 @@ public final class GalleryScan {
 
     public static final int INFERRED = 8;
     public static final int PLACE = 9;
-    /** The stored time of the file; its ID, type, bytes, width, height and milliseconds follow. */
+    /** The stored time of the file; its ID, type, bytes, width, height, milliseconds and rotation follow. */
     public static final int FILE = 10;
+
+    public static final int FAVOURITE = 18;
     /** The first column after the photo. */
-    public static final int MORE = 17;
+    public static final int MORE = 19;
 
     private static final String COLUMNS = "p.id, p.t, p.floating, p.local_day, p.zone, p.title, p.lon, p.lat,"
-            + " p.inferred, p.place, p.file_stored, p.file_id, p.type, p.bytes, p.width, p.height, p.millis";
+            + " p.inferred, p.place, p.file_stored, p.file_id, p.type, p.bytes, p.width, p.height, p.millis,"
+            + " p.rotated, p.favourite";
     /** A stored time is less than this from the photo's local time. */
     private static final long MARGIN = 2 * Fix.DAY;
     /** A photo with a position but no stay counts for a place within this distance, about 75 m; 1e-7 degrees. */
@@ -62,6 +65,8 @@ public final class GalleryScan {
         addOffsets(ZoneId.of(filter.zone()).getRules());
         filter.box().ifPresentOrElse(this::addBox, this::addNone);
         filter.place().ifPresentOrElse(this::addPlace, this::addNone);
+        parameters.add(filter.album().orElse(null));
+        parameters.add(filter.onlyFavourites());
     }
 
     /** Whether the table has caught up with all media items. */
@@ -102,7 +107,12 @@ public final class GalleryScan {
         return rows(statement("gallery_clusters"), 2 * (ZOrder.LEVEL - level), limit);
     }
 
-    /** The photo that has this item, or no row. */
+    /** A photo of each album, followed by its folder, title, size, and first and last day. */
+    public RowSet<Row> albums() {
+        return rows(statement("gallery_albums"));
+    }
+
+    /** The photo that has this item, followed by the folders of its albums; or no row. */
     public RowSet<Row> single(ItemId id) {
         boolean isExact = id.time() > Long.MAX_VALUE - MARGIN || id.time() < Long.MIN_VALUE + MARGIN;
         long margin = isExact ? 0 : MARGIN;

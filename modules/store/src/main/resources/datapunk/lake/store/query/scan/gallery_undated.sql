@@ -1,2 +1,2 @@
--- $16: rows to skip; $17: limit.
-select %1$s from shown p where p.stored = 9223372036854775807 order by p.title, p.id offset $16::int limit $17::int
+-- $18: rows to skip; $19: limit.
+select %1$s from shown p where p.stored = 9223372036854775807 order by p.title, p.id offset $18::int limit $19::int

@@ -1,0 +1,18 @@
+-- The albums, the latest first: the newest photo with a file, and then the folder, title, size, first and last day.
+, counted as (
+    select f.folder, count(*) as size,
+           min(p.local_day) filter (where p.stored < 9223372036854775807) as first_day,
+           max(p.local_day) filter (where p.stored < 9223372036854775807) as last_day,
+           coalesce(max(p.stored) filter (where p.file_id is not null and p.stored < 9223372036854775807), max(p.stored)) as newest
+    from shown p
+    cross join unnest(p.folders) f(folder)
+    where p.folders <> '{}' and exists (select from album) and f.folder in (select folder from album)
+    group by 1
+)
+select %1$s, a.folder, a.title, c.size, c.first_day, c.last_day
+from counted c
+join album a using (folder)
+cross join lateral (
+    select * from shown p where p.stored = c.newest and c.folder = any (p.folders) order by p.file_id is null, p.id limit 1
+) p
+order by c.last_day desc nulls last, a.title, a.folder
