@@ -23,8 +23,17 @@ export interface RemovedPage {
   total: number
 }
 
+const PER_REQUEST = 100
+
 async function change(action: string, ids: string[], more = {}): Promise<Outcome> {
-  return (await (await postJson(`/api/items/${action}`, { ids, zone: viewerZone(), ...more })).json()) as Outcome
+  const items: RemovedItem[] = []
+  const files = new Map<string, AffectedFile>()
+  for (let from = 0; from < ids.length; from += PER_REQUEST) {
+    const outcome = (await (await postJson(`/api/items/${action}`, { ids: ids.slice(from, from + PER_REQUEST), zone: viewerZone(), ...more })).json()) as Outcome
+    items.push(...outcome.items)
+    for (const file of outcome.files) files.set(`${file.action} ${file.bytes} ${file.name}`, file)
+  }
+  return { items, files: [...files.values()] }
 }
 
 export const hideItems = (ids: string[]): Promise<Outcome> => change('hide', ids)

@@ -3,12 +3,42 @@ import { getJson, send } from './http'
 import type { Bounds, Entry } from './types'
 
 /** A photo or video. An entry of the kind `media` is one too, without `day`, `place` and `town`. */
-export interface Photo extends Pick<Entry, 'id' | 'zone' | 'title' | 'at' | 'inferredAt' | 'file'> {
+export interface Photo extends Pick<Entry, 'id' | 'zone' | 'title' | 'at' | 'inferredAt'> {
+  file?: Entry['file'] & { rotated?: boolean }
   /** UTC milliseconds; missing if it is undated. */
   start?: number
   day?: string
   place?: string
   town?: string
+  favourite?: boolean
+  /** The IDs of its albums; only if it was requested by its ID. */
+  albums?: string[]
+}
+
+export interface Album {
+  id: string
+  title: string
+  count: number
+  firstDay?: string
+  lastDay?: string
+  cover: Photo
+}
+
+/** What a file records about its camera. `motion`: it is a live or motion photo. */
+export interface MediaDetails {
+  camera?: string
+  lens?: string
+  exposureSeconds?: number
+  fNumber?: number
+  iso?: number
+  focalLength?: number
+  motion: boolean
+}
+
+/** The progress of a video that is being converted. */
+export interface Conversion {
+  queued: boolean
+  seconds: number
 }
 
 /** Which photos are wanted. `from` and `to` are local days, and `to` is not included. */
@@ -17,6 +47,8 @@ export interface PhotoFilter {
   to?: string | undefined
   place?: string | undefined
   bbox?: string | undefined
+  album?: string | undefined
+  favourite?: 'true' | undefined
 }
 
 /** The number of photos on each day, newest first. */
@@ -49,6 +81,8 @@ export interface MediaAccess {
   url?: string
   downloadUrl?: string
   playbackUrl?: string
+  motionUrl?: string
+  convertedUrl?: string
   positionRemoved?: boolean
   previewOnly?: boolean
 }
@@ -74,10 +108,20 @@ export const photoDays = (filter: PhotoFilter, signal?: AbortSignal) => get<Phot
 export const photoSample = (filter: PhotoFilter, limit: number, signal?: AbortSignal) => get<{ photos: Photo[]; total: number }>('/sample', { ...filter, limit }, signal)
 export const photoClusters = async (filter: PhotoFilter, zoom: number, signal?: AbortSignal): Promise<PhotoCluster[]> =>
   (await get<{ clusters: PhotoCluster[] }>('/clusters', { ...filter, zoom }, signal)).clusters
+export const photoAlbums = async (signal?: AbortSignal): Promise<Album[]> => (await get<{ albums: Album[] }>('/albums', {}, signal)).albums
 /** The photo that an entry, a search result or a file belongs to. */
 export const photoOf = (id: string, signal?: AbortSignal) => get<Photo>(`/${encodeURIComponent(id)}`, {}, signal)
 
 export const thumbnail = async (id: string, size: ThumbnailSize, signal: AbortSignal): Promise<Blob> => (await send(`/api/media/${id}/thumbnail?size=${size}`, { signal })).blob()
 export const mediaAccess = (id: string, signal?: AbortSignal) => getJson<MediaAccess>(`/api/media/${id}`, signal)
+export const mediaDetails = (id: string, signal?: AbortSignal) => getJson<MediaDetails>(`/api/media/${id}/details`, signal)
+export const original = (id: string, signal: AbortSignal) => send(`/api/media/${id}/original`, { signal })
+
+/** Starts or continues the conversion of a video. Undefined when it has finished. */
+export async function convert(id: string, to: string, signal: AbortSignal): Promise<Conversion | undefined> {
+  const response = await send(`/api/media/${id}/converted?to=${to}`, { signal, headers: { Range: 'bytes=0-0' } })
+  return response.status === 202 ? ((await response.json()) as Conversion) : undefined
+}
+
 export const mediaStatus = () => getJson<MediaStatus>('/api/media/status')
 export const confirmCopy = () => send('/api/media/copy', { method: 'POST' })

@@ -10,7 +10,7 @@ interface Zoned {
 const MINUTE = 60_000
 
 /** Minutes ahead of UTC where the entry happened. Not every browser accepts an offset as a time zone. */
-function localOffset(entry: Zoned, dayZone: string, at: number): number {
+export function localOffset(entry: Zoned, dayZone: string, at: number): number {
   const [, sign, hours, minutes] = /^([-+])(\d\d):(\d\d)/.exec(entry.zone ?? '') ?? []
   if (sign) return (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes))
   try {

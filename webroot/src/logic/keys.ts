@@ -24,6 +24,7 @@ export function shortcuts(): { where: string; keys: Shortcut[] }[] {
       keys: [on('← →', k.day), on('↑ ↓', k.year), on('Home End', k.ends), on('Enter', k.open), on('Shift →', k.period), on('Esc', k.endPeriod)],
     },
     { where: w.pages.search, keys: [on('↑ ↓', w.search.selectKey), on('Enter', w.search.openKey)] },
+    { where: w.pages.photos, keys: [on('x', w.photos.select), on('i', w.photos.info), on('l', w.photos.playMotion)] },
     { where: k.onDay, keys: [on('← →', k.otherDay)] },
     { where: w.pages.vitals, keys: [on('← →', k.otherPeriod)] },
     { where: k.onMap, keys: [on('← → ↑ ↓', k.pan), on('+ −', k.zoom), on('Enter', k.here)] },

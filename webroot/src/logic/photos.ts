@@ -1,8 +1,8 @@
-import type { Photo, PhotoCluster, PhotoFilter } from '../api/photos'
+import type { MediaAccess, MediaDetails, Photo, PhotoCluster, PhotoFilter } from '../api/photos'
 import type { Bounds, Entry } from '../api/types'
 import { w } from '../words'
-import { entryClock, entryDay } from './entry-time'
-import { dayOf, type DayNumber, longDay, monthYear } from './format'
+import { entryClock, entryDay, localOffset } from './entry-time'
+import { dayOf, type DayNumber, decimal, longDay, monthYear } from './format'
 import { type LonLat, offsetIn, toLonLat, toWorld, worldSize } from './geo'
 import { formatRoute, type View } from './url'
 
@@ -20,7 +20,7 @@ export function whenOf(photo: Photo, zone: string): { day: DayNumber; clock: str
 
 /** What screen readers call a photo. */
 export const labelOf = (photo: Photo): string =>
-  [isVideo(photo) && w.photos.video, photo.title || w.entries.untitled.photo, photo.day && longDay(dayOf(photo.day))].filter(Boolean).join(', ')
+  [isVideo(photo) && w.photos.video, photo.title || w.entries.untitled.photo, photo.day && longDay(dayOf(photo.day)), photo.favourite && w.photos.favourite].filter(Boolean).join(', ')
 
 /** The heading of a month such as `2020-03`, or of the undated photos. */
 export const monthTitle = (key: string): string => (key ? monthYear(dayOf(`${key}-01`)) : w.photos.undated)
@@ -33,10 +33,53 @@ export function playTime(seconds: number): string {
 }
 
 /** Why a file cannot be shown, by the code of the problem. */
-export const reasonOf = (code: string | undefined, otherwise: string): string => w.photos.reasons[code ?? ''] ?? otherwise
+export function reasonOf(code: string | undefined, detail: string): string {
+  const program = code === 'media-tool-missing' && /libvips|ffmpeg/.exec(detail)?.[0]
+  return program ? w.photos.toolMissing(program) : (w.photos.reasons[code ?? ''] ?? detail)
+}
 
-export function galleryHref({ from, to, place, bbox }: PhotoFilter): string {
-  return formatRoute({ page: 'photos', ...(from && to && { range: { from, to } }), options: { place: place ?? '', bbox: bbox ?? '' } })
+/** Why the bytes of a file cannot be read, and where it was. */
+export const accessProblem = (access: MediaAccess): string =>
+  [reasonOf(access.code, access.reason ?? w.photos.unavailable), access.where && w.photos.wasAt(access.where)].filter(Boolean).join(' ')
+
+/** The width and height of the upright picture, if they are known. */
+export function sizeOf({ file }: Photo): [width: number, height: number] | undefined {
+  if (!file?.width || !file.height) return undefined
+  return file.rotated ? [file.height, file.width] : [file.width, file.height]
+}
+
+/** The shape of a tile: its width divided by its height. Only extreme panoramas and strips are cropped. */
+export const tileAspect = (width: number, height: number): number => Math.min(4, Math.max(0.4, width / height))
+export const aspectOf = (photo: Photo): number => tileAspect(...(sizeOf(photo) ?? [4, 3]))
+
+/** The local time as the value of a `datetime-local` field; empty if the photo is undated. */
+export function clockValue(photo: Photo, zone: string): string {
+  if (photo.start === undefined) return ''
+  return new Date(photo.start + localOffset({ ...photo, start: photo.start }, zone, photo.start) * 60_000).toISOString().slice(0, 16)
+}
+
+/** The settings of a camera as photographers write them: ƒ/2.8, 1/250 s, 50 mm, ISO 400. */
+export function exposureParts({ fNumber, exposureSeconds: seconds, focalLength, iso }: MediaDetails): string[] {
+  const brief = (n: number) => decimal(n, Number.isInteger(Math.round(n * 10) / 10) ? 0 : 1)
+  return [
+    fNumber && `ƒ/${brief(fNumber)}`,
+    seconds && `${seconds < 0.3 ? `1/${Math.round(1 / seconds)}` : brief(seconds)} s`,
+    focalLength && `${brief(focalLength)} mm`,
+    iso && `ISO ${Math.round(iso)}`,
+  ].filter((part): part is string => !!part)
+}
+
+/** A file name without folders that is not among `taken`, to which it is added. Some file systems ignore case. */
+export function uniqueName(wanted: string, taken: Set<string>): string {
+  const [, stem = '', extension = ''] = /^(.*?)(\.[^.]*)?$/su.exec(wanted.replace(/[/\\:\p{Cc}]|^\.+/gu, '_')) ?? []
+  let name = stem + extension
+  for (let n = 2; taken.has(name.toLowerCase()); n++) name = `${stem} (${n})${extension}`
+  taken.add(name.toLowerCase())
+  return name
+}
+
+export function galleryHref({ from, to, place, bbox, album, favourite }: PhotoFilter): string {
+  return formatRoute({ page: 'photos', ...(from && to && { range: { from, to } }), options: { place: place ?? '', bbox: bbox ?? '', album: album ?? '', favourite: favourite ?? '' } })
 }
 
 /** The area that a map shows, with a margin for markers. */

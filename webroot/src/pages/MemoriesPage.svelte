@@ -4,6 +4,7 @@
   import { sameDate, UNKNOWN } from '../logic/life'
   import { sectionsOf } from '../parts/sections'
   import TripRow from '../parts/TripRow.svelte'
+  import OnThisDay from '../photos/OnThisDay.svelte'
   import { devices } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'
   import { href, router } from '../state/router.svelte'
@@ -37,6 +38,7 @@
         <li><a href={href('day', isoOf(o.day))}><span class="num dim">{o.year}</span><i class="dot" style:--c="var(--town{o.town?.hue})"></i><b>{o.town?.name || w.atSea}</b></a></li>
       {:else}<li class="dim">{w.memories.none}</li>{/each}
     </ol>
+    <OnThisDay />
     {#if life.trips.length}
       <h2>{w.memories.trips}<a class="link" href="#/trips">{w.memories.all(life.trips.length)}</a></h2>
       <ol class="rows">
@@ -46,7 +48,9 @@
     <h2>{w.memories.years}</h2>
     <p class="years num">{#each life.years.toReversed() as year (year)}<a href={href('years', year)}>{year}</a>{/each}</p>
     {#if life.hasTimeline}<h2>{w.memories.places}<a class="link" href="#/places">{w.place.all}</a></h2>{/if}
-  {:else if life === null && !sections.length}
+  {:else if life === null && sections.length}
+    <OnThisDay />
+  {:else if life === null}
     <p class="empty">{w.start.text} <a class="link" href="#/add">{w.bar.addData}</a></p>
   {/if}
 </div>

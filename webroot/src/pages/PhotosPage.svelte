@@ -2,12 +2,17 @@
   import X from '@lucide/svelte/icons/x'
   import { untrack } from 'svelte'
   import { ApiError, errorText } from '../api/http'
-  import { photoDays, type PhotoFilter } from '../api/photos'
+  import { photoAlbums, photoDays, type PhotoFilter } from '../api/photos'
   import { dayOf, dayRange } from '../logic/format'
   import { galleryHref } from '../logic/photos'
+  import Albums from '../photos/Albums.svelte'
   import Grid from '../photos/Grid.svelte'
   import { Gallery } from '../photos/lists.svelte'
+  import { hasPhotos, Loaded } from '../photos/loaded.svelte'
   import MediaNotice from '../photos/MediaNotice.svelte'
+  import OnThisDay from '../photos/OnThisDay.svelte'
+  import { PhotoSelection } from '../photos/selection.svelte'
+  import SelectionBar from '../photos/SelectionBar.svelte'
   import { imports } from '../state/imports.svelte'
   import { lake } from '../state/lake.svelte'
   import { places } from '../state/places.svelte'
@@ -15,7 +20,8 @@
   import { w } from '../words'
 
   const options = $derived(router.route.options ?? {})
-  const filter = $derived<PhotoFilter>({ ...router.route.range, place: options['place'], bbox: options['bbox'] })
+  const filter = $derived<PhotoFilter>({ ...router.route.range, place: options['place'], bbox: options['bbox'], album: options['album'], favourite: options['favourite'] === 'true' ? 'true' : undefined })
+  const view = $derived(hasPhotos() ? ['albums', 'today'].find((name) => name === options['view']) : undefined)
   const key = $derived(galleryHref(filter))
   let shown = $state.raw<{ key: string; counts: string; gallery: Gallery } | undefined>()
   let problem = $state('')
@@ -39,33 +45,59 @@
   })
   $effect(() => void (filter.place && places.load()))
 
-  const gallery = $derived(shown?.key === key ? shown.gallery : undefined)
+  const albums = new Loaded(() => (view === 'albums' || filter.album ? 'albums' : undefined), (_, signal) => photoAlbums(signal))
+  const selection = new PhotoSelection()
+  $effect(() => {
+    void [key, view]
+    untrack(() => selection.clear())
+  })
+
+  const gallery = $derived(shown?.key === key && !view ? shown.gallery : undefined)
+  const tabs = $derived([
+    { name: w.photos.everything, href: '#/photos', isCurrent: !view && !filter.album && !filter.favourite },
+    { name: w.photos.albums, href: '#/photos?view=albums', isCurrent: view === 'albums' || !!filter.album },
+    { name: w.photos.favourites, href: galleryHref({ favourite: 'true' }), isCurrent: !!filter.favourite },
+    { name: w.photos.onThisDay, href: '#/photos?view=today', isCurrent: view === 'today' },
+  ])
   const chips = $derived([
     ...(filter.from && filter.to ? [{ name: dayRange(dayOf(filter.from), dayOf(filter.to) - 1), without: { from: undefined } }] : []),
     ...(filter.place ? [{ name: places.all?.find(({ id }) => id === filter.place)?.name ?? w.pages.place, without: { place: undefined } }] : []),
+    ...(filter.album ? [{ name: albums.value?.find(({ id }) => id === filter.album)?.title ?? w.photos.album, without: { album: undefined } }] : []),
     ...(filter.bbox ? [{ name: w.photos.area, without: { bbox: undefined } }] : []),
   ])
   const remember = (at: string | undefined) => router.route.page === 'photos' && !router.route.photo && router.update({ options: { ...options, at: at ?? '' } })
 </script>
 
-<div class="photos" data-idle={!!gallery || !!problem}>
+<div class="photos" data-idle={view === 'albums' ? !!albums.value : !!view || !!gallery || !!problem}>
   <div class="head">
     <div class="title">
-      <h1>{w.pages.photos}</h1>
-      {#if gallery?.total}<p class="dim num" data-testid="photo-total">{w.photos.count(gallery.total)}</p>{/if}
-      {#each chips as { name, without } (name)}
+      <h1 class:visually-hidden={selection.isActive}>{w.pages.photos}</h1>
+      {#if selection.isActive}
+        <SelectionBar {selection} />
+      {:else if gallery?.total}
+        <p class="dim num" data-testid="photo-total">{w.photos.count(gallery.total)}</p>
+        <button class="button select" onclick={() => (selection.isActive = true)} data-testid="start-selection">{w.photos.select}</button>
+      {/if}
+    </div>
+    <nav aria-label={w.photos.views}>
+      {#each hasPhotos() ? tabs : [] as { name, href, isCurrent } (href)}<a class="chip" class:on={isCurrent} aria-current={isCurrent ? 'page' : undefined} {href}>{name}</a>{/each}
+      {#each chips as { name, without }, i (i)}
         <a class="chip on" href={galleryHref({ ...filter, ...without })} aria-label={w.photos.removeFilter(name)}>{name}<X size={16} strokeWidth={1.75} aria-hidden="true" /></a>
       {/each}
-    </div>
+    </nav>
     <MediaNotice />
     {#if problem}
       <p class="lead" role="alert">{problem}</p>
     {:else if gallery && !gallery.total}
-      <p class="lead dim" data-testid="no-photos">{chips.length ? w.photos.noneHere : imports.running.length ? w.photos.importing : w.photos.none}</p>
-      <p class="actions">{#if chips.length}<a class="button" href="#/photos">{w.photos.showAll}</a>{:else}<a class="button primary" href="#/add">{w.photos.add}</a>{/if}</p>
+      <p class="lead dim" data-testid="no-photos">{chips.length ? w.photos.noneHere : filter.favourite ? w.photos.noFavourites : imports.running.length ? w.photos.importing : w.photos.none}</p>
+      <p class="actions">{#if chips.length || filter.favourite}<a class="button" href="#/photos">{w.photos.showAll}</a>{:else}<a class="button primary" href="#/add">{w.photos.add}</a>{/if}</p>
     {/if}
   </div>
-  {#if gallery?.total}{#key key}<Grid {gallery} start={options['at']} onrest={remember} />{/key}{/if}
+  {#if view}
+    <div class="view">{#if view === 'today'}<OnThisDay explains />{:else if albums.value}<Albums albums={albums.value} />{/if}</div>
+  {:else if gallery?.total}
+    {#key key}<Grid {gallery} {selection} start={options['at']} onrest={remember} />{/key}
+  {/if}
 </div>
 
 <style>
@@ -81,9 +113,26 @@
 
   .title {
     display: flex;
-    flex-wrap: wrap;
     align-items: baseline;
-    gap: var(--s4) var(--s12);
+    gap: var(--s12);
+    height: 44px;
+  }
+
+  .select {
+    margin-inline-start: auto;
+  }
+
+  nav {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s4) var(--s8);
+    margin: var(--s4) 0;
+  }
+
+  .view {
+    flex: 1;
+    padding: 0 var(--margin) var(--s24);
+    overflow-y: auto;
   }
 
   .lead {

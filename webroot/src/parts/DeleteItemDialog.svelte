@@ -12,9 +12,10 @@
     title: string
     ondone?: (() => void) | undefined
     onclose: () => void
+    isSelection?: boolean
   }
   /** Shows which files contain an item, and deletes it after confirmation. */
-  let { ids, title, ondone, onclose }: Props = $props()
+  let { ids, title, ondone, onclose, isSelection = false }: Props = $props()
 
   const titleId = $props.id()
   let dialog: HTMLDialogElement
@@ -23,6 +24,8 @@
   let error = $state('')
   let busy = $state(false)
 
+  const isSeveral = $derived(isSelection && ids.length > 1)
+  const texts = $derived(isSeveral ? w.items.several : w.items)
   const files = $derived(preview?.outcome.files ?? [])
   const request = (dryRun: boolean) => deleteItems(ids, drops ? 'drop' : 'auto', dryRun)
 
@@ -45,13 +48,13 @@
 </script>
 
 <dialog bind:this={dialog} {onclose} onkeydown={(e) => e.stopPropagation()} aria-labelledby={titleId} data-testid="delete-item">
-  <h2 id={titleId} dir="auto">{w.items.question(title)}</h2>
+  <h2 id={titleId} dir="auto">{isSeveral ? w.items.several.question(ids.length) : w.items.question(title)}</h2>
   <div class="body">
-    <p>{w.items.effect}</p>
+    <p>{texts.effect}</p>
     <div aria-live="polite">
-      {#if error}<p class="wrong">{error}</p>{:else if !preview}<p class="dim">{w.items.checking}</p>{/if}
+      {#if error}<p class="wrong">{error}</p>{:else if !preview}<p class="dim">{texts.checking}</p>{/if}
       {#each files as file, i (i)}
-        <p><b title={file.name}>{fileName(file.name.replace(/\/\*[^/]*$/, ''))}</b> <span class="dim num">{bytes(file.bytes)}</span><br />{w.items.files[file.action]} {losesData(file) ? w.settings.deletion.lost : ''}</p>
+        <p><b title={file.name}>{fileName(file.name.replace(/\/\*[^/]*$/, ''))}</b> <span class="dim num">{bytes(file.bytes)}</span><br />{texts.files[file.action]} {losesData(file) ? w.settings.deletion.lost : ''}</p>
       {/each}
     </div>
     {#if drops || files.some((file) => file.action === 'keep')}

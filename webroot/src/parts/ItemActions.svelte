@@ -11,9 +11,11 @@
     /** Called when the item is gone, before the page reloads its data. */
     ondone?: () => void
     iconsOnly?: boolean
+    /** Whether the IDs are separate items that the user has selected. */
+    isSelection?: boolean
   }
   /** The buttons that hide or delete an item. */
-  let { ids, title, ondone, iconsOnly = false }: Props = $props()
+  let { ids, title, ondone, iconsOnly = false, isSelection = false }: Props = $props()
 
   /** The item that the dialog is open for, even if the page moves on to another. */
   let deleting = $state.raw<{ ids: string[]; title: string } | undefined>()
@@ -32,4 +34,4 @@
 <button type="button" class="button plain" class:icon={iconsOnly} class:tool={iconsOnly} disabled={busy} aria-label={w.items.delete} title={w.items.confirm} onclick={() => (deleting = { ids, title })} data-testid="open-delete-item">
   <Trash size={iconsOnly ? 20 : 18} strokeWidth={1.75} aria-hidden="true" />{#if !iconsOnly}{w.items.delete}{/if}
 </button>
-{#if deleting}<DeleteItemDialog {...deleting} {ondone} onclose={() => (deleting = undefined)} />{/if}
+{#if deleting}<DeleteItemDialog {...deleting} {isSelection} {ondone} onclose={() => (deleting = undefined)} />{/if}

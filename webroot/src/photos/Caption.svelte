@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { type Photo, photoOf, viewerZone } from '../api/photos'
+  import { type Photo, viewerZone } from '../api/photos'
   import { fullDay, isoOf } from '../logic/format'
   import { whenOf, whereOf } from '../logic/photos'
   import { places } from '../state/places.svelte'
@@ -8,16 +8,8 @@
   import SmallMap from './SmallMap.svelte'
 
   /** When and where the photo in the viewer was taken. */
-  let { photo }: { photo: Photo } = $props()
+  let { photo: shown }: { photo: Photo } = $props()
 
-  let loaded = $state.raw<Photo | undefined>()
-  $effect(() => {
-    const stop = new AbortController()
-    // While an import is running there may be no details yet. The caption then lacks the town.
-    photoOf(photo.id, stop.signal).then((found) => (loaded = found), () => {})
-    return () => stop.abort()
-  })
-  const shown = $derived(loaded?.id === photo.id ? loaded : photo)
   $effect(() => void (shown.place && places.load()))
 
   const when = $derived(whenOf(shown, viewerZone()))

@@ -1,24 +1,28 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte'
-  import { HEADING, indexAt, layoutOf, neighbour, positionOf, runAt, sectionAt } from '../logic/gallery'
-  import { monthTitle } from '../logic/photos'
+  import { runAt } from '../logic/gallery'
+  import { BLOCK, boxOf, HEADING, layoutOf, lineAt, neighbour, type Section } from '../logic/gallery-layout'
+  import { labelOf, monthTitle } from '../logic/photos'
   import { lake } from '../state/lake.svelte'
   import { router } from '../state/router.svelte'
   import { w } from '../words'
   import type { Gallery } from './lists.svelte'
   import Scrubber from './Scrubber.svelte'
+  import type { PhotoSelection } from './selection.svelte'
+  import SelectMark from './SelectMark.svelte'
   import Tile from './Tile.svelte'
   import { viewer } from './viewer.svelte'
 
   interface Props {
     gallery: Gallery
+    selection: PhotoSelection
     /** The day to start at, or `undated`. */
     start: string | undefined
     /** Reports the day at the top, in the same form, when scrolling has stopped. */
     onrest: (day: string | undefined) => void
   }
   /** A grid of any length, of which only the rows near the screen exist. */
-  let { gallery, start, onrest }: Props = $props()
+  let { gallery, selection, start, onrest }: Props = $props()
 
   const UNDATED = 'undated'
   const OVERSCAN = 400
@@ -28,16 +32,18 @@
   let width = $state(0)
   let height = $state(0)
   let top = $state(0)
-  /** What stays at the top when the width or the photos change: a day, and a photo within it. */
-  let anchor = untrack(() => ({ day: start === UNDATED ? '' : start, offset: 0 }))
+  /** What stays at the top when the width or the photos change: a day, a photo within it, and how far its row is scrolled. */
+  let anchor = untrack(() => ({ day: start === UNDATED ? '' : start, offset: 0, scrolled: -HEADING }))
 
-  const layout = $derived(layoutOf(gallery.days, width || 1, width <= 700 ? 100 : 160))
-  const first = $derived(indexAt(layout, top - OVERSCAN))
-  const end = $derived(width ? Math.min(gallery.total, indexAt(layout, top + height + OVERSCAN) + layout.columns) : 0)
+  const layout = $derived(layoutOf(width ? gallery.days : [], gallery.aspects, width, width <= 700 ? 96 : 170))
+  const first = $derived(lineAt(layout, top - OVERSCAN)?.first ?? 0)
+  const lastLine = $derived(lineAt(layout, top + height + OVERSCAN))
+  const end = $derived(lastLine ? lastLine.first + lastLine.count : 0)
   const indexes = $derived(Array.from({ length: Math.max(0, end - first) }, (_, i) => first + i))
   const headings = $derived(layout.sections.filter((section) => section.first < end && section.first + section.count > first))
-  const current = $derived(sectionAt(layout, top + 1))
-  const missing = $derived(indexes.find((index) => !gallery.at(index)))
+  const current = $derived(headings.findLast((section) => section.top <= top + 1))
+  // The rows on the screen also depend on the shapes of the photos around them.
+  const missing = $derived([...indexes, Math.max(0, first - BLOCK), Math.min(gallery.total - 1, end + BLOCK)].find((index) => end > 0 && !gallery.at(index)))
 
   $effect(() => {
     void lake.dataVersion
@@ -48,37 +54,54 @@
   })
 
   $effect(() => {
-    const { day, offset } = anchor
+    const { day, offset, scrolled } = anchor
     const run = day === undefined ? undefined : gallery.days.find(({ key }) => key <= day)
-    const y = positionOf(layout, (run?.first ?? 0) + offset)[1] - HEADING
-    if (width && run) jump(y)
+    const y = boxOf(layout, (run?.first ?? 0) + offset).top + scrolled
+    if (width && run && Math.abs(y - scroller.scrollTop) >= 1) {
+      scroller.scrollTop = y
+      top = scroller.scrollTop
+    }
   })
 
   let restTimer: ReturnType<typeof setTimeout> | undefined
   $effect(() => () => clearTimeout(restTimer))
   function onscroll() {
+    if (scroller.scrollTop !== top) moved()
+  }
+
+  function moved() {
     top = scroller.scrollTop
-    const index = indexAt(layout, top + HEADING + 1)
+    const { first: index = 0, top: y = 0 } = lineAt(layout, top + HEADING + 1) ?? {}
     const run = top > 0 ? runAt(gallery.days, index) : undefined
-    anchor = { day: run?.key, offset: index - (run?.first ?? index) }
+    anchor = { day: run?.key, offset: index - (run?.first ?? index), scrolled: top - y }
     clearTimeout(restTimer)
     restTimer = setTimeout(() => onrest(run && (run.key || UNDATED)), REST_DELAY)
   }
 
   function jump(y: number) {
     scroller.scrollTop = y
-    top = scroller.scrollTop
+    moved()
   }
 
   async function focus(index: number) {
-    const [, y] = positionOf(layout, index)
-    jump(Math.max(y + layout.pitch - height, Math.min(top, y - HEADING)))
     await gallery.load(index).catch((e: unknown) => lake.report(e))
+    await tick()
+    if (!scroller) return
+    const box = boxOf(layout, index)
+    jump(Math.max(box.top + box.height - height, Math.min(top, box.top - HEADING)))
     await tick()
     scroller?.querySelector<HTMLElement>(`[data-index="${index}"]`)?.focus({ preventScroll: true })
   }
 
+  function onclick(e: MouseEvent, index: number) {
+    if (selection.isActive || e.shiftKey || e.ctrlKey || e.metaKey) selection.toggle(gallery, index, e.shiftKey)
+    else viewer.open(gallery, index)
+  }
+
+  const isSelected = ({ first: from, count }: Section): boolean => selection.has(gallery.at(from)) && Array.from({ length: count }).every((_, i) => selection.has(gallery.at(from + i)))
+
   function onkeydown(e: KeyboardEvent, index: number) {
+    if (e.key.toLowerCase() === 'x' && !e.ctrlKey && !e.metaKey) return selection.toggle(gallery, index, e.shiftKey)
     const to = { ArrowLeft: index - 1, ArrowRight: index + 1, ArrowUp: neighbour(layout, index, -1), ArrowDown: neighbour(layout, index, 1), Home: 0, End: gallery.total - 1 }[e.key]
     if (to === undefined || to < 0 || to >= gallery.total || e.altKey || e.metaKey) return
     e.preventDefault()
@@ -102,15 +125,26 @@
 
 <div class="grid">
   <div class="scroller" bind:this={scroller} bind:clientHeight={height} {onscroll} data-testid="gallery" aria-busy={missing !== undefined}>
-    <div class="all" style:height="{layout.height}px" style:--size="{layout.pitch - 4}px" bind:clientWidth={width}>
+    <div class="all" style:height="{layout.height}px" class:selecting={selection.isActive} bind:clientWidth={width}>
       {#each headings as section (section.key)}
-        <h2 style:top="{section === current ? 0 : section.top}px" class:current={section === current}>{monthTitle(section.key)} <span class="dim num">{w.photos.count(section.count)}</span></h2>
+        {@const isSticky = section === current && !section.isShort}
+        <div class="month" class:current={isSticky} style:top="{isSticky ? 0 : section.top}px" style:left="{section.left}px" style:width="{section.left ? section.width : width}px">
+          {#if selection.isActive}
+            {@const checked = isSelected(section)}
+            <SelectMark label={w.photos.selectOne(monthTitle(section.key))} {checked} isTabStop onclick={() => selection.set(gallery, section.first, section.count, !checked)} />
+          {/if}
+          <h2>{monthTitle(section.key)} {#if !section.isShort}<span class="dim num">{w.photos.count(section.count)}</span>{/if}</h2>
+        </div>
       {/each}
       {#each indexes as index (index)}
-        {@const [x, y] = positionOf(layout, index)}
+        {@const box = boxOf(layout, index)}
         {@const photo = gallery.at(index)}
-        <div class="cell" style:left="{x}px" style:top="{y}px">
-          {#if photo}<Tile {photo} data-index={index} onclick={() => viewer.open(gallery, index)} onkeydown={(e) => onkeydown(e, index)} />{/if}
+        <div class="cell" class:selected={selection.has(photo)} style:left="{box.left}px" style:top="{box.top}px" style:width="{box.width}px" style:height="{box.height}px">
+          {#if photo}
+            <Tile {photo} data-index={index} aria-haspopup={!selection.isActive && 'dialog'} aria-pressed={selection.isActive ? selection.has(photo) : undefined}
+              onclick={(e) => onclick(e, index)} onkeydown={(e) => onkeydown(e, index)} onsize={(...size) => gallery.reshape(index, ...size)} />
+            <div class="mark"><SelectMark label={w.photos.selectOne(labelOf(photo))} checked={selection.has(photo)} onclick={(e) => selection.toggle(gallery, index, e.shiftKey)} /></div>
+          {/if}
         </div>
       {/each}
     </div>
@@ -138,13 +172,20 @@
     position: relative;
   }
 
-  h2 {
+  .month {
     position: absolute;
     z-index: 3;
-    width: 100%;
+    display: flex;
+    align-items: center;
     height: 44px;
-    padding-top: var(--s16);
+    padding-top: var(--s12);
     background: var(--ground);
+  }
+
+  h2 {
+    overflow: hidden;
+    white-space: nowrap;
+    text-overflow: ellipsis;
   }
 
   .current {
@@ -159,10 +200,30 @@
 
   .cell {
     position: absolute;
-    width: var(--size);
-    height: var(--size);
     border-radius: 4px;
     background: var(--press);
+    user-select: none;
+  }
+
+  .selected {
+    padding: 8px;
+  }
+
+  .mark {
+    position: absolute;
+    z-index: 1;
+    inset: 0 auto auto 0;
+    display: none;
+  }
+
+  .selecting .mark {
+    display: block;
+  }
+
+  @media (hover: hover) {
+    .cell:hover .mark {
+      display: block;
+    }
   }
 
   @media (max-width: 700px) {

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { type Layout, sectionAt } from '../logic/gallery'
+  import { lastAt } from '../logic/gallery'
+  import { type Layout, rowStarts } from '../logic/gallery-layout'
   import { monthTitle } from '../logic/photos'
   import { w } from '../words'
 
@@ -16,13 +17,15 @@
   let height = $state(0)
   let pointed = $state<number | undefined>()
 
-  const current = $derived(sectionAt(layout, top + 1))
-  const index = $derived(current ? layout.sections.indexOf(current) : 0)
+  const stops = $derived(rowStarts(layout))
+  const stopAt = (y: number) => lastAt(stops, y, (stop) => stop.top)
+  const current = $derived(stopAt(top + 1))
+  const index = $derived(current ? stops.indexOf(current) : 0)
   const years = $derived.by(() => {
     const labels: { year: string; y: number }[] = []
-    for (const [i, { key, top: start }] of layout.sections.entries()) {
+    for (const [i, { key, top: start }] of stops.entries()) {
       const [year, y] = [key.slice(0, -3), (start / layout.height) * height]
-      if (year !== layout.sections[i - 1]?.key.slice(0, -3) && y >= (labels.at(-1)?.y ?? -Infinity) + LABEL_HEIGHT) labels.push({ year, y })
+      if (year !== stops[i - 1]?.key.slice(0, -3) && y >= (labels.at(-1)?.y ?? -Infinity) + LABEL_HEIGHT) labels.push({ year, y })
     }
     return labels
   })
@@ -37,15 +40,15 @@
     const step = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1, PageDown: 12, PageUp: -12, End: Infinity, Home: -Infinity }[e.key]
     if (!step) return
     e.preventDefault()
-    onjump(layout.sections[Math.max(0, Math.min(layout.sections.length - 1, index + step))]?.top ?? 0)
+    onjump(stops[Math.max(0, Math.min(stops.length - 1, index + step))]?.top ?? 0)
   }
 </script>
 
-<div role="slider" tabindex="0" aria-label={w.photos.jump} aria-orientation="vertical" aria-valuemin="0" aria-valuemax={layout.sections.length - 1} aria-valuenow={index} aria-valuetext={monthTitle(current?.key ?? '')}
+<div role="slider" tabindex="0" aria-label={w.photos.jump} aria-orientation="vertical" aria-valuemin="0" aria-valuemax={stops.length - 1} aria-valuenow={index} aria-valuetext={monthTitle(current?.key ?? '')}
   bind:clientHeight={height} onpointerdown={point} onpointermove={point} onpointerleave={() => (pointed = undefined)} {onkeydown} data-testid="scrubber">
   {#each years as { year, y } (year)}<span class="small dim num" style:top="{y}px">{year || '?'}</span>{/each}
   <i style:top="{(top / layout.height) * height}px"></i>
-  {#if pointed !== undefined}<b class="tip" style:top="{pointed * height}px">{monthTitle(sectionAt(layout, pointed * layout.height)?.key ?? '')}</b>{/if}
+  {#if pointed !== undefined}<b class="tip" style:top="{pointed * height}px">{monthTitle(stopAt(pointed * layout.height)?.key ?? '')}</b>{/if}
 </div>
 
 <style>

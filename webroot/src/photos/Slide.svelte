@@ -48,8 +48,10 @@
 
 {#if photo?.file && isPlayable}
   <div class="player">
-    {#if index === viewer.index}<Player id={photo.file.id} label={labelOf(photo)} isSound={isSound(photo)} poster={small.url} />{/if}
+    {#if index === viewer.index}<Player id={photo.file.id} label={labelOf(photo)} isSound={isSound(photo)} poster={small.url} seconds={photo.file.seconds} />{/if}
   </div>
+{:else if photo?.file && viewer.isMotion && index === viewer.index}
+  <div class="player motion"><Player id={photo.file.id} label={labelOf(photo)} poster={url} onmotionend={() => (viewer.isMotion = false)} /></div>
 {:else}
   {#if photo && url}<img class="pswp__img" src={url} alt={labelOf(photo)} draggable="false" data-testid={large.url ? 'large-photo' : undefined} onload={(e) => measure(e.currentTarget as HTMLImageElement)} />{/if}
   {#if reason}
@@ -72,6 +74,17 @@
     height: 100%;
     padding: 56px 56px 156px;
     text-align: center;
+  }
+
+  .player.motion {
+    padding: 0;
+  }
+
+  .motion :global(p) {
+    position: absolute;
+    padding: var(--s8) var(--s16);
+    border-radius: var(--r);
+    background: #000c;
   }
 
   p {

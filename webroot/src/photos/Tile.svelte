@@ -6,10 +6,10 @@
   import Thumbnail from './Thumbnail.svelte'
 
   /** A thumbnail as a button that fills its parent. */
-  let { photo, fileId, label, children, ...button }: { photo: Photo; fileId?: string; label?: string; children?: Snippet } & HTMLButtonAttributes = $props()
+  let { photo, fileId, label, onsize, children, ...button }: { photo: Photo; fileId?: string; label?: string; onsize?: (width: number, height: number) => void; children?: Snippet } & HTMLButtonAttributes = $props()
 </script>
 
-<button aria-haspopup="dialog" data-testid="photo" {...button}><span class="visually-hidden">{label ?? labelOf(photo)}</span><Thumbnail {photo} {...fileId ? { fileId } : {}} />{@render children?.()}</button>
+<button aria-haspopup="dialog" data-testid="photo" {...button}><span class="visually-hidden">{label ?? labelOf(photo)}</span><Thumbnail {photo} {onsize} {...fileId ? { fileId } : {}} />{@render children?.()}</button>
 
 <style>
   button {

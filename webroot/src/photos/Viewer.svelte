@@ -1,23 +1,28 @@
 <script lang="ts">
   import ChevronLeft from '@lucide/svelte/icons/chevron-left'
   import ChevronRight from '@lucide/svelte/icons/chevron-right'
+  import CirclePlay from '@lucide/svelte/icons/circle-play'
   import Download from '@lucide/svelte/icons/download'
+  import InfoIcon from '@lucide/svelte/icons/info'
+  import Pencil from '@lucide/svelte/icons/pencil'
   import X from '@lucide/svelte/icons/x'
   import type PhotoSwipe from 'photoswipe'
   import { onMount, untrack } from 'svelte'
   import { ApiError, errorText } from '../api/http'
   import { entry } from '../api/lake'
-  import { mediaAccess, photoOf, viewerZone } from '../api/photos'
+  import { photoOf, viewerZone } from '../api/photos'
   import { bytes, dayOf, isoOf } from '../logic/format'
-  import { isVideo, reasonOf } from '../logic/photos'
+  import { isVideo } from '../logic/photos'
   import ItemActions from '../parts/ItemActions.svelte'
   import { lake } from '../state/lake.svelte'
   import { router } from '../state/router.svelte'
-  import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'
   import Caption from './Caption.svelte'
+  import { downloadFile } from './download'
+  import Info from './Info.svelte'
   import { listOf, type PhotoList } from './lists.svelte'
   import { openSlides } from './slides'
+  import { ViewedPhoto } from './viewed.svelte'
   import { viewer } from './viewer.svelte'
 
   // Shows the photo that the URL names over the whole page.
@@ -33,7 +38,12 @@
   /** The ID in the URL that `list` was opened for or has moved to. */
   let shownId: string | undefined
 
-  const photo = $derived(list?.at(viewer.index))
+  let hasInfo = $state(false)
+  let isCorrecting = $state(false)
+
+  const listedId = $derived(list?.at(viewer.index)?.id)
+  const viewed = new ViewedPhoto(() => list?.at(viewer.index))
+  const photo = $derived(viewed.photo)
 
   /** A link has no list, so the viewer pages through the photo's day. A new photo is an entry before it is in the gallery. */
   async function resolve(id: string): Promise<[PhotoList, number]> {
@@ -64,7 +74,8 @@
     if (id && id !== shownId) untrack(() => void show(id))
   })
   $effect(() => {
-    const id = photo?.id
+    const id = listedId
+    viewer.isMotion = false
     if (id && id !== shownId) untrack(() => router.route.photo && viewer.replace((shownId = id)))
   })
 
@@ -97,7 +108,7 @@
     if (e && e.pointerType !== 'mouse') return
     isQuiet = false
     clearTimeout(restTimer)
-    restTimer = setTimeout(() => (isQuiet = !!photo && !isVideo(photo)), REST)
+    restTimer = setTimeout(() => (isQuiet = !!photo && !isVideo(photo) && !hasInfo), REST)
   }
 
   /** PhotoSwipe listens on the document too. The page behind listens on the window, and must not react. */
@@ -105,15 +116,22 @@
     if (e.ctrlKey || e.metaKey) return
     e.stopPropagation()
     if (e.key === 'Tab') wake()
+    if (e.key === 'i' && photo) hasInfo = !hasInfo
+    if (e.key === 'l' && viewed.details?.motion) viewer.isMotion = !viewer.isMotion
     if (e.key === 'Escape' && !list) viewer.close()
     if ((e.key === 'Home' || e.key === 'End') && list && !(e.target instanceof HTMLMediaElement)) slides?.goTo(e.key === 'Home' ? 0 : list.total - 1)
   }
 
-  async function download(id: string) {
-    const access = await mediaAccess(id)
-    if (!access.downloadUrl) return toasts.error([reasonOf(access.code, access.reason ?? w.photos.unavailable), access.where && w.photos.wasAt(access.where)].filter(Boolean).join(' '))
-    Object.assign(document.createElement('a'), { href: access.downloadUrl, download: '' }).click()
-    if (access.previewOnly || access.positionRemoved) toasts.info(access.previewOnly ? w.photos.previewOnly : w.photos.positionRemoved)
+  /** Returns what continues with the next photo once the one at an index is gone. */
+  const continueAfter = (gone: number) => () => {
+    const before = list
+    before?.without(gone).then(async (after) => {
+      const index = Math.min(after.total - 1, viewer.index > gone ? viewer.index - 1 : viewer.index)
+      const next = index < 0 ? undefined : await after.load(index)
+      if (list !== before || !shownId) return
+      if (next) [viewer.index, viewer.list, list] = [index, after, after]
+      else viewer.close()
+    }).catch((e: unknown) => lake.report(e))
   }
 </script>
 
@@ -123,11 +141,18 @@
   <header class="controls">
     <button class="button plain icon tool" aria-label={w.photos.close} title={w.photos.close} onclick={() => viewer.close()}><X size={20} strokeWidth={1.75} /></button>
     <p class="num" data-testid="photo-number">{list ? w.photos.number(viewer.index + 1, list.total) : ''}</p>
-    {#if photo}<ItemActions ids={[photo.id]} title={photo.title ?? ''} ondone={() => viewer.close()} iconsOnly />{/if}
+    {#if viewed.details?.motion}
+      <button class="button plain icon tool" aria-label={w.photos.playMotion} title={w.photos.playMotion} aria-pressed={viewer.isMotion} onclick={() => (viewer.isMotion = !viewer.isMotion)} data-testid="play-motion"><CirclePlay size={20} strokeWidth={1.75} /></button>
+    {/if}
+    {#if photo}
+      <button class="button plain icon tool" aria-label={w.photos.info} title={w.photos.info} aria-expanded={hasInfo} onclick={() => (hasInfo = !hasInfo)} data-testid="open-info"><InfoIcon size={20} strokeWidth={1.75} /></button>
+      <button class="button plain icon tool wide" aria-label={w.photos.correct} title={w.photos.correct} onclick={() => (isCorrecting = true)} data-testid="correct-photo"><Pencil size={20} strokeWidth={1.75} /></button>
+      <ItemActions ids={[photo.id]} title={photo.title ?? ''} ondone={continueAfter(viewer.index)} iconsOnly />
+    {/if}
     {#if photo?.file}
       {@const { id, bytes: size } = photo.file}
       {@const label = w.photos.download(size ? bytes(size) : '')}
-      <button class="button plain icon tool" aria-label={label} title={label} data-testid="download" onclick={() => download(id).catch((e: unknown) => lake.report(e))}><Download size={20} strokeWidth={1.75} /></button>
+      <button class="button plain icon tool" aria-label={label} title={label} data-testid="download" onclick={() => downloadFile(id).catch((e: unknown) => lake.report(e))}><Download size={20} strokeWidth={1.75} /></button>
     {/if}
   </header>
   <div class="slides" {@attach attachSlides}></div>
@@ -139,6 +164,10 @@
     <button class="controls turn next button plain icon tool" aria-label={w.photos.next} title={w.photos.next} onclick={() => slides?.next()}><ChevronRight size={24} strokeWidth={1.75} /></button>
   {/if}
   {#if photo}<div class="controls caption"><Caption {photo} /></div>{/if}
+  {#if photo && hasInfo}<Info {photo} details={viewed.details} oncorrect={() => (isCorrecting = true)} onclose={() => (hasInfo = false)} />{/if}
+  {#if photo && isCorrecting}
+    {#await import('./CorrectionDialog.svelte') then { default: CorrectionDialog }}<CorrectionDialog {photo} onclose={() => (isCorrecting = false)} />{/await}
+  {/if}
 </div>
 
 <style>
@@ -237,6 +266,15 @@
   }
 
   @media (max-width: 700px) {
+    header {
+      gap: 0;
+      padding-inline: var(--s8);
+    }
+
+    .wide {
+      display: none;
+    }
+
     .caption {
       flex-wrap: wrap;
     }

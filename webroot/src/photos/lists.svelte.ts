@@ -1,6 +1,7 @@
 import { SvelteMap } from 'svelte/reactivity'
 import { type Photo, photoDays, type PhotoDays, type PhotoFilter, photoPage } from '../api/photos'
 import { dayRuns, PAGE_SIZE, requestsFor, type Run } from '../logic/gallery'
+import { aspectOf, tileAspect } from '../logic/photos'
 
 /** Photos in some order, which may not all be loaded. */
 export interface PhotoList {
@@ -8,9 +9,16 @@ export interface PhotoList {
   at(index: number): Photo | undefined
   /** Loads a photo. It is undefined if the list has become shorter. */
   load(index: number): Promise<Photo | undefined>
+  /** The list after a photo has been hidden or deleted. */
+  without(index: number): Promise<PhotoList>
 }
 
-export const listOf = (photos: Photo[]): PhotoList => ({ total: photos.length, at: (index) => photos[index], load: (index) => Promise.resolve(photos[index]) })
+export const listOf = (photos: Photo[]): PhotoList => ({
+  total: photos.length,
+  at: (index) => photos[index],
+  load: (index) => Promise.resolve(photos[index]),
+  without: (index) => Promise.resolve(listOf(photos.toSpliced(index, 1))),
+})
 
 const KEPT_PAGES = 40
 
@@ -18,6 +26,9 @@ const KEPT_PAGES = 40
 export class Gallery implements PhotoList {
   readonly total: number
   readonly days: Run[]
+  readonly #aspects: Float32Array
+  /** Counts the changes of the shapes. */
+  #reshaped = $state(0)
   readonly #filter: PhotoFilter
   readonly #order: 'newest' | 'oldest'
   readonly #pages = new SvelteMap<number, Photo[]>()
@@ -26,6 +37,7 @@ export class Gallery implements PhotoList {
   constructor(filter: PhotoFilter, counts: PhotoDays, order: 'newest' | 'oldest') {
     this.total = counts.total
     this.days = dayRuns(counts, order === 'newest')
+    this.#aspects = new Float32Array(counts.total).fill(4 / 3)
     this.#filter = filter
     this.#order = order
   }
@@ -33,6 +45,24 @@ export class Gallery implements PhotoList {
   /** The photos of a filter, oldest first. */
   static async of(filter: PhotoFilter): Promise<Gallery> {
     return new Gallery(filter, await photoDays(filter), 'oldest')
+  }
+
+  /** The shape of each photo. It is a guess until the photo is loaded. */
+  get aspects(): Float32Array {
+    void this.#reshaped
+    return this.#aspects
+  }
+
+  /** Takes the shape of a photo from its thumbnail, if its file reports none or another one. */
+  reshape(index: number, width: number, height: number): void {
+    const aspect = tileAspect(width, height)
+    if (Math.abs(aspect / (this.#aspects[index] ?? aspect) - 1) < 0.05) return
+    this.#aspects[index] = aspect
+    this.#reshaped++
+  }
+
+  async without(): Promise<Gallery> {
+    return new Gallery(this.#filter, await photoDays(this.#filter), this.#order)
   }
 
   at(index: number): Photo | undefined {
@@ -59,5 +89,7 @@ export class Gallery implements PhotoList {
     const [farthest] = [...this.#pages.keys()].sort((a, b) => Math.abs(b - page) - Math.abs(a - page))
     if (this.#pages.size >= KEPT_PAGES && farthest !== undefined) this.#pages.delete(farthest)
     this.#pages.set(page, parts.flat())
+    parts.flat().forEach((photo, i) => (this.#aspects[page * PAGE_SIZE + i] = aspectOf(photo)))
+    this.#reshaped++
   }
 }

@@ -7,6 +7,8 @@ import { Gallery, listOf, type PhotoList } from './lists.svelte'
 class ViewerState {
   list = $state.raw<PhotoList | undefined>()
   index = $state(0)
+  /** Whether the video of a live or motion photo is playing in place of its still. */
+  isMotion = $state(false)
 
   open(list: PhotoList, index: number): void {
     const photo = list.at(index)

@@ -16,6 +16,17 @@ export const items: typeof en = {
     'keep-folder': 'Dieser hochgeladene Ordner bleibt erhalten und enthält ihn weiterhin.',
     external: 'Deine eigene Datei enthält ihn weiterhin. Sie wird nie verändert.',
   },
+  several: {
+    question: (n) => `${count(n)} Einträge endgültig löschen?`,
+    effect: 'Vorschaubilder und Sucheinträge werden ebenfalls gelöscht, und spätere Importe überspringen die Einträge. Bestehende Sicherungen enthalten sie weiterhin.',
+    checking: 'Dateien mit diesen Einträgen werden gesucht…',
+    files: {
+      remove: 'Diese hochgeladene Datei wird entfernt.',
+      keep: 'Diese hochgeladene Datei bleibt erhalten und enthält einige davon weiterhin.',
+      'keep-folder': 'Dieser hochgeladene Ordner bleibt erhalten und enthält einige davon weiterhin.',
+      external: 'Deine eigene Datei enthält einige davon weiterhin. Sie wird nie verändert.',
+    },
+  },
   drop: 'Auch die hochgeladenen Dateien entfernen. Ihre übrigen Datensätze, Fotos und E-Mails bleiben erhalten, können aber nicht mehr neu eingelesen werden.',
   confirm: 'Endgültig löschen',
   deleted: 'Endgültig gelöscht.',

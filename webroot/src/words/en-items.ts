@@ -3,7 +3,7 @@ import { count } from '../logic/format'
 /** Hiding and deleting single items. */
 export const items = {
   hide: 'Hide',
-  hideHint: 'Hide from all pages and searches. You can restore it in Settings.',
+  hideHint: 'Hide from all pages and searches. Settings lists what you have hidden.',
   hidden: 'Hidden. You can restore it in Settings.',
   undo: 'Undo',
   delete: 'Delete…',
@@ -15,6 +15,17 @@ export const items = {
     keep: 'This upload is kept and still contains it.',
     'keep-folder': 'This uploaded folder is kept and still contains it.',
     external: 'Your own file still contains it. The lake never modifies it.',
+  },
+  several: {
+    question: (n: number) => `Delete ${count(n)} items permanently?`,
+    effect: 'Their thumbnails and search entries are deleted too, and later imports skip them. Existing backups still contain them.',
+    checking: 'Looking for the files that contain them…',
+    files: {
+      remove: 'This upload is removed.',
+      keep: 'This upload is kept and still contains some of them.',
+      'keep-folder': 'This uploaded folder is kept and still contains some of them.',
+      external: 'Your own file still contains some of them. The lake never modifies it.',
+    },
   },
   drop: 'Also remove the uploads. Their other records, photos and emails stay, but they can no longer be re-read.',
   confirm: 'Delete permanently',

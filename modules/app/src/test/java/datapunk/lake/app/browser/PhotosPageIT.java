@@ -161,9 +161,10 @@ class PhotosPageIT extends BrowserTestCase {
                 assertViewing(session, "broken.jpg", "4 of 4");
                 assertThat(session.byTestId("photo-problem")).containsText("The file is damaged.");
 
-                session.go("#/search?find=tram.jpg");
+                session.go("#/search?find=tram");
+                assertThat(session.byTestId("photo-results")).hasAttribute("aria-busy", "false");
                 tile(session, "tram.jpg").click();
-                assertViewing(session, "tram.jpg", "1 of 3");
+                assertViewing(session, "tram.jpg", "1 of 1");
                 session.awaitText("Open this day").click();
                 assertEquals("#/day/2021-05-11", session.hash());
             }
