@@ -12,6 +12,8 @@ interface Summary {
   subject: string
   snippet: string
   labels: string[]
+  /** Without those that Gmail adds. */
+  ownLabels: string[]
   hasAttachments: boolean
 }
 
@@ -33,6 +35,26 @@ export interface ThreadFilter {
   person?: string | undefined
   from?: string | undefined
   to?: string | undefined
+  /** Leaves out spam and trash, unless that is the label. */
+  junk?: 'false'
+}
+
+export type LabelRole = 'inbox' | 'starred' | 'important' | 'sent' | 'drafts' | 'chat' | 'spam' | 'trash' | 'state' | 'category' | 'own'
+
+export interface LabelCount {
+  label: string
+  role: LabelRole
+  emails: number
+}
+
+export interface Labels {
+  counts: LabelCount[]
+  indexing: boolean
+}
+
+export interface Correspondents {
+  correspondents: (Mailbox & { emails: number })[]
+  indexing: boolean
 }
 
 export interface Email extends Summary {
@@ -72,6 +94,8 @@ export interface Content {
   text: string
   html: string | null
   blockedImages: number
+  /** How many images can be loaded on request. */
+  remoteImages: number
   attachments: Attachment[]
   notices: Notice[]
   unavailable: Notice | null
@@ -111,11 +135,14 @@ const messagePath = (id: string): string => `/api/mail/messages/${encodeURICompo
 export const threads = (filter: ThreadFilter, limit: number, after: string | undefined, signal: AbortSignal) =>
   getJson<ThreadPage>(`/api/mail/threads?${query({ ...filter, limit, after })}`, signal)
 
-export const labels = (signal: AbortSignal) => getJson<{ labels: string[]; indexing: boolean }>('/api/mail/labels', signal)
+export const labels = (signal: AbortSignal) => getJson<Labels>('/api/mail/labels', signal)
+
+export const correspondents = (limit: number, signal: AbortSignal) => getJson<Correspondents>(`/api/mail/correspondents?${query({ limit })}`, signal)
 
 export const thread = (id: string, signal: AbortSignal) => getJson<Thread>(`/api/mail/threads/${encodeURIComponent(id)}`, signal)
 
-export const content = (id: string, signal: AbortSignal) => getJson<Content>(messagePath(id), signal)
+/** @param images whether the HTML has the addresses of its remote images */
+export const content = (id: string, images: boolean, signal: AbortSignal) => getJson<Content>(`${messagePath(id)}${images ? '?images=true' : ''}`, signal)
 
 /** An attachment, or without a part the whole email. */
 export async function file(id: string, part: number | null, signal?: AbortSignal): Promise<Blob> {

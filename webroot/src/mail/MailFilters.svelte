@@ -1,18 +1,21 @@
 <script lang="ts">
   import * as api from '../api/mail'
+  import { count } from '../logic/format'
   import { lake } from '../state/lake.svelte'
   import { router } from '../state/router.svelte'
   import { w } from '../words'
+  import type { LabelGroup } from './labels'
   import { Loaded } from './loaded.svelte'
 
   /** The label, person and period of the list. They are kept in the URL; `since` and `until` are inclusive dates. */
-  let { options }: { options: Record<string, string> } = $props()
+  let { options, groups }: { options: Record<string, string>; groups: LabelGroup[] } = $props()
 
   const SUGGESTIONS = 8
   const listId = $props.id()
   const person = $derived(options.person ?? '')
   const isContact = $derived(!!person && !person.includes('@'))
-  const labels = new Loaded({ key: () => '', load: api.labels, isPending: (found: { labels: string[]; indexing: boolean }) => found.indexing })
+  const labels = $derived(groups.flatMap((group) => group.labels))
+  const isUnlisted = $derived(!!options.label && !labels.some(({ label }) => label === options.label))
   const contact = new Loaded({ key: () => person, load: async (signal) => (isContact ? (await api.person(person, 1, 0, signal)).name : person) })
   let typed = $derived(contact.value ?? '')
   let isUnknown = $state(false)
@@ -34,11 +37,12 @@
 </script>
 
 <div class="filters" role="group" aria-label={w.mail.filters}>
-  {#if labels.value?.labels.length || options.label}
-    <label><span class="dim small">{w.mail.label}</span>
+  {#if labels.length || options.label}
+    <label class:listed={!isUnlisted}><span class="dim small">{w.mail.label}</span>
       <select class="input" value={options.label ?? ''} onchange={(e) => set('label', e.currentTarget.value)} data-testid="mail-label">
-        <option value="">{w.mail.allLabels}</option>
-        {#each new Set([...(labels.value?.labels ?? []), ...(options.label ? [options.label] : [])]) as label (label)}<option value={label}>{label}</option>{/each}
+        <option value="">{w.mail.back}</option>
+        {#each labels as { label, name, emails } (label)}<option value={label}>{name} ({count(emails)})</option>{/each}
+        {#if isUnlisted}<option value={options.label}>{options.label}</option>{/if}
       </select>
     </label>
   {/if}
@@ -71,6 +75,13 @@
 
   .day {
     width: 168px;
+  }
+
+  /* The label list takes its place. */
+  @media (min-width: 901px) {
+    .listed {
+      display: none;
+    }
   }
 
   @media (max-width: 700px) {

@@ -19,9 +19,10 @@
 
   const MOST_PREVIEWS = 12
   const isPending = (content: api.Content) => content.unavailable?.code === 'media-pending'
+  let showsImages = $state(false)
   const loaded = new Loaded<api.Content>({
-    key: () => email.id,
-    load: async (signal, shown) => (shown && !shown.unavailable ? shown : api.content(email.id, signal)),
+    key: () => `${email.id} ${showsImages}`,
+    load: async (signal, shown) => (shown && !shown.unavailable ? shown : api.content(email.id, showsImages, signal)),
     isPending,
   })
   const stop = new AbortController()
@@ -30,6 +31,7 @@
   let prefersText = $state(false)
   let downloading = $state<number | null | undefined>()
   let failure = $state('')
+  let body: HTMLElement
 
   const content = $derived(loaded.value)
   const html = $derived(prefersText ? null : content?.html)
@@ -45,6 +47,12 @@
     if (!stop.signal.aborted) failure = failureText(e)
   }
 
+  /** The button disappears, so the focus moves to the email. */
+  function showImages() {
+    body.focus({ preventScroll: true })
+    showsImages = true
+  }
+
   async function download(part: number | null, name: string) {
     if (downloading === part) return
     ;[downloading, failure] = [part, '']
@@ -58,13 +66,16 @@
   $effect(() => () => stop.abort())
 </script>
 
-<div class="body" data-loading={!loaded.isSettled}>
+<div class="body" bind:this={body} tabindex="-1" data-loading={!loaded.isSettled}>
   <LoadState of={loaded} />
   {#if content}
     {#if notices.length}
-      <div class="note dim small" data-testid="mail-notices"><Info size={16} strokeWidth={1.75} aria-hidden="true" /><div>{#each notices as notice (notice)}<p>{notice}</p>{/each}</div></div>
+      <div class="note dim small" data-testid="mail-notices"><Info size={16} strokeWidth={1.75} aria-hidden="true" /><div>
+        {#each notices as notice (notice)}<p>{notice}</p>{/each}
+        {#if html && content.remoteImages && !showsImages}<p><button class="link" onclick={showImages}>{w.mail.showImages}</button> {w.mail.showImagesHint}</p>{/if}
+      </div></div>
     {/if}
-    {#if html}<HtmlBody {html} title={w.mail.contentOf(email.subject || w.mail.noSubject)} {imageUrl} {onerror} />{:else}<PlainBody text={content.text} />{/if}
+    {#if html}{#key showsImages}<HtmlBody {html} title={w.mail.contentOf(email.subject || w.mail.noSubject)} loadsRemote={showsImages} {imageUrl} {onerror} />{/key}{:else}<PlainBody text={content.text} />{/if}
     {#if previews.length}
       <div class="previews">
         {#each previews as file (file.part)}{#await imageUrl(file.part ?? 0) then src}<img {src} alt={file.name} />{:catch e}<p class="dim small">{file.name}: {failureText(e)}</p>{/await}{/each}
@@ -101,6 +112,7 @@
     grid-template-columns: minmax(0, 1fr);
     gap: var(--s12);
     margin-top: var(--s12);
+    outline: 0;
   }
 
   .note {

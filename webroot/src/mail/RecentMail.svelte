@@ -4,7 +4,7 @@
   import { ThreadPages } from './threads.svelte'
 
   /** The newest threads, if there are any. */
-  const pages = new ThreadPages(() => ({}), 5)
+  const pages = new ThreadPages(() => ({ junk: 'false' }), 5)
   const titleId = $props.id()
 </script>
 

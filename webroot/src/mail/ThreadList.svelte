@@ -34,7 +34,7 @@
         </span>
         <span class="text cut"><b><bdi>{thread.subject || w.mail.noSubject}</bdi></b> <bdi class="dim">{thread.snippet}</bdi></span>
         <span class="end dim small num">
-          {#each thread.labels.slice(0, SHOWN_LABELS) as label (label)}<bdi class="label cut">{label}</bdi>{/each}
+          {#each thread.ownLabels.slice(0, SHOWN_LABELS) as label (label)}<bdi class="label cut">{label}</bdi>{/each}
           {#if thread.hasAttachments}<Paperclip size={16} strokeWidth={1.75} role="img" aria-label={w.mail.attachments} />{/if}
           <span class="date">{thread.time ? recentDay(thread.time) : w.mail.noDate}</span>
         </span>

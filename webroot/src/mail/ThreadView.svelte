@@ -18,7 +18,7 @@
   const toggled = new SvelteMap<string, boolean>()
   const thread = $derived(loaded.value)
   const messages = $derived(thread?.messages ?? [])
-  const labels = $derived([...new Set(messages.flatMap((email) => email.labels))])
+  const labels = $derived([...new Set(messages.flatMap((email) => email.ownLabels))])
   const isOpen = (email: api.Email) => toggled.get(email.id) ?? email.id === thread?.id
   const allOpen = $derived(messages.every(isOpen))
   const list = $derived({ ...router.route, id: '' })

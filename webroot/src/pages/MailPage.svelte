@@ -1,7 +1,11 @@
 <script lang="ts">
   import Search from '@lucide/svelte/icons/search'
+  import * as api from '../api/mail'
   import { dayOf, hereOn } from '../logic/format'
   import { formatRoute } from '../logic/url'
+  import LabelList from '../mail/LabelList.svelte'
+  import { groupLabels } from '../mail/labels'
+  import { Loaded } from '../mail/loaded.svelte'
   import LoadState from '../mail/LoadState.svelte'
   import MailFilters from '../mail/MailFilters.svelte'
   import ThreadList from '../mail/ThreadList.svelte'
@@ -18,7 +22,10 @@
   const bound = (date: string | undefined, edge: 'start' | 'end') => (date && Number.isFinite(dayOf(date)) ? hereOn(dayOf(date))[edge] : date || undefined)
   const filter = $derived({ label: options.label || undefined, person: options.person || undefined, from: bound(options.since, 'start'), to: bound(options.until, 'end') })
   const isReversed = $derived(!!options.since && !!options.until && options.since > options.until)
-  const pages = new ThreadPages(() => (isReversed ? {} : filter), PAGE_SIZE)
+  const pages = new ThreadPages(() => ({ ...(!isReversed && filter), junk: 'false' }), PAGE_SIZE)
+  const labels = new Loaded<api.Labels>({ key: () => '', load: api.labels, isPending: (found) => found.indexing })
+  const groups = $derived(groupLabels(labels.value?.counts ?? []))
+  const hasLabels = $derived(groups.some((group) => group.labels.length))
   const page = $derived(pages.value)
 
   /** The list keeps its pages and position while a thread is open. */
@@ -34,8 +41,8 @@
 {#if id}
   {#key id}<ThreadView {id} />{/key}
 {:else}
-  <div class="page" data-idle={pages.isSettled} onscroll={(e) => (scrollTop = e.currentTarget.scrollTop)} {@attach restore}>
-    {#if page && !page.threads.length && !page.indexing && !Object.values(filter).some(Boolean)}
+  <div class="page" data-idle={pages.isSettled && labels.isSettled} onscroll={(e) => (scrollTop = e.currentTarget.scrollTop)} {@attach restore}>
+    {#if page && !page.threads.length && !page.indexing && labels.isSettled && !hasLabels && !Object.values(filter).some(Boolean)}
       <h1>{w.mail.empty}</h1>
       <p class="lead dim">{w.mail.emptyText}</p>
       <p class="actions"><a class="button primary" href="#/add">{w.bar.addData}</a></p>
@@ -44,15 +51,20 @@
         <h1>{w.pages.mail}</h1>
         <a class="button" href={formatRoute({ page: 'search', search: { kind: 'message' } })}><Search size={18} strokeWidth={1.75} aria-hidden="true" />{w.mail.search}</a>
       </div>
-      <MailFilters {options} />
-      <LoadState of={pages} />
-      {#if isReversed}
-        <p class="wrong" role="alert">{w.mail.reversed}</p>
-      {:else if page}
-        {#if page.indexing}<p class="state dim" role="status">{w.mail.indexing}</p>{:else if !page.threads.length}<p class="state dim" role="status">{w.mail.noMatch}</p>{/if}
-        <ThreadList threads={page.threads} from={router.route} />
-        {#if page.next}<p class="actions"><button class="button" aria-busy={pages.isExtending} onclick={pages.more}>{w.mail.more}</button></p>{/if}
-      {/if}
+      <div class:beside={hasLabels}>
+        {#if hasLabels}<LabelList {groups} {options} />{/if}
+        <div>
+          <MailFilters {options} {groups} />
+          <LoadState of={pages} />
+          {#if isReversed}
+            <p class="wrong" role="alert">{w.mail.reversed}</p>
+          {:else if page}
+            {#if page.indexing}<p class="state dim" role="status">{w.mail.indexing}</p>{:else if !page.threads.length}<p class="state dim" role="status">{w.mail.noMatch}</p>{/if}
+            <ThreadList threads={page.threads} from={router.route} />
+            {#if page.next}<p class="actions"><button class="button" aria-busy={pages.isExtending} onclick={pages.more}>{w.mail.more}</button></p>{/if}
+          {/if}
+        </div>
+      </div>
     {/if}
   </div>
 {/if}
@@ -63,6 +75,14 @@
     align-items: center;
     justify-content: space-between;
     gap: var(--s16);
+  }
+
+  @media (min-width: 901px) {
+    .beside {
+      display: grid;
+      grid-template-columns: 200px minmax(0, 1fr);
+      gap: var(--s24);
+    }
   }
 
   .lead,

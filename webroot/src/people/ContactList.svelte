@@ -4,15 +4,16 @@
   import { router } from '../state/router.svelte'
   import { w } from '../words'
 
-  let { people }: { people: ContactRow[] } = $props()
+  /** Contacts, or correspondents with their address as the ID and their number of emails. */
+  let { people }: { people: (ContactRow & { emails?: number })[] } = $props()
 </script>
 
 <ul>
   {#each people as person (person.id)}
     <li>
-      <a href={formatRoute({ ...router.route, id: person.id })} data-testid="contact">
+      <a href={formatRoute({ ...router.route, id: person.id })} data-testid={person.emails ? 'correspondent' : 'contact'}>
         <b dir="auto">{person.name || w.people.unnamed}</b>
-        <span class="dim small">{person.addresses.join(', ')}</span>
+        <span class="dim small">{[person.emails && w.mail.emails(person.emails), person.addresses.join(', ')].filter(Boolean).join(' · ')}</span>
       </a>
     </li>
   {/each}

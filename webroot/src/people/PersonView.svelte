@@ -18,7 +18,9 @@
   const PAGE_SIZE = 20
   const loaded = new Loaded<api.Person>({ key: () => id, load: (signal) => api.person(id, PAGE_SIZE, 0, signal) })
   const person = $derived(loaded.value)
-  const name = $derived(person ? person.name || person.addresses[0] || w.people.unnamed : w.pages.people)
+  const pages = new ThreadPages(() => ({ person: person?.id ?? id }), PAGE_SIZE)
+  const senderName = $derived(pages.value?.threads.flatMap((thread) => thread.senders).find((sender) => sender.address === id && sender.name)?.name)
+  const name = $derived(person ? person.name || senderName || person.addresses[0] || w.people.unnamed : w.pages.people)
   const otherNames = $derived([...new Set(person?.cards.map((card) => card.name))].filter((other) => other && other !== name))
   /** What the cards say, without the lines that an earlier card has too. */
   const details = $derived.by(() => {
@@ -27,7 +29,6 @@
   })
   const earlier = $derived([...new Set(person?.cards.flatMap((card) => card.earlierText.split('\n')))].filter((line) => !details.split('\n').includes(line)).join('\n').trim())
   const mail = $derived<Route>({ page: 'mail', options: { person: person?.id ?? id } })
-  const pages = new ThreadPages(() => ({ person: person?.id ?? id }), PAGE_SIZE)
 
   const moreAppointments = () => loaded.extend(async (shown, signal) => {
     const page = await api.person(id, PAGE_SIZE, shown.appointments.length, signal)
@@ -45,7 +46,7 @@
   <LoadState of={loaded} />
   {#if person}
     {#if otherNames.length}<p class="dim">{w.people.alsoKnownAs} <bdi>{otherNames.join(', ')}</bdi></p>{/if}
-    {#if !person.id}<p class="dim">{w.people.noContact}</p>{/if}
+    {#if !person.id}<p class="dim">{#if senderName}<bdi>{id}</bdi> · {/if}{w.people.noContact}</p>{/if}
     <div class="columns">
       <div class="side">
         {#if details}<section data-testid="person-details"><h2>{w.people.details}</h2><LinkedText text={details} /></section>{/if}

@@ -8,6 +8,8 @@ export const people: typeof en = {
   contacts: (n: number) => `${count(n)} ${n === 1 ? 'Kontakt' : 'Kontakte'}`,
   noMatch: 'Kein Kontakt passt zu deiner Suche.',
   more: 'Weitere Kontakte anzeigen',
+  frequent: 'Häufig, aber nicht in deinen Kontakten',
+  all: 'Kontakte',
   back: 'Alle Personen',
   open: 'Kontakt öffnen',
   unnamed: 'Ohne Namen',

@@ -8,6 +8,8 @@ export const people = {
   contacts: (n: number) => `${count(n)} ${n === 1 ? 'contact' : 'contacts'}`,
   noMatch: 'No contacts match your search.',
   more: 'Show more contacts',
+  frequent: 'Frequent, but not in your contacts',
+  all: 'Contacts',
   back: 'All people',
   open: 'Open contact',
   unnamed: 'No name',

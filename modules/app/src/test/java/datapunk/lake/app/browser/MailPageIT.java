@@ -15,6 +15,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,13 +55,23 @@ class MailPageIT extends BrowserTestCase {
             To: Me <me@example.org>
             Date: 2 May 2020 12:00:00 +0000
             Subject: Re: Honey <b>order</b>
-            X-Gmail-Labels: Inbox
+            X-Gmail-Labels: Inbox,Opened,Shopping
 
             They are ready.
             > Hello
             > Maren,
             > two jars,
             > of the dark one.
+
+            From a@example.org Mon Jan  1 00:00:00 2018
+            Message-ID: <4@example.org>
+            From: Pills <pills@example.org>
+            Date: 4 May 2020 12:00:00 +0000
+            Subject: More hair
+            X-Gmail-Labels: Spam
+            Content-Type: text/html
+
+            <img src="SERVER/hair" alt="Before and after" width="200" height="100"><img src="SERVER/dot" width="1" height="1">
 
             From a@example.org Mon Jan  1 00:00:00 2018
             Message-ID: <3@example.org>
@@ -121,8 +132,11 @@ class MailPageIT extends BrowserTestCase {
         sender.createContext("/", exchange -> {
             requests.add(exchange.getRequestURI().getPath() + " "
                     + exchange.getRequestHeaders().getFirst("Referer"));
-            exchange.getResponseHeaders().add("Content-Type", "text/html");
-            exchange.sendResponseHeaders(200, -1);
+            byte[] image =
+                    "<svg xmlns='http://www.w3.org/2000/svg' width='3' height='2'/>".getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().add("Content-Type", "image/svg+xml");
+            exchange.sendResponseHeaders(200, image.length);
+            exchange.getResponseBody().write(image);
             exchange.close();
         });
         sender.start();
@@ -131,6 +145,8 @@ class MailPageIT extends BrowserTestCase {
             session.go("#/people").awaitText("No contacts yet");
         }
         Files.writeString(folder.resolve("mail.mbox"), withServer(MAILBOX));
+        Files.writeString(
+                folder.resolve("flo.mbox"), letter(1, "me", "Flo") + letter(2, "Flo", "me") + letter(3, "me", "Flo"));
         Files.writeString(folder.resolve("contacts.vcf"), CONTACTS);
         Files.writeString(folder.resolve("calendar.ics"), CALENDAR);
         try (LakeClient client = lake.newClient()) {
@@ -144,6 +160,19 @@ class MailPageIT extends BrowserTestCase {
     @AfterAll
     void stopSender() {
         sender.stop(0);
+    }
+
+    /** An email in the trash, so that it is in no list. */
+    private static String letter(int day, String from, String to) {
+        return """
+                From a@example.org Mon Jan  1 00:00:00 2018
+                From: %s <%1$s@example.org>
+                To: %s@example.org
+                Date: %d Apr 2020 12:00:00 +0000
+                Subject: A letter
+                X-Gmail-Labels: Trash
+
+                """.formatted(from, to, day);
     }
 
     private String withServer(String text) {
@@ -166,7 +195,11 @@ class MailPageIT extends BrowserTestCase {
     void aThreadLeadsToItsSenderAndTheirAppointment(boolean phone) {
         try (BrowserSession session = open(phone ? Screen.PHONE : Screen.DESKTOP, "#/life")) {
             session.byTestId("recent-mail").getByText("All email").click();
-            session.byTestId("mail-label").selectOption("Inbox");
+            if (phone) {
+                session.byTestId("mail-label").selectOption("Inbox");
+            } else {
+                session.byTestId("mail-labels").getByText("Inbox").click();
+            }
             assertThat(rows(session)).hasCount(1);
             session.assertAccessible();
 
@@ -217,6 +250,43 @@ class MailPageIT extends BrowserTestCase {
             opened.waitForURL("**/clicked");
             assertEquals(true, opened.evaluate("() => opener === null"));
             assertEquals("/clicked null", requests.getFirst());
+        }
+    }
+
+    @Test
+    void spamIsShownOnlyWhenChosenAndItsImagesOnlyOnRequest() {
+        requests.clear();
+        try (BrowserSession session = open(Screen.DESKTOP, "#/mail")) {
+            session.expecting("Blocked script execution").expecting("asked elsewhere");
+            assertThat(rows(session)).hasCount(2);
+            assertThat(rows(session).locator(".label")).hasText(new String[] {"Shopping"});
+            assertThat(session.byTestId("mail-labels").locator("bdi"))
+                    .hasText(new String[] {"All email", "Inbox", "Sent", "Spam", "Trash", "Shopping"});
+            session.assertAccessible();
+            session.byTestId("mail-labels").getByText("Spam").click();
+            session.awaitText("More hair").click();
+            FrameLocator mail = session.page.frameLocator("iframe");
+            assertThat(mail.locator(".blocked.visible")).hasText("Before and after");
+            assertEquals(List.of(), requests);
+
+            session.awaitText("Show images").click();
+            assertThat(mail.getByAltText("Before and after")).hasJSProperty("naturalWidth", 3);
+            assertEquals(List.of("/hair null"), requests);
+
+            session.page.keyboard().press("Escape");
+            rows(session).click();
+            assertThat(mail.locator(".blocked.visible")).hasText("Before and after");
+            assertEquals(List.of("/hair null"), requests);
+        }
+    }
+
+    @Test
+    void aFrequentCorrespondentWithoutACardHasAPage() {
+        try (BrowserSession session = open(Screen.PHONE, "#/people")) {
+            assertThat(session.page.getByTestId("correspondent")).hasText("Flo 3 emails · flo@example.org");
+            session.assertAccessible();
+            session.byTestId("correspondent").click();
+            assertThat(session.page.locator("h1")).hasText("Flo");
         }
     }
 

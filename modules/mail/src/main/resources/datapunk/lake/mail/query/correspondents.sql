@@ -1,5 +1,5 @@
 -- The most frequent addresses that have both sent and received email, each with the newest email that it sent.
--- The top address is the user's own if it is on half of all emails. $2: the least number of emails; $3: limit.
+-- The top sender is the user if it is on a fifth of all emails. $2: the least number of emails; $3: limit.
 with addresses as materialized (
     select tag | 1 as tag, coalesce(sum(n) filter (where tag % 2 = 1), 0)::bigint as emails,
            coalesce(sum(n) filter (where tag % 2 = 0), 0) as sent
@@ -8,8 +8,8 @@ with addresses as materialized (
 ), frequent as (
     select * from addresses
     where sent > 0 and emails > sent and emails >= $2::int
-      and (emails < (select max(emails) from addresses)
-           or 2 * emails < (select count(*) from mail_tag where shard_key = $1 and tag = 0))
+      and (emails < (select max(emails) from addresses where sent > 0)
+           or 5 * emails < (select count(*) from mail_tag where shard_key = $1 and tag = 0))
     order by emails desc, tag
     limit $3::int
 )
