@@ -32,8 +32,8 @@ export const HEADING = 48
 export const BLOCK = 60
 const GAP = 4
 const MONTH_GAP = 20
-/** A heading needs this width. */
-const MIN_MONTH = 150
+/** A heading needs this width, but two months fit side by side even on a phone. */
+const MIN_MONTH = 170
 /** Firefox cannot lay out a taller element. */
 const MAX_HEIGHT = 17_000_000
 
@@ -60,7 +60,7 @@ export function layoutOf(days: Run[], aspects: Float32Array, width: number, size
   const lines: Line[] = []
   let height = 0
   for (const month of monthsOf(days)) {
-    const natural = Math.max(Math.min(MIN_MONTH, width), extent(aspects, month.first, month.first + month.count, size) - GAP)
+    const natural = Math.max(Math.min(MIN_MONTH, Math.floor((width - MONTH_GAP) / 2)), extent(aspects, month.first, month.first + month.count, size) - GAP)
     const [before, shared] = [sections.at(-1), lines.at(-1)]
     const left = before?.isShort ? before.left + before.width + MONTH_GAP : Infinity
     if (before && shared && left + natural <= width) {

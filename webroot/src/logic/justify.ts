@@ -5,8 +5,8 @@ export interface Row {
   height: number
 }
 
-/** A row may be this much taller than wanted. Otherwise it does not fill the width. */
-const MAX_STRETCH = 1.4
+/** A single row, and one of several, may be this much taller than wanted. Otherwise it does not fill the width. */
+const [MAX_ALONE, MAX_AMONG] = [1.4, 2]
 
 /**
  * Breaks pictures into rows that fill a width, and keeps their shapes. `aspects` are widths divided by heights.
@@ -21,7 +21,7 @@ export function justify(aspects: ArrayLike<number>, width: number, height: numbe
     let [count, sum] = [0, 0]
     while (first + count < aspects.length && (!count || sum + (aspects[first + count] as number) / 2 <= share)) sum += aspects[first + count++] as number
     const filling = Math.max(1, width - gap * (count - 1)) / sum
-    rows.push({ first, count, height: Math.min(filling, height * MAX_STRETCH) })
+    rows.push({ first, count, height: Math.min(filling, height * (count === aspects.length ? MAX_ALONE : MAX_AMONG)) })
     first += count
     rest -= sum
   }

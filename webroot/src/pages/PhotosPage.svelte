@@ -81,10 +81,12 @@
     </div>
     <nav aria-label={w.photos.views}>
       {#each hasPhotos() ? tabs : [] as { name, href, isCurrent } (href)}<a class="chip" class:on={isCurrent} aria-current={isCurrent ? 'page' : undefined} {href}>{name}</a>{/each}
+    </nav>
+    <div class="filters">
       {#each chips as { name, without }, i (i)}
         <a class="chip on" href={galleryHref({ ...filter, ...without })} aria-label={w.photos.removeFilter(name)}>{name}<X size={16} strokeWidth={1.75} aria-hidden="true" /></a>
       {/each}
-    </nav>
+    </div>
     <MediaNotice />
     {#if problem}
       <p class="lead" role="alert">{problem}</p>
@@ -122,11 +124,26 @@
     margin-inline-start: auto;
   }
 
-  nav {
+  nav,
+  .filters {
     display: flex;
-    flex-wrap: wrap;
     gap: var(--s4) var(--s8);
-    margin: var(--s4) 0;
+  }
+
+  nav {
+    margin-inline: calc(-1 * var(--margin));
+    padding: var(--s4) var(--margin);
+    overflow-x: auto;
+    white-space: nowrap;
+    scrollbar-width: none;
+  }
+
+  nav a {
+    flex: none;
+  }
+
+  .filters {
+    flex-wrap: wrap;
   }
 
   .view {

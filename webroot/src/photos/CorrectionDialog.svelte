@@ -47,7 +47,7 @@
     text = picked.name
   }
   $effect(() => {
-    if (chosen && chosen !== picked) map?.show({ lon: chosen.at[0], lat: chosen.at[1], zoom: 9 })
+    if (chosen && chosen !== picked) map?.show({ lon: chosen.at[0], lat: chosen.at[1], zoom: 6 })
   })
 
   async function onsubmit(e: SubmitEvent) {
@@ -68,7 +68,7 @@
     <label><span class="small dim">{w.photos.localTime}</span><input class="input" type="datetime-local" min="1900-01-01T00:00" max="2100-12-31T23:59" required={!!before} bind:value={time} data-testid="photo-time" /></label>
     <PlaceField label={w.photos.location} placeholder={w.photos.keepLocation} bind:text bind:value={chosen} active={isChoosing} onfocus={() => (isChoosing = true)} testid="photo-place" />
     <div class="map">
-      {#if isOpen}<MapView {scene} start={was ? { lon: was[0], lat: was[1], zoom: 9 } : { lon: 10, lat: 30, zoom: 0.5 }} label={w.photos.locationMap} bind:map events={{ picked: pick }} />{/if}
+      {#if isOpen}<MapView {scene} start={was ? { lon: was[0], lat: was[1], zoom: 6 } : { lon: 10, lat: 30, zoom: 0.5 }} label={w.photos.locationMap} bind:map events={{ picked: pick }} />{/if}
     </div>
     {#if error}<p class="wrong" role="alert">{error}</p>{/if}
     <div class="actions">
