@@ -62,6 +62,12 @@ class FiltersIT extends QueryTestCase {
         assertEquals(
                 Set.of("best ramen shinjuku", DINNER), Set.copyOf(lake.titles(automatic("\"ramen\" in Tokyo 2019"))));
         assertEquals(List.of("Great Buddha"), lake.titles(automatic("at Great Buddha")));
+        assertEquals(
+                "place",
+                lake.search(automatic("great buddha photos"))
+                        .filters()
+                        .getLast()
+                        .type());
         assertEquals(List.of(), lake.search(automatic("ramen in Peru")).filters());
         assertEquals(List.of(), lake.search(words("searches in Japan")).filters());
         assertEquals(

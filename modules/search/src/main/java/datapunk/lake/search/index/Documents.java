@@ -6,6 +6,7 @@ import datapunk.lake.geo.Gazetteer;
 import datapunk.lake.model.Locality;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Texts;
+import datapunk.lake.model.media.TakeoutAlbums;
 import datapunk.lake.search.index.TokenBuffer.Role;
 import datapunk.lake.search.index.TokenBuffer.View;
 import datapunk.lake.search.text.EmbeddingText;
@@ -103,9 +104,11 @@ public final class Documents {
                 new BytesRef(ByteBuffer.allocate(8).putInt(stream).putInt(day).array()));
     }
 
-    /** Whether a record can be found: by its text, or by filters if it appears on a day. */
+    /** Whether a record can be found: by its text, or by filters if it appears on a day. Google's albums for each year cannot. */
     static boolean isSearchable(FeedItem item) {
-        return item.texts().length() > 0 || ObservationKind.ENTRIES.contains(item.kind());
+        boolean isYearAlbum = item.kind() == ObservationKind.MEMORY
+                && TakeoutAlbums.isYear(item.texts().title());
+        return !isYearAlbum && (item.texts().length() > 0 || ObservationKind.ENTRIES.contains(item.kind()));
     }
 
     List<IndexableField> of(FeedItem item) {

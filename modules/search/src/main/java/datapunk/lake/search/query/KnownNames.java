@@ -1,8 +1,11 @@
 package datapunk.lake.search.query;
 
+import datapunk.lake.search.index.Documents;
+import datapunk.lake.search.index.Kinds;
 import datapunk.lake.search.syntax.FilterParser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import org.apache.lucene.search.Query;
 
 /** The names in the data that a caller may read. */
 record KnownNames(Matcher visible, Places places, boolean showsPlaces) implements FilterParser.Names {
@@ -18,8 +21,18 @@ record KnownNames(Matcher visible, Places places, boolean showsPlaces) implement
 
     @Override
     public boolean isPerson(String name) {
+        return exists(visible, WordQuery.person(name));
+    }
+
+    @Override
+    public boolean isInPhotos(String phrase) {
+        var photos = new Matcher(visible.snapshot(), visible.filter().andKinds(Kinds.of("media")));
+        return exists(photos, WordQuery.phrase(Documents.WORDS, phrase));
+    }
+
+    private static boolean exists(Matcher matcher, Query query) {
         try {
-            return visible.exists(WordQuery.person(name));
+            return matcher.exists(query);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

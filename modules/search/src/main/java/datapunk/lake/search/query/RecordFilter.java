@@ -71,7 +71,11 @@ record RecordFilter(long kinds, Period period, List<Places.Filter> places, long 
         List<String> named = query.values(ParsedQuery.KIND).stream()
                 .flatMap(codes -> Stream.of(codes.split(",", -1)))
                 .toList();
-        return new RecordFilter(kinds & mask(request.filters().kinds()) & mask(named), period, places, offset);
+        return andKinds(mask(request.filters().kinds()) & mask(named));
+    }
+
+    RecordFilter andKinds(long mask) {
+        return new RecordFilter(kinds & mask, period, places, offset);
     }
 
     boolean matchesAll() {

@@ -78,10 +78,7 @@ final class WordQuery {
             }
         }
         people.forEach(name -> required.add(new BooleanClause(person(name), Occur.FILTER)));
-        addOperator(
-                query,
-                ParsedQuery.SUBJECT,
-                text -> new PhraseQuery(Documents.SUBJECT, Tokens.sequence(text).toArray(String[]::new)));
+        addOperator(query, ParsedQuery.SUBJECT, text -> phrase(Documents.SUBJECT, text));
         addOperator(
                 query, ParsedQuery.LABEL, label -> new TermQuery(new Term(Documents.LABELS, Tokens.normalise(label))));
         addOperator(query, ParsedQuery.HAS, _ -> new TermQuery(Documents.WITH_ATTACHMENT));
@@ -100,7 +97,12 @@ final class WordQuery {
 
     /** The records in which a name or address has these words. */
     static Query person(String name) {
-        return new PhraseQuery(Documents.PEOPLE, Tokens.sequence(name).toArray(String[]::new));
+        return phrase(Documents.PEOPLE, name);
+    }
+
+    /** The records that have the words of a text in a field, in this order. */
+    static Query phrase(String field, String text) {
+        return new PhraseQuery(field, Tokens.sequence(text).toArray(String[]::new));
     }
 
     /** The photos whose own position is in the area with this normalised name. */

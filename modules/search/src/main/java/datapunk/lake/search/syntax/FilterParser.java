@@ -14,6 +14,7 @@ import datapunk.lake.search.syntax.Dates.Days;
 import datapunk.lake.search.text.Tokens;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,6 +84,9 @@ public final class FilterParser {
 
         /** Whether this is part of a person's name or address. */
         boolean isPerson(String name);
+
+        /** Whether a photo has these words. */
+        boolean isInPhotos(String phrase);
     }
 
     private FilterParser(List<Part> parts, Names names, ZonedDateTime now) {
@@ -107,7 +111,7 @@ public final class FilterParser {
                 .filter(part -> parser.parts.size() <= Part.MAX_TYPED && part.isUnknownOperator())
                 .map(part -> query.substring(part.start(), part.end()))
                 .toList();
-        List<Part> text = parser.dropFillers(rest);
+        List<Part> text = parser.dropPlaceOfPhotos(parser.dropFillers(rest));
         return new ParsedQuery(query, text, parser.filters, unknown);
     }
 
@@ -128,6 +132,19 @@ public final class FilterParser {
                                     .takeWhile(rest::contains)
                                     .count());
         }
+        return List.of();
+    }
+
+    /** "Beach photos" are those from a place of that name, if no photo has the word. */
+    private List<Part> dropPlaceOfPhotos(List<Part> rest) {
+        boolean isForPhotos = filters.stream()
+                .anyMatch(filter -> filter.type().equals(KIND) && filter.value().equals("media"));
+        int from = Collections.indexOfSubList(parts, rest);
+        String name = isForPhotos && !has(PLACE) && from >= 0 ? name(from, from + rest.size()) : "";
+        if (name.isEmpty() || !names.isPlace(name) || names.isInPhotos(name)) {
+            return rest;
+        }
+        add(PLACE, name, from, from + rest.size());
         return List.of();
     }
 

@@ -25,12 +25,17 @@ class FilterParserTest {
 
         @Override
         public boolean isPlace(String name) {
-            return has(name, "office");
+            return has(name, "office", "zoo", "beach");
         }
 
         @Override
         public boolean isPerson(String name) {
             return has(name, "maren", "maren holt", "sleep", "pork", "tokyo", "ann@example.org");
+        }
+
+        @Override
+        public boolean isInPhotos(String phrase) {
+            return has(phrase, "beach");
         }
 
         private static boolean has(String name, String... known) {
@@ -70,6 +75,8 @@ class FilterParserTest {
             emails from Mum about tea      | Mum tea | kind=message
             beach photos                   | beach   | kind=media
             beach photos of Ann 2019       | beach Ann | kind=media time=2019-01-01/2019-12-31
+            zoo photos                     | ''      | kind=media place=zoo
+            zoo emails                     | zoo     | kind=message
             Strand Fotos aus Japan         | Strand  | kind=media place=Japan
             last summer                    | ''      | time=2023-06-01/2023-08-31
             ski im letzten Winter          | ski     | time=2023-12-01/2024-02-29

@@ -7,10 +7,7 @@ select i.n::int, i.stream, i.day, i.start, i.id, coalesce(v.payload, i.payload),
        case when %2$s then i.links end,
        case when not %2$s then null
             when s.kind = 'contact' then v.lines
-            when s.kind = 'media' then
-                -- Google puts every photo into an album for its year.
-                ltrim(regexp_replace(i.attributes ->> 'folder',
-                                     '(^|, )(Ph|F)oto(''?s)? (from|von|aus|de|da|dal|del|uit) \d{4}(?=, |$)', '', 'g'), ', ')
+            when s.kind = 'media' then i.attributes ->> 'folder'
             when i.attributes ?| array['attachments', 'labels'] then
                 (select string_agg(name #>> '{}', ', ')
                  from jsonb_array_elements(jsonb_path_query_array(i.attributes, '$.attachments[*].name')
