@@ -2,6 +2,7 @@ import { GENERATION, Generations } from './generation'
 import { untilNotBusy } from './retry'
 import { SessionSecret } from './secret'
 import { AccountStorage } from '../logic/account-storage'
+import { translateTowns } from '../logic/towns'
 import { w } from '../words'
 
 /** A failed request, with a message for people. `status` is the HTTP status, or 0 if the server could not be reached. */
@@ -93,7 +94,7 @@ export async function send(path: string, init?: RequestInit): Promise<Response> 
 
 export async function getJson<T>(path: string, signal?: AbortSignal): Promise<T> {
   const answer = await send(path, signal ? { signal } : undefined)
-  return (await answer.json()) as T
+  return translateTowns((await answer.json()) as T)
 }
 
 const jsonRequest = (method: string, body: unknown): RequestInit => ({ method, headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) })

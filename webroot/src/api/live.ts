@@ -1,3 +1,4 @@
+import { translateTowns } from '../logic/towns'
 import type { PositionFrame } from './devices'
 import type { Frame } from './types'
 
@@ -30,7 +31,7 @@ export function connectLive(protocols: () => string[], onframe: (f: Frame | Posi
     }
     socket.onmessage = (e) => {
       lastFrameAt = Date.now()
-      onframe(JSON.parse(String(e.data)) as Frame | PositionFrame)
+      onframe(translateTowns(JSON.parse(String(e.data)) as Frame | PositionFrame))
     }
     socket.onclose = () => {
       if (closed) return

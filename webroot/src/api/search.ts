@@ -1,7 +1,7 @@
 import { getJson, send } from './http'
 
 export type SearchMode = 'words' | 'meaning' | 'hybrid'
-export type FilterType = 'time' | 'kind' | 'person' | 'place'
+export type FilterType = 'time' | 'kind' | 'person' | 'place' | `${'' | 'not-'}${'subject' | 'label' | 'has'}`
 
 /** Part of a text in UTF-16 code units, without its end. */
 export type Span = [start: number, end: number]
@@ -58,6 +58,7 @@ export interface SearchResponse {
   counts: { kinds: Record<string, number>; years: Record<string, number>; days?: string[] }
   text: string
   filters: ParsedFilter[]
+  unknown_operators?: string[]
   corrections: { word: string; suggestion: string }[]
   notice?: string
   indexing: boolean

@@ -20,7 +20,7 @@ export const NO_LOCAL_RESULTS: LocalResults = { rows: [], days: [] }
 const PAGES: Page[] = ['life', 'map', 'places', 'geofences', 'family', 'trips', 'years', 'photos', 'mail', 'people', 'vitals', 'add', 'devices', 'settings', 'status', 'about']
 
 /** An excluded word or a filter such as `in:`, which only the server understands. */
-const OPERATOR = /(^|\s)(-\S|(kind|in|from|before|after):)/i
+const OPERATOR = /(^|\s)(-\S|(kind|in|from|before|after|subject|label|has):)/i
 
 /** A text, the codes of the visited countries that it names, and the period to search. */
 interface Query {

@@ -46,7 +46,8 @@ export const placeLabel = (place: string): string => (/^[A-Z]{2}$/.test(place) ?
 function labelOf(type: FilterType, value: string): string {
   if (type === 'kind') return value.split(',').map(kindTitle).join(', ')
   if (type === 'place') return placeLabel(value)
-  if (type === 'person') return value
+  if (type.endsWith('has')) return w.search.attachment
+  if (type !== 'time') return value
   const [from = '..', to = '..'] = value.split('/')
   return periodLabel({ from: from === '..' ? -Infinity : dayOf(from), to: to === '..' ? Infinity : dayOf(to) })
 }
@@ -61,6 +62,12 @@ export function chipsOf(route: Route, text: string, parsed: ParsedFilter[]): Chi
     ...(['kind', 'person', 'place'] as const).flatMap((type) => (options[type] ? [{ type, label: labelOf(type, options[type]), without: withOptions(route, { [type]: undefined }) }] : [])),
     ...(period ? [{ type: 'time' as const, label: periodLabel(period), without: withOptions(route, { from: undefined, to: undefined }) }] : []),
   ]
+}
+
+/** The place of a question such as "when was I last in Tokyo", if that is all the server found in the query. */
+export function askedPlace(parsed: ParsedFilter[]): string | undefined {
+  const isQuestion = parsed.length === 2 && parsed.some(({ type, value }) => type === 'kind' && value === 'place,trip')
+  return isQuestion ? parsed.find(({ type }) => type === 'place')?.value : undefined
 }
 
 /** A text with its probable typos replaced. */

@@ -31,12 +31,12 @@ test('a note on the first day of a trip opens its details, because it may belong
   expect(mergeRows([], notes, life).map((row) => row.to)).toEqual([undefined, { page: 'day', id: '2019-04-05' }])
 })
 
-test('the same page visit or photo from two sources is one row', () => {
+test('the same page visit from two sources is one row, but two photos of one name are not', () => {
   const rows = rowsOf(
     hit('a', { kind: 'web_visit', title: 'Ramen', snippet: 'ramen.example' }), hit('b', { kind: 'media', title: 'IMG_1.jpg' }), hit('c', { kind: 'web_visit', title: 'Ramen' }),
     hit('d', { kind: 'media', title: 'IMG_1.jpg', snippet: 'Sunset' }), hit('e', { kind: 'web_visit', title: 'Ramen', date: '2019-04-05' }),
   )
-  expect(rows.map((row) => [row.id, row.records])).toEqual([['a', 2], ['b', 2], ['e', undefined]])
+  expect(rows.map((row) => [row.id, row.records])).toEqual([['a', 2], ['b', undefined], ['d', undefined], ['e', undefined]])
 })
 
 test('different emails of a thread, untitled photos and namesakes stay apart', () => {

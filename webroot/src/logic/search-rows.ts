@@ -4,6 +4,7 @@ import { isEntryKind, nameOf } from './entries'
 import { dayOf, longDay, words } from './format'
 import { type Highlighted, nearFirstSpan, unmarked } from './highlight'
 import type { Life } from './life'
+import { townName } from './towns'
 import type { Route } from './url'
 
 /** One line of the results. */
@@ -36,10 +37,11 @@ export interface Group {
 }
 
 /** Kinds whose title identifies them within a day; their sources differ in the rest of the text. */
-const IDENTIFIED_BY_TITLE = ['media', 'web_visit', 'search', 'watch']
+const IDENTIFIED_BY_TITLE = ['web_visit', 'search', 'watch']
 /** What a source reported about the timeline. It mostly repeats the derived places. */
 const TIMELINE_KINDS = ['stay', 'move', 'path']
 const PREVIEW_ROWS = 4
+const PREVIEW_PHOTOS = 12
 const SNIPPET_LEAD = 30
 
 /** The name of a result kind or of a data type, in the plural. */
@@ -70,7 +72,7 @@ function destination({ id, kind, source, date, place_id: place }: Hit, life: Lif
 function keyOf(hit: Hit): string {
   if (hit.source === 'lake' && hit.kind === 'place') return `place:${hit.place_id}`
   if (hit.source === 'lake' && hit.kind === 'trip') return `trip:${hit.date}`
-  if (hit.source === 'lake' || !hit.date || !hit.title) return `id:${hit.id}`
+  if (hit.source === 'lake' || hit.kind === 'media' || !hit.date || !hit.title) return `id:${hit.id}`
   return JSON.stringify([hit.kind, hit.date, hit.title, ...(IDENTIFIED_BY_TITLE.includes(hit.kind) ? [] : [hit.person, hit.snippet])])
 }
 
@@ -81,8 +83,17 @@ function reasonOf(hit: Hit): string | undefined {
   return hit.title_highlights.length ? w.search.titleMatches : w.search.detailsMatch
 }
 
+const withTownNames = (list: string): string => list.split(', ').map((part) => townName(part)).join(', ')
+
+/** The lake's own names for places and trips are English. */
+function titleOf({ source, kind, title }: Hit): string {
+  if (source === 'lake' && kind === 'trip') return withTownNames(title)
+  return source === 'lake' && kind === 'place' ? w.placeName(title) : title
+}
+
 function rowOf(hit: Hit, life: Life | null | undefined): Row {
-  const title = hit.source === 'lake' && hit.kind === 'place' ? w.placeName(hit.title) : hit.title
+  const title = titleOf(hit)
+  const isDerivedPlace = hit.source === 'lake' && hit.kind === 'place'
   const person = nameOf(hit.person ?? '')
   const reason = reasonOf(hit)
   return {
@@ -90,7 +101,7 @@ function rowOf(hit: Hit, life: Life | null | undefined): Row {
     title: title && title === hit.title ? { text: title, spans: hit.title_highlights } : unmarked(title || (hit.kind === 'message' ? w.entries.untitled.mail : kindLabel(hit.kind))),
     detail: [person === title ? '' : person, hit.date && longDay(dayOf(hit.date)), hit.town].filter(Boolean).join(', '),
     reason: reason === undefined ? undefined : unmarked(reason),
-    snippet: nearFirstSpan({ text: hit.snippet, spans: hit.highlights }, SNIPPET_LEAD),
+    snippet: nearFirstSpan({ text: isDerivedPlace && !hit.highlights.length ? withTownNames(hit.snippet) : hit.snippet, spans: hit.highlights }, SNIPPET_LEAD),
   }
 }
 
@@ -123,6 +134,6 @@ export function groupRows(rows: Row[], counts: Record<string, number>): Group[] 
   const kinds = [...new Set([...rows.map((row) => row.kind), ...counted])]
   return kinds.sort((a, b) => Number(TIMELINE_KINDS.includes(a)) - Number(TIMELINE_KINDS.includes(b))).map((kind) => {
     const ofKind = rows.filter((row) => row.kind === kind)
-    return { kind, rows: preview(ofKind), count: Math.max(counts[kind] ?? 0, recordsOf(ofKind)) }
+    return { kind, rows: kind === 'media' ? ofKind.slice(0, PREVIEW_PHOTOS) : preview(ofKind), count: Math.max(counts[kind] ?? 0, recordsOf(ofKind)) }
   })
 }

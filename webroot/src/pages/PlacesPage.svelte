@@ -5,6 +5,7 @@
   import { boundsOf, type LonLat, viewOf } from '../logic/geo'
   import { byTown, type Order, type TownPlaces } from '../logic/places'
   import { townId } from '../logic/titles'
+  import { translateTownId } from '../logic/towns'
   import Loading from '../map/Loading.svelte'
   import MapView from '../map/MapView.svelte'
   import { EMPTY_SCENE, type LakeMap, type Scene } from '../map/scene'
@@ -32,7 +33,7 @@
   $effect(() => void places.load())
 
   const towns = $derived(byTown(places.all ?? [], order))
-  const town = $derived<TownPlaces | undefined>(towns.find((t) => townId(t) === router.route.id) ?? towns[0])
+  const town = $derived<TownPlaces | undefined>(towns.find((t) => townId(t) === translateTownId(router.route.id ?? '')) ?? towns[0])
   const others = $derived(towns.filter((t) => t !== town))
   const listed = $derived(isWhole ? (town?.places ?? []) : (town?.places.slice(0, SHORT_LIST) ?? []))
 

@@ -3,12 +3,13 @@
   import { untrack } from 'svelte'
   import { searchRecord } from '../api/search'
   import { nameOf } from '../logic/entries'
-  import { hereOn, monthYear, today } from '../logic/format'
+  import { dayOf, hereOn, longDay, monthYear, today } from '../logic/format'
   import { NO_LOCAL_RESULTS, searchLocally } from '../logic/search-local'
-  import { chipsOf, periodOf, requestOf } from '../logic/search-query'
+  import { askedPlace, chipsOf, periodOf, requestOf } from '../logic/search-query'
   import { withOptions, withText } from '../logic/search-route'
   import { groupRows, kindLabel, mergeRows } from '../logic/search-rows'
   import { marksByYear } from '../logic/search-when'
+  import { townName } from '../logic/towns'
   import { formatRoute, parseRoute, type SearchOptions } from '../logic/url'
   import Rich from '../parts/Rich.svelte'
   import FilterBar from '../search/FilterBar.svelte'
@@ -63,10 +64,14 @@
   $effect(() => page.scrollTo(0, shownKey ? serverSearch.scrollTop : 0))
 
   const hits = $derived([...(response?.results ?? []), ...(outcome?.others ?? [])])
+  const parsed = $derived(response?.filters ?? [])
+  const asked = $derived(askedPlace(parsed))
+  /** Places come with their last visit, the latest first. */
+  const lastVisit = $derived(asked && !Object.values(applied).some(Boolean) ? hits.find((hit) => hit.kind === 'place' && hit.source === 'lake')?.date : undefined)
   const local = $derived.by(() => {
     if (applied.person || applied.place || applied.sort || applied.like || lake.life === undefined) return NO_LOCAL_RESULTS
-    const found = searchLocally(lake.life, places.all ?? [], text, periodOf(applied))
-    const rows = found.rows.filter((row) => !applied.kind || row.kind === applied.kind)
+    const found = searchLocally(lake.life, places.all ?? [], asked ? townName(asked) : text, periodOf(applied))
+    const rows = found.rows.filter((row) => (!applied.kind || row.kind === applied.kind) && (!asked || row.kind === 'town' || row.kind === 'trip'))
     return { rows, days: rows.length || !applied.kind ? found.days : [] }
   })
   const rows = $derived(mergeRows(local.rows, hits, lake.life))
@@ -82,9 +87,8 @@
     const { from, to } = periodOf(applied) ?? { from: -Infinity, to: Infinity }
     return years.flatMap((year) => year.days).filter(({ day }) => day >= from && day <= to)
   })
-  const parsed = $derived(response?.filters ?? [])
   const chips = $derived(chipsOf(router.route, outcome?.text ?? '', parsed))
-  const offerText = $derived(parsed.some((filter) => !response?.total || filter.type === 'place'))
+  const offerText = $derived(parsed.some((filter) => !response?.total || (filter.type === 'place' && !asked)))
 
   /** The heading changes only when a search has finished, so that it does not flicker while typing. */
   let heading = $state.raw<{ words: string; query: string; lead: string } | undefined>()
@@ -94,7 +98,7 @@
     if (!isActive) heading = undefined
     else if (stale) heading = untrack(() => heading) ?? { words: query ? s.searchingFor : s.searching, query, lead: '' }
     else if (outcome?.error && !total) heading = { words: outcome.invalid ? s.invalid : s.failed, query: '', lead: '' }
-    else heading = { words: query ? s.resultsFor(total) : s.results(total), query, lead: days[0] && total ? s.days(days.length, monthYear(days[0].day)) : total ? '' : advice }
+    else heading = { words: query ? s.resultsFor(total) : s.results(total), query, lead: lastVisit ? s.lastVisit(longDay(dayOf(lastVisit))) : days[0] && total ? s.days(days.length, monthYear(days[0].day)) : total ? '' : advice }
   })
 </script>
 

@@ -20,6 +20,7 @@
   {#if outcome && response?.corrections.length}
     <p>{s.corrected} <a class="link" href={formatRoute(withText(router.route, corrected(outcome.text, response.corrections)))}>{response.corrections.map((c) => c.suggestion).join(', ')}</a></p>
   {/if}
+  {#each new Set(response?.unknown_operators) as word (word)}<p>{s.unknownOperator(word)}</p>{/each}
   {#if response?.notice && meaning && meaning.state !== 'on'}
     <p>{s.meaningStates[meaning.state]} {s.wordsOnly} <a class="link" href="#/settings">{s.toSettings}</a></p>
   {:else if response?.notice && status}

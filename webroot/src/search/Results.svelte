@@ -6,6 +6,7 @@
   import { router } from '../state/router.svelte'
   import { serverSearch } from '../state/search.svelte'
   import { w } from '../words'
+  import PhotoResults from './PhotoResults.svelte'
   import ResultRow from './ResultRow.svelte'
 
   interface Props {
@@ -25,7 +26,9 @@
 
   const shown = $derived(list ?? groups.flatMap((group) => group.rows))
   const selected = $derived(shown.find((row) => row.key === serverSearch.selected) ?? shown[0])
-  const routeOf = (row: Row): Route => row.to ?? withOptions(router.route, { record: row.id })
+  const arePhotos = (all: Row[]) => all.length > 0 && all.every((row) => row.kind === 'media')
+  const isInGrid = (row: Row) => arePhotos(list ?? [row])
+  const routeOf = (row: Row): Route => (isInGrid(row) ? { ...router.route, photo: row.id } : row.to) ?? withOptions(router.route, { record: row.id })
   const onlyKind = (kind: string) => formatRoute(withOptions(router.route, { kind }))
 
   $effect(() => {
@@ -37,7 +40,7 @@
   async function move(step: number, inField: boolean) {
     serverSearch.selected = shown.at((shown.findIndex((row) => row === selected) + step) % shown.length)?.key
     await tick()
-    const link = root.querySelector<HTMLElement>('.selected a')
+    const link = root.querySelector<HTMLElement>('.selected .result, .selected > button')
     link?.parentElement?.scrollIntoView({ block: 'nearest' })
     if (inField) announcement = link?.innerText ?? ''
     else link?.focus({ preventScroll: true })
@@ -48,7 +51,7 @@
     const inField = target.matches('input[type=search]')
     const step = { ArrowDown: 1, ArrowUp: -1 }[e.key]
     openWhenLoaded = false
-    if (e.isComposing || e.altKey || e.ctrlKey || e.metaKey || (!inField && target.closest('input, select, dialog'))) return
+    if (router.route.photo || e.isComposing || e.altKey || e.ctrlKey || e.metaKey || (!inField && target.closest('input, select, dialog'))) return
     if (step && shown.length) void move(step, inField)
     else if (e.key !== 'Enter' || !(inField || target.matches('body, main'))) return
     else if (selected && !selected.id) router.navigate(routeOf(selected))
@@ -60,11 +63,15 @@
 <svelte:window {onkeydown} />
 
 {#snippet rows(all: Row[], showKind: boolean)}
-  <ul>
-    {#each all as row (row.key)}
-      <ResultRow {row} href={formatRoute(routeOf(row))} selected={row === selected} {showKind} onselect={() => (serverSearch.selected = row.key)} />
-    {/each}
-  </ul>
+  {#if arePhotos(all)}
+    <PhotoResults rows={all} />
+  {:else}
+    <ul>
+      {#each all as row (row.key)}
+        <ResultRow {row} href={formatRoute(routeOf(row))} selected={row === selected} {showKind} onselect={() => (serverSearch.selected = row.key)} />
+      {/each}
+    </ul>
+  {/if}
 {/snippet}
 
 <div class="sections" bind:this={root} aria-busy={stale} data-testid="results">

@@ -1,4 +1,5 @@
 import { count, percentText, plural } from '../logic/format'
+import townNames from './de-towns.json'
 import type { search as en } from './en-search'
 
 export const search: typeof en = {
@@ -9,6 +10,7 @@ export const search: typeof en = {
   failed: 'Suche fehlgeschlagen',
   invalid: 'Prüfe deine Suche',
   days: (n, first) => (n === 1 ? `An einem Tag, im ${first}.` : `An ${count(n)} Tagen, erstmals im ${first}.`),
+  lastVisit: (day) => `Letzter Besuch: ${day}.`,
   none: 'Prüfe die Schreibweise oder versuche es mit anderen Wörtern.',
   noneFiltered: 'Entferne einen Filter, um mehr zu finden.',
   noData: 'Es gibt noch nichts zu durchsuchen.',
@@ -47,7 +49,8 @@ export const search: typeof en = {
   visited: (country) => `${country} besucht`,
 
   filters: 'Filter',
-  filterTypes: { kind: 'Art', time: 'Zeit', person: 'Person', place: 'Aufenthalt' },
+  filterTypes: { kind: 'Art', time: 'Zeit', person: 'Person', place: 'Aufenthalt', subject: 'Betreff', label: 'Mit Label', has: 'Mit', 'not-subject': 'Nicht im Betreff', 'not-label': 'Ohne Label', 'not-has': 'Ohne' },
+  attachment: 'Anhang',
   removeFilter: (name) => `Filter ${name} entfernen`,
   since: (day) => `Seit ${day}`,
   until: (day) => `Bis ${day}`,
@@ -67,6 +70,7 @@ export const search: typeof en = {
   whenNights: 'Farbige Striche sind Nächte in einer passenden Stadt.',
   whenYear: (year, days, results) => `${year}: ${plural(days, 'Tag', 'Tage')}${results ? `, ${plural(results, 'Ergebnis', 'Ergebnisse')}` : ''}`,
 
+  unknownOperator: (word) => `„${word}“ ist kein Operator und wurde als Text gesucht.`,
   corrected: 'Auch gesucht wurde nach',
   indexing: 'Die Indexierung läuft noch. Es können Ergebnisse fehlen.',
   indexProblem: 'Die Indexierung wurde unterbrochen. Es können Ergebnisse fehlen.',
@@ -92,11 +96,13 @@ export const search: typeof en = {
     ['"letzter Zug"', 'Genaue Wortfolge'],
     ['Zug -Ticket', 'Ein Wort ausschließen'],
     ['Foto*', 'Wörter mit diesem Anfang'],
-    ['Mai 2020, seit 2021', 'Ein Zeitraum'],
+    ['Mai 2020, letzten Sommer', 'Ein Zeitraum'],
     ['before:2020 after:2018', 'Vor oder nach einem Datum'],
     ['in Rom, in:Japan', 'Wo du zu der Zeit warst'],
     ['von Maren, from:maren', 'Absender oder Teilnehmer'],
     ['kind:note', 'Eine Datenart'],
+    ['subject:Rechnung label:Arbeit', 'Betreff oder Label einer E-Mail'],
+    ['Rechnung has:attachment', 'E-Mails mit Anhang'],
   ],
 
   settings: {
@@ -110,6 +116,7 @@ export const search: typeof en = {
     model: (name, languages) => `Modell: ${name} (${languages}).`,
   },
 
+  townNames,
   christmas: 'weihnachten',
   yesterday: 'gestern',
   today: 'heute',

@@ -10,6 +10,7 @@ export const search = {
   failed: 'Search failed',
   invalid: 'Check your search',
   days: (n: number, first: string) => (n === 1 ? `On one day, in ${first}.` : `On ${count(n)} days, starting in ${first}.`),
+  lastVisit: (day: string) => `Last visit: ${day}.`,
   none: 'Check the spelling, or try other words.',
   noneFiltered: 'Try removing a filter.',
   noData: 'There is nothing to search yet.',
@@ -49,7 +50,8 @@ export const search = {
   visited: (country: string) => `Visited ${country}`,
 
   filters: 'Filters',
-  filterTypes: { kind: 'Type', time: 'Time', person: 'Person', place: 'While in' },
+  filterTypes: { kind: 'Type', time: 'Time', person: 'Person', place: 'While in', subject: 'Subject', label: 'Label', has: 'With', 'not-subject': 'Not in subject', 'not-label': 'Without label', 'not-has': 'Without' },
+  attachment: 'Attachment',
   removeFilter: (name: string) => `Remove filter ${name}`,
   since: (day: string) => `Since ${day}`,
   until: (day: string) => `Until ${day}`,
@@ -69,6 +71,7 @@ export const search = {
   whenNights: 'Coloured marks are nights in a matching town.',
   whenYear: (year: number, days: number, results: number) => `${year}: ${plural(days, 'day')}${results ? `, ${plural(results, 'result')}` : ''}`,
 
+  unknownOperator: (word: string) => `“${word}” is not an operator, so it was searched as text.`,
   corrected: 'Including results for',
   indexing: 'Still indexing. Some results may be missing.',
   indexProblem: 'Indexing has stopped, so some results may be missing.',
@@ -94,11 +97,13 @@ export const search = {
     ['"night train"', 'Exact phrase'],
     ['train -ticket', 'Exclude a word'],
     ['photo*', 'Words that start with this'],
-    ['May 2020, since 2021', 'A period'],
+    ['May 2020, last summer', 'A period'],
     ['before:2020 after:2018', 'Before or after a date'],
     ['in Tokyo, in:Japan', 'Where you were at the time'],
     ['from Maren, from:maren', 'A sender or participant'],
     ['kind:note', 'A type of data'],
+    ['subject:invoice label:work', 'The subject or a label of an email'],
+    ['invoice has:attachment', 'Emails with an attachment'],
   ] as [syntax: string, meaning: string][],
 
   settings: {
@@ -112,6 +117,8 @@ export const search = {
     model: (name: string, languages: string) => `Model: ${name} (${languages}).`,
   },
 
+  /** The towns that have another name in this language, by their ID. */
+  townNames: {} as Record<string, string>,
   christmas: 'christmas',
   yesterday: 'yesterday',
   today: 'today',
