@@ -1,6 +1,6 @@
 import type { Correction, Mode, Place } from '../api/types'
 import { w } from '../words'
-import { type DayNumber, dayOf } from './format'
+import { clock, type DayNumber, dayOf } from './format'
 import { distance } from './geo'
 import { sourceName } from './sources'
 
@@ -51,11 +51,16 @@ export function tell(c: Correction, places: Place[], device: (id: string) => str
     case 'hide-stay': return { text: say.hidden, days: on(c['at']) }
     case 'confirm-stay': return { text: say.confirmed(place?.name ?? ''), days: on(c['start'], c['end']), place }
     case 'carry-device': return { text: say.device(device(String(c['device']))), days: on(c['start'], c['end']) }
-    case 'set-mode': return { text: say.mode(w.modes[c['mode'] as Mode] ?? String(c['mode'])), days: on(c['at']) }
+    case 'set-mode': return { text: say.mode(w.modeDetails[String(c['mode_detail'])] ?? w.modes[c['mode'] as Mode] ?? String(c['mode'])), days: on(c['at']) }
     case 'delete': return { text: say.deleted, days: on(c['start'], c['end']) }
     case 'prefer-payload': return { text: say.prefer(sourceName(String(c['source'])), w.settings.payloads[String(c['payload'])] ?? ''), days: 'at' in c ? on(c['at']) : undefined }
-    case 'add-move': return { text: w.edit.listed.move(w.modes[c['mode'] as Mode], Number(c['metres'])), days: on(c['start'], c['end']) }
+    case 'add-move': return { text: w.edit.listed.move(w.modeDetails[String(c['mode_detail'])] ?? w.modes[c['mode'] as Mode], Number(c['metres'])), days: on(c['start'], c['end']) }
     case 'disable-mode': return { text: w.edit.listed.modeOff(w.modes[c['mode'] as Mode]) }
+    case 'retime-photo': {
+      const day = dayOf(String(c['local_time']))
+      return { text: w.photos.retimed(clock(`${String(c['local_time'])}Z`, 'UTC')), days: { from: day, to: day } }
+    }
+    case 'move-photo': return { text: w.photos.moved, place }
     case 'exclude-points': {
       const points = c['points'] as { time: string }[]
       return { text: w.edit.listed.excluded(points.length), days: on(points[0]?.time, points.at(-1)?.time) }

@@ -51,6 +51,10 @@ describe('names', () => {
     expect(foundText([sidecars, file('b', { format: 'photo', observations: { media: 5 }, superseded: 2 })])).toBe(foundText([sidecars]))
   })
   test('repeated fixes count as one point', () => expect(foundText([file('a', { observations: { fix: 2 }, repeatedFixes: 1 })])).toBe('1 point'))
+  test('contacts are listed in a result and among what is here', () => {
+    expect(foundText([file('a.vcf', { read: 7, observations: { contact: 7 } })])).toBe('7 contacts')
+    expect(sourceRows([], { contact: 7 })).toEqual([{ name: 'Contacts', years: '', text: '7 contacts' }])
+  })
   test('sources that people know by one name are one row', () =>
     expect(sourceRows([
       { feed: 'gpx', fixes: 5, first: '2018-01-01', last: '2018-02-01' }, { feed: 'google.records', fixes: 7, first: '2016-01-01', last: '2019-01-01' },

@@ -2,6 +2,7 @@ import { countsOf } from './entries'
 import type { ImportStatus, Ledger, LedgerFile, Progress, Source } from '../api/types'
 import { w } from '../words'
 import { fileName } from './format'
+import { kindName } from './kinds'
 import { hasEnded, noteText, shownPath } from './ledger'
 import { liveName, sourceName as feedName } from './sources'
 import { fileShare, type UploadPhase } from './upload'
@@ -172,5 +173,6 @@ export function sourceRows(sources: Source[], features: Record<string, number>):
     })
   }
   const rows = [...byName].sort((a, b) => b[1].fixes - a[1].fixes).map(([name, s]) => ({ name, years: w.add.years(s.first, s.last), text: w.add.exactPoints(s.fixes) }))
-  return [...rows, ...countsOf(features).map(([family, n]) => ({ name: w.entries.names[family], years: '', text: w.entries.many[family](n) }))]
+  const contacts = features['contact'] ? [{ name: kindName('contacts'), years: '', text: w.add.contacts(features['contact']) }] : []
+  return [...rows, ...countsOf(features).map(([family, n]) => ({ name: w.entries.names[family], years: '', text: w.entries.many[family](n) })), ...contacts]
 }

@@ -89,7 +89,7 @@ export const isUnreadEntry = (f: LedgerFile): boolean => f.path.includes('!/') &
 /** A function that shortens paths: it removes the name of the archive if all files are in the same one. */
 export function pathShortener(l: Ledger): (path: string) => string {
   const archives = new Set(l.files.map((f) => f.path.split('!/')[0]))
-  return (path) => shownPath(archives.size === 1 && path.includes('!/') ? path.slice(path.indexOf('!/') + 2) : path)
+  return (path) => (archives.size === 1 && path.includes('!/') ? path.slice(path.indexOf('!/') + 2) : path)
 }
 
 /** Names and counts, the largest count first. */

@@ -229,7 +229,7 @@
     <div class="beside" style:--top="{actingTop}px">{#key entry}<EntryCard entry={entry.entry} zone={entry.zone} asked={shown?.diary?.zone ?? entry.zone} onclose={close} />{/key}</div>
   {/if}
   <div class="map-side" bind:clientWidth={mapWidth}>
-    {#if width && shown && hasMap}<div class="map" class:whole={!life}><MapView {scene} start={view} subject={bounds && `${shown.day} ${editor.focus?.id} ${selected && (acting?.from ?? entry?.entry.id)}`} dots={ownDot(here)} label={w.day.map} events={{ idle: (is) => (idle = is), picked: pick }}>{#snippet overlay(drawn)}{#if editor.panel}<EditLayer {editor} view={drawn} />{:else}<DayMarkers {entries} view={drawn} />{/if}{/snippet}</MapView>{#if life}<p class="legend small dim">{w.day.otherDays}</p>{/if}</div>{/if}
+    {#if width && shown && hasMap}<div class="map" class:whole={!life}><MapView {scene} start={view} subject={bounds && `${shown.day} ${hasMarkers} ${editor.focus?.id} ${selected && (acting?.from ?? entry?.entry.id)}`} dots={ownDot(here)} label={w.day.map} events={{ idle: (is) => (idle = is), picked: pick }}>{#snippet overlay(drawn)}{#if editor.panel}<EditLayer {editor} view={drawn} />{:else}<DayMarkers {entries} view={drawn} />{/if}{/snippet}</MapView>{#if life}<p class="legend small dim">{w.day.otherDays}</p>{/if}</div>{/if}
     {#if !isPhone && life}<DayDock {life} {day} width={Math.max(100, mapWidth - 48)} onopen={go} hours={hourRibbon} />{/if}
   </div>
 </div>

@@ -21,6 +21,7 @@
   const PADDING = { top: 32, right: 48, bottom: 32, left: 48 }
   /** In metres per second. The pace of standing still is infinite, and would flatten the chart. */
   const SLOWEST = 0.7
+  const MOST_MARKS = 20
   const FEWEST_POINTS = 3
   const viewerZone = hereOn(today()).zone
   const speedScale = scaleOf({ kind: 'speed', unit: 'm/s' })
@@ -49,9 +50,11 @@
   const bounds = $derived(boundsOf(path))
   const positionAt = (time: number): LonLat => path.at(workout?.route.findIndex(([at]) => at >= time) ?? -1) ?? [0, 0]
   const lines = $derived<Line[]>([{ path, colour: '--town0', width: 4, opacity: 1 }])
+  /** A long route marks only every fifth, tenth … split. */
+  const markEvery = $derived([1, 5, 10, 50].find((n) => (workout?.splits.length ?? 0) <= n * MOST_MARKS) ?? 100)
   const discs = $derived<Disc[]>([
     { id: 'start', at: positionAt(0), radius: 7, colour: '--ok', name: s.start, rank: 0 },
-    ...(workout?.splits.slice(0, -1) ?? []).map((split, i): Disc => ({ id: `split ${i}`, at: positionAt(split.end), radius: 4, colour: '--text', name: `${i + 1} ${unitName()}`, rank: i + 1 })),
+    ...(workout?.splits.slice(0, -1) ?? []).map((split, i): Disc => ({ id: `split ${i}`, at: positionAt(split.end), radius: 4, colour: '--text', name: `${i + 1} ${unitName()}`, rank: i + 1 })).filter(({ rank }) => rank % markEvery === 0),
   ])
   const marks = $derived({ rings: moment === undefined ? [] : [{ at: positionAt(moment), radius: 8 }], lines: [] })
   const scene = $derived<Scene>({ ...EMPTY_SCENE, lines, discs, marks, names: true, theme: look.theme })

@@ -15,7 +15,7 @@ import java.util.List;
 
 /** What a phone, a watch and a scale measure. Each device starts later than the last, which keeps the sample small. */
 final class Wearable {
-    /** The first day with sleep and an all-day heart rate. */
+    /** The first day with sleep. Until then, the watch is worn all day only on Mondays. */
     static final LocalDate WORN_AT_NIGHT = LocalDate.of(LifeGenerator.LAST_YEAR - 1, 1, 1);
     /** The first day with sleep phases. */
     static final LocalDate NEW_WATCH = LocalDate.of(LifeGenerator.LAST_YEAR, 7, 1);
@@ -45,6 +45,10 @@ final class Wearable {
         if (day.episodes().getFirst() instanceof Stay morning) {
             if (!day.date().isBefore(WORN_AT_NIGHT)) {
                 sleep(day.date(), morning, random);
+            }
+            boolean isMondayWithWatch =
+                    day.date().getDayOfWeek() == DayOfWeek.MONDAY && !day.date().isBefore(Training.WATCH);
+            if (isMondayWithWatch || !day.date().isBefore(WORN_AT_NIGHT)) {
                 measureHeartRate(day, morning, random);
             }
             if (!day.date().isBefore(Training.WATCH) && morning.address().equals(day.home())) {

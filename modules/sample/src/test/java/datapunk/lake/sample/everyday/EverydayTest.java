@@ -259,7 +259,7 @@ class EverydayTest {
                         .distinct()
                         .toList());
         assertTrue(measured(BodyPoint.Type.WEIGHT).size() > 300);
-        assertTrue(EVERYDAY.bodyPoints().size() < 13_000, EVERYDAY.bodyPoints().size() + " points");
+        assertTrue(EVERYDAY.bodyPoints().size() < 16_000, EVERYDAY.bodyPoints().size() + " points");
     }
 
     @Test
