@@ -9,10 +9,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Searching for the photos and the visits of a trip to Lisbon. */
+@Tag("slow")
 class SearchPlacesPageIT extends BrowserTestCase {
     SearchPlacesPageIT() {
         super(With.TOKEN);
