@@ -61,6 +61,8 @@ class RemovalPageIT extends BrowserTestCase {
             session.byTestId("photo").click();
             session.byTestId("hide-item").click();
             assertThat(session.byTestId("photo-total")).hasText("1 item");
+            assertThat(session.byTestId("viewer").locator("h2")).hasText("first.jpg");
+            session.byTestId("viewer").getByLabel("Close").click();
             session.button("Undo").click();
             assertThat(session.byTestId("photo-total")).hasText("2 items");
 

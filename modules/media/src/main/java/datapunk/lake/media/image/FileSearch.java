@@ -17,7 +17,9 @@ final class FileSearch {
         List<Long> found = new ArrayList<>();
         for (long start = from; start < to && found.size() < limit; start += BLOCK) {
             int length = (int) Math.min(BLOCK + sequence.length() - 1L, to - start);
-            var block = new String(TiffDirectory.read(file, start, length).array(), StandardCharsets.ISO_8859_1);
+            String block = StandardCharsets.ISO_8859_1
+                    .decode(TiffDirectory.read(file, start, length))
+                    .toString();
             for (int at = block.indexOf(sequence);
                     at >= 0 && found.size() < limit;
                     at = block.indexOf(sequence, at + 1)) {

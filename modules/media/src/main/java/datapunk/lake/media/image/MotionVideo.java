@@ -45,7 +45,9 @@ public final class MotionVideo {
         long position = start;
         for (int i = 0; i < MAX_BOXES && position + 2 * HEADER <= end; i++) {
             ByteBuffer header = TiffDirectory.read(file, position, 2 * HEADER);
-            var name = new String(header.array(), Integer.BYTES, Integer.BYTES, StandardCharsets.ISO_8859_1);
+            String name = StandardCharsets.ISO_8859_1
+                    .decode(header.slice(Integer.BYTES, Integer.BYTES))
+                    .toString();
             long length = switch (header.getInt(0)) {
                 case 0 -> end - position;
                 case 1 -> header.getLong(HEADER);

@@ -89,17 +89,13 @@ public final class GalleryRoutes {
         if (place.isPresent() && !place.get().matches("[0-9a-z]{1,16}")) {
             throw Params.malformed("place", "must be an ID from /api/places.");
         }
-        Optional<String> album = params.text("album");
-        if (album.filter(id -> id.indexOf(0) >= 0).isPresent()) {
-            throw Params.malformed("album", "must be an ID from /api/photos/albums.");
-        }
         Period period = PeriodParser.of(params);
         return new PhotoFilter(
                 period.always() ? firstDay : Math.max(period.firstDay(), PhotoFilter.FIRST_DAY),
                 period.endDay(),
                 AreaParser.of(params).map(Area.Box.class::cast),
                 place,
-                album,
+                params.text("album"),
                 choice(params, "favourite", "false", "true"),
                 params.zone());
     }

@@ -14,6 +14,7 @@ import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -136,7 +137,9 @@ final class CorrectionFields {
     static LocalDateTime localTime(JsonObject json) {
         try {
             LocalDateTime time = LocalDateTime.parse(String.valueOf(json.getValue("local_time")));
-            if (time.getYear() >= FIRST_YEAR && time.getYear() <= LAST_YEAR && time.getNano() == 0) {
+            if (time.getYear() >= FIRST_YEAR
+                    && time.getYear() <= LAST_YEAR
+                    && time.equals(time.truncatedTo(ChronoUnit.SECONDS))) {
                 return time;
             }
         } catch (DateTimeException e) {
