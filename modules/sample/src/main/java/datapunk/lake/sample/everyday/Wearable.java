@@ -1,7 +1,6 @@
 package datapunk.lake.sample.everyday;
 
 import datapunk.lake.sample.everyday.files.BodyPoint;
-import datapunk.lake.sample.everyday.files.BodyPoint.Type;
 import datapunk.lake.sample.life.Episode.Stay;
 import datapunk.lake.sample.life.Episode.Trip;
 import datapunk.lake.sample.life.LifeGenerator;
@@ -65,7 +64,7 @@ final class Wearable {
             steps += stride > 0 ? trip.route().length() / stride : 0;
         }
         long noon = Clocks.second(day.stays().getLast().address(), day.date(), 12);
-        points.add(new BodyPoint(Type.STEPS, noon - 4 * HOUR, noon + 10 * HOUR, Math.round(steps)));
+        points.add(new BodyPoint(BodyPoint.Type.STEPS, noon - 4 * HOUR, noon + 10 * HOUR, Math.round(steps)));
     }
 
     private void sleep(LocalDate date, Stay morning, SeededRandom random) {
@@ -78,7 +77,7 @@ final class Wearable {
             return;
         }
         if (date.isBefore(NEW_WATCH)) {
-            points.add(new BodyPoint(Type.SLEEP, start, end, BodyPoint.ASLEEP));
+            points.add(new BodyPoint(BodyPoint.Type.SLEEP, start, end, BodyPoint.ASLEEP));
             return;
         }
         // Deep sleep gets shorter from cycle to cycle, and REM sleep longer.
@@ -95,7 +94,7 @@ final class Wearable {
     private long addPhase(int phase, long start, int minutes, long latest) {
         long end = Math.clamp(start + (60L * minutes), start, latest);
         if (end > start) {
-            points.add(new BodyPoint(Type.SLEEP, start, end, phase));
+            points.add(new BodyPoint(BodyPoint.Type.SLEEP, start, end, phase));
         }
         return end;
     }
@@ -107,7 +106,7 @@ final class Wearable {
             long at = Clocks.second(morning.address(), day.date(), hour + random.nextDouble());
             long rate = Math.round(resting + (hour < 7 ? random.between(-4, 2) : random.between(6, 38)));
             if (day.stays().stream().anyMatch(stay -> stay.start() <= at && at < stay.end())) {
-                points.add(new BodyPoint(Type.HEART_RATE, at, at, rate));
+                points.add(new BodyPoint(BodyPoint.Type.HEART_RATE, at, at, rate));
             }
         }
     }
@@ -124,6 +123,6 @@ final class Wearable {
                 + (0.7 * StrictMath.cos(2 * Math.PI * years))
                 + (0.25 * random.nextGaussian());
         long at = Math.min(Clocks.second(day.home(), date, 8.5), morning.end() - 600);
-        points.add(new BodyPoint(Type.WEIGHT, at, at, Math.round(kilograms * 10) / 10.0));
+        points.add(new BodyPoint(BodyPoint.Type.WEIGHT, at, at, Math.round(kilograms * 10) / 10.0));
     }
 }

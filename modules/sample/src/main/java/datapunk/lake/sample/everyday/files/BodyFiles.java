@@ -1,6 +1,5 @@
 package datapunk.lake.sample.everyday.files;
 
-import datapunk.lake.sample.everyday.files.BodyPoint.Type;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -13,7 +12,7 @@ public final class BodyFiles {
 
     /** Writes a file for each type that has points. */
     public static void write(List<BodyPoint> points, ThingFiles.Files files) throws IOException {
-        for (Type type : Type.values()) {
+        for (BodyPoint.Type type : BodyPoint.Type.values()) {
             String rows = points.stream()
                     .filter(point -> point.type() == type)
                     .map(BodyFiles::format)
@@ -28,14 +27,14 @@ public final class BodyFiles {
     }
 
     private static String format(BodyPoint point) {
-        boolean isWhole = point.type() == Type.STEPS || point.type() == Type.SLEEP;
+        boolean isWhole = point.type() == BodyPoint.Type.STEPS || point.type() == BodyPoint.Type.SLEEP;
         String value = isWhole ? "\"intVal\":" + Math.round(point.value()) : "\"fpVal\":" + point.value();
         return "{\"fitValue\":[{\"value\":{" + value + "}}],\"dataTypeName\":\"" + name(point.type())
                 + "\",\"startTimeNanos\":" + (point.start() * NANOS) + ",\"endTimeNanos\":" + (point.end() * NANOS)
                 + "}";
     }
 
-    private static String name(Type type) {
+    private static String name(BodyPoint.Type type) {
         return switch (type) {
             case STEPS -> "com.google.step_count.delta";
             case HEART_RATE -> "com.google.heart_rate.bpm";
