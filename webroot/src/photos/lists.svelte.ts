@@ -21,6 +21,8 @@ export const listOf = (photos: Photo[]): PhotoList => ({
 })
 
 const KEPT_PAGES = 40
+/** Milliseconds. Each change of shapes lays out the whole gallery, so those from thumbnails are collected. */
+const RESHAPE_DELAY = 200
 
 /** The photos that pass a filter, loaded page by page. */
 export class Gallery implements PhotoList {
@@ -29,6 +31,7 @@ export class Gallery implements PhotoList {
   readonly #aspects: Float32Array
   /** Counts the changes of the shapes. */
   #reshaped = $state(0)
+  readonly #measured: [index: number, aspect: number][] = []
   readonly #filter: PhotoFilter
   readonly #order: 'newest' | 'oldest'
   readonly #pages = new SvelteMap<number, Photo[]>()
@@ -56,9 +59,11 @@ export class Gallery implements PhotoList {
   /** Takes the shape of a photo from its thumbnail, if its file reports none or another one. */
   reshape(index: number, width: number, height: number): void {
     const aspect = tileAspect(width, height)
-    if (Math.abs(aspect / (this.#aspects[index] ?? aspect) - 1) < 0.05) return
-    this.#aspects[index] = aspect
-    this.#reshaped++
+    if (Math.abs(aspect / (this.#aspects[index] ?? aspect) - 1) < 0.05 || this.#measured.push([index, aspect]) > 1) return
+    setTimeout(() => {
+      for (const [at, measured] of this.#measured.splice(0)) this.#aspects[at] = measured
+      this.#reshaped++
+    }, RESHAPE_DELAY)
   }
 
   async without(): Promise<Gallery> {
