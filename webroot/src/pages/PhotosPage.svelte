@@ -79,10 +79,10 @@
         <button class="button select" onclick={() => (selection.isActive = true)} data-testid="start-selection">{w.photos.select}</button>
       {/if}
     </div>
-    <nav aria-label={w.photos.views}>
-      {#each hasPhotos() ? tabs : [] as { name, href, isCurrent } (href)}<a class="chip" class:on={isCurrent} aria-current={isCurrent ? 'page' : undefined} {href}>{name}</a>{/each}
-    </nav>
     <div class="filters">
+      <nav aria-label={w.photos.views}>
+        {#each hasPhotos() ? tabs : [] as { name, href, isCurrent } (href)}<a class="chip" class:on={isCurrent} aria-current={isCurrent ? 'page' : undefined} {href}>{name}</a>{/each}
+      </nav>
       {#each chips as { name, without }, i (i)}
         <a class="chip on" href={galleryHref({ ...filter, ...without })} aria-label={w.photos.removeFilter(name)}>{name}<X size={16} strokeWidth={1.75} aria-hidden="true" /></a>
       {/each}
@@ -144,6 +144,7 @@
 
   .filters {
     flex-wrap: wrap;
+    align-items: center;
   }
 
   .view {

@@ -62,6 +62,7 @@ export const purposes = {
   mail_key_pkey: 'Findet die Unterhaltung zu einer Nachrichten-ID.',
   mail_message_own: 'Findet E-Mails mit derselben Nachrichten-ID.',
   mail_message_pkey: 'Findet eine E-Mail und die E-Mails eines Tages.',
+  mail_message_subject: 'Findet die frühere E-Mail mit dem Betreff einer Antwort.',
   mail_message_thread: 'Findet die E-Mails einer Unterhaltung.',
   mail_reused_pkey: 'Listet Nachrichten-IDs auf, die verschiedene E-Mails teilen.',
   mail_state_pkey: 'Findet den Stand der Unterhaltungen.',
