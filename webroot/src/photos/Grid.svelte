@@ -113,7 +113,7 @@
   async function focusViewed() {
     const photo = viewer.list?.at(viewer.index)
     const index = photo ? await gallery.indexOf(photo) : -1
-    if (index >= 0) await focus(index)
+    if (index >= 0 && scroller) await focus(index)
   }
   const isViewing = $derived(!!router.route.photo)
   let wasViewing = false

@@ -21,7 +21,8 @@
   let isWanted = $state(false)
   const picture: Picture = new Picture(() => (isWanted ? (fileId ?? photo.file?.id ?? null) : undefined), 256)
   const Icon = $derived(['media-pending', 'media-not-copied'].includes(picture.code) ? Hourglass : ImageOff)
-  const measure = (image: HTMLImageElement) => onsize?.(image.naturalWidth, image.naturalHeight)
+  // An image can finish loading after its page has been left.
+  const measure = (image: HTMLImageElement) => image.isConnected && onsize?.(image.naturalWidth, image.naturalHeight)
 </script>
 
 <span class="thumbnail" title={picture.reason || undefined} data-testid={picture.reason ? 'no-thumbnail' : 'thumbnail'} {@attach whenVisible((is) => (isWanted = is || !!picture.url))}>

@@ -58,11 +58,15 @@ class GalleryEditingPageIT extends BrowserTestCase {
                     () -> !List.of("queued", "running")
                             .contains(client.ledger(id).getString("status")));
         }
+        Await.until(
+                "the files are located",
+                () -> lake.database()
+                        .queryText("select count(*) from media_scan")
+                        .equals("1"));
     }
 
-    /** A thumbnail may be requested before its file is located, which the browser logs. */
     private BrowserSession open(Screen screen, String hash) {
-        BrowserSession session = open(screen).expecting("Failed to load resource");
+        BrowserSession session = open(screen);
         session.page.navigate(lake.link());
         return session.awaitIdle().go(hash);
     }
@@ -140,7 +144,7 @@ class GalleryEditingPageIT extends BrowserTestCase {
             assertThat(session.byTestId("photo-caption")).containsText("2012, 12:30. Lisbon");
             session.go("#/photos?view=today");
             assertThat(tile(session, "p1.jpg")).isVisible();
-            session.button("Undo").click();
+            session.page.keyboard().press("Control+z");
             assertThat(tile(session, "p1.jpg")).isHidden();
         }
     }
