@@ -65,8 +65,9 @@ class GalleryEditingPageIT extends BrowserTestCase {
                         .equals("1"));
     }
 
+    /** The viewer may still ask for a photo that has just been hidden, which the browser logs. */
     private BrowserSession open(Screen screen, String hash) {
-        BrowserSession session = open(screen);
+        BrowserSession session = open(screen).expecting("Failed to load resource");
         session.page.navigate(lake.link());
         return session.awaitIdle().go(hash);
     }
