@@ -87,7 +87,7 @@ final class Regrouping {
         }
     }
 
-    /** Regroups the days of a period on which photos have a position of their own. */
+    /** Regroups the days of a period on which photos have a position of their own, or have lost one. */
     void runLocated(Period period) throws SQLException {
         run(database.own("located_days", period.from(), period.to()).stream()
                 .map(row -> row.getInteger(0))
