@@ -2,82 +2,24 @@ package datapunk.lake.app.e2e;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.testkit.TestPhoto;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.awt.image.BufferedImage;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.zip.ZipEntry;
-import javax.imageio.ImageIO;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** One photo is one item, whatever lies beside it. Each test uses the July of its own year. */
-class PhotoGroupsIT {
+/** One photo is one item, whatever lies beside it. */
+class PhotoGroupsIT extends PhotoTestCase {
     private static final String BEACH = "exif:GPSLatitude='54,10.8N' exif:GPSLongitude='12,4.8E'";
-
-    @TempDir
-    static Path folder;
-
-    private static LakeUnderTest lake;
-    private static MediaLake media;
-    private static LakeHttp http;
-
-    @BeforeAll
-    static void start() {
-        lake = LakeUnderTest.fresh(folder.resolve("data"));
-        media = new MediaLake(lake);
-        http = media.http();
-    }
-
-    @AfterAll
-    static void stop() {
-        lake.close();
-    }
-
-    /** Imports a zip of name, content, name, content and so on. */
-    private static JsonObject load(Object... files) throws IOException {
-        Map<String, byte[]> entries = new HashMap<>();
-        for (int i = 0; i < files.length; i += 2) {
-            entries.put(
-                    (String) files[i],
-                    files[i + 1] instanceof byte[] bytes
-                            ? bytes
-                            : files[i + 1].toString().getBytes(UTF_8));
-        }
-        return lake.load(
-                Files.write(Files.createTempFile(folder, "photos", ".zip"), MediaLake.zip(ZipEntry.STORED, entries)));
-    }
-
-    private static byte[] camera(String time) throws IOException {
-        return TestPhoto.at(time + ":00Z").bytes();
-    }
-
-    /** A picture without metadata. */
-    private static byte[] plain(int width) throws IOException {
-        var bytes = new ByteArrayOutputStream();
-        ImageIO.write(new BufferedImage(width, 8, BufferedImage.TYPE_INT_RGB), "jpeg", bytes);
-        return bytes.toByteArray();
-    }
 
     private static String xmp(String attributes, String caption) {
         return """
@@ -87,164 +29,6 @@ class PhotoGroupsIT {
                 <dc:description><rdf:Alt><rdf:li xml:lang='x-default'>%s</rdf:li></rdf:Alt></dc:description>
                 <dc:subject><rdf:Bag><rdf:li>seaweed</rdf:li></rdf:Bag></dc:subject>
                 </rdf:Description></rdf:RDF></x:xmpmeta>""".formatted(attributes, caption);
-    }
-
-    private static JsonObject sidecar(String title, String time) {
-        String seconds = Long.toString(Instant.parse(time + ":00Z").getEpochSecond());
-        return JsonObject.of("title", title, "url", "https://photos.example/" + seconds)
-                .put("photoTakenTime", JsonObject.of("timestamp", seconds));
-    }
-
-    private static List<JsonObject> list(String path, String field) {
-        return http.json(path).getJsonArray(field).stream()
-                .map(JsonObject.class::cast)
-                .toList();
-    }
-
-    private static List<JsonObject> gallery(int year) {
-        return list("/api/photos?zone=UTC&from=" + year + "-07-01&to=" + year + "-08-01", "photos");
-    }
-
-    private static String describe(JsonObject photo) {
-        return photo.getString("title") + " "
-                + Instant.ofEpochMilli(photo.getLong("start")).toString().substring(8, 16)
-                + (photo.containsKey("at")
-                        ? " "
-                                + photo.getJsonArray("at")
-                                        .encode()
-                                        .replace(".0,", ",")
-                                        .replace(".0]", "]")
-                        : "");
-    }
-
-    /** Asserts the photos of a year in the gallery and among the entries, each as title, day, time and position. */
-    private static void assertPhotos(int year, String... expected) {
-        List<JsonObject> entries =
-                list("/api/entries?zone=UTC&from=" + year + "-07-01&to=" + year + "-08-01", "entries");
-        for (List<JsonObject> photos : List.of(gallery(year), entries)) {
-            assertEquals(
-                    List.of(expected),
-                    photos.stream().map(PhotoGroupsIT::describe).sorted().toList());
-        }
-        assertEquals(ids(entries), ids(gallery(year)));
-        assertEquals(ids(entries), ids(search("photos July " + year)));
-        int total = http.json("/api/photos/days").getInteger("total");
-        assertEquals(total, http.json("/api/search?q=photos").getInteger("total"));
-        assertEquals(total, http.json("/api/summary").getJsonObject("features").getInteger("media", 0));
-    }
-
-    private static List<JsonObject> search(String query) {
-        Await.until(
-                "the index is current", () -> http.json("/api/search/status").getLong("pending") == 0);
-        return list("/api/search?zone=UTC&q=" + URLEncoder.encode(query, UTF_8), "results");
-    }
-
-    private static List<String> ids(List<JsonObject> items) {
-        return items.stream().map(item -> item.getString("id")).sorted().toList();
-    }
-
-    private static JsonObject photo(int year, String title) {
-        return gallery(year).stream()
-                .filter(photo -> photo.getString("title").equals(title))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private static void change(String action, String id) {
-        var response = http.post("/api/items/" + action, JsonObject.of("ids", List.of(id)));
-        assertEquals(200, response.statusCode(), response::body);
-    }
-
-    private static HttpResponse<String> correct(String photo, Object... fields) {
-        return http.post(
-                "/api/corrections",
-                JsonObject.of(
-                        "corrections",
-                        List.of(JsonObject.of("photo", photo)
-                                .mergeIn(
-                                        fields.length == 1
-                                                ? JsonObject.of("kind", "retime-photo", "local_time", fields[0])
-                                                : JsonObject.of(
-                                                        "kind", "move-photo", "lon", fields[0], "lat", fields[1])))));
-    }
-
-    private static void undoLastCorrection() {
-        String id = list("/api/corrections", "corrections").getFirst().getString("id");
-        assertEquals(
-                2, http.send(lake.request("/api/corrections/" + id).DELETE()).statusCode() / 100);
-    }
-
-    @Test
-    void aCorrectedTimeOrPositionAppliesEverywhereUntilItIsUndone() throws IOException {
-        load(
-                "Wrong/clock.jpg",
-                camera("1991-07-02T10:00"),
-                "Wrong/clock-edited.jpg",
-                plain(31),
-                "Wrong/lost.jpg.json",
-                sidecar("lost.jpg", "1991-07-03T10:00"),
-                "Wrong/scan.jpg",
-                plain(32));
-        String clock = photo(1991, "clock.jpg").getString("id");
-        String scan = findUndated("scan.jpg");
-        assertPhotos(1991, "clock.jpg 02T10:00 [13,52]", "lost.jpg 03T10:00");
-        assertPhotos(1992);
-
-        correct(clock, "1992-07-10T12:00");
-        correct(photo(1991, "lost.jpg").getString("id"), "1992-07-20T08:00");
-        correct(photo(1992, "lost.jpg").getString("id"), "1992-07-11T08:00");
-        correct(scan, "1992-07-12T09:00");
-        assertPhotos(1991);
-        assertPhotos(1992, "clock.jpg 10T10:00 [13,52]", "lost.jpg 11T08:00", "scan.jpg 12T09:00");
-        for (String path : List.of("/api/photos/", "/api/entries/")) {
-            assertEquals(
-                    photo(1992, "clock.jpg").getString("id"),
-                    http.json(path + clock).getString("id"));
-        }
-
-        // The clock of a photo stays when it moves to another zone.
-        correct(photo(1992, "scan.jpg").getString("id"), 139, 36);
-        change("hide", photo(1992, "clock.jpg").getString("id"));
-        assertPhotos(1992, "lost.jpg 11T08:00", "scan.jpg 12T00:00 [139,36]");
-        assertPhotos(1991);
-        change("restore", list("/api/items/removed", "items").getFirst().getString("id"));
-        undoLastCorrection();
-        undoLastCorrection();
-        assertPhotos(1992, "clock.jpg 10T10:00 [13,52]", "lost.jpg 11T08:00");
-        assertFalse(http.json("/api/photos/" + scan).containsKey("start"));
-
-        int corrections = list("/api/corrections", "corrections").size();
-        change("delete", photo(1992, "lost.jpg").getString("id"));
-        assertEquals(corrections - 2, list("/api/corrections", "corrections").size());
-        undoLastCorrection();
-        assertPhotos(1991, "clock.jpg 02T10:00 [13,52]");
-        change("delete", scan);
-        assertEquals(404, correct("A".repeat(32), "1992-07-10T12:00").statusCode());
-        assertEquals(400, correct(clock, "1992-07-10T12:00Z").statusCode());
-    }
-
-    private static String findUndated(String title) {
-        return list("/api/photos?undated=true", "photos").stream()
-                .filter(photo -> photo.getString("title").equals(title))
-                .findFirst()
-                .orElseThrow()
-                .getString("id");
-    }
-
-    @Test
-    void aDeletedPeriodTakesThePositionsOfCorrectedPhotos() throws Exception {
-        load("Secret/in.jpg", camera("1993-07-05T10:00"), "Secret/out.jpg", camera("1993-07-20T10:00"));
-        correct(photo(1993, "in.jpg").getString("id"), 12, 54);
-        var deletion = JsonObject.of("kind", "delete", "start", "1993-07-05T00:00:00Z", "end", "1993-07-06T00:00:00Z");
-        http.post("/api/corrections", JsonObject.of("corrections", List.of(deletion)));
-        assertFalse(http.json("/api/corrections").encode().contains("move-photo"));
-        assertEquals(400, correct(photo(1993, "in.jpg").getString("id"), 12, 54).statusCode());
-        media.settle();
-        String file = media.url("media", "out.jpg");
-        assertFalse(http.json(file).getBoolean("positionRemoved"));
-        correct(photo(1993, "out.jpg").getString("id"), "1993-07-05T14:00");
-        assertPhotos(1993, "in.jpg 05T10:00", "out.jpg 05T14:00");
-        assertTrue(http.json(file).getBoolean("positionRemoved"));
     }
 
     @Test
@@ -430,14 +214,14 @@ class PhotoGroupsIT {
     }
 
     /** The year of the overview as days, countries and towns. */
-    private static String describeYear(int year) {
+    private String describeYear(int year) {
         JsonObject sums = list("/api/years?from=" + year + "-01-01&to=" + (year + 1) + "-01-01", "years")
                 .getFirst();
         return sums.getInteger("days") + " " + sums.getJsonArray("countries") + " " + sums.getInteger("towns");
     }
 
     /** The towns of some days in the overview; a dash for a day with only photos or emails. */
-    private static List<String> townsFrom(String date, int days, String zone) {
+    private List<String> townsFrom(String date, int days, String zone) {
         JsonObject life = http.json("/api/life?zone=" + zone).getJsonObject("life");
         List<String> towns = new ArrayList<>();
         for (Object element : life.getJsonArray("nights")) {
