@@ -103,14 +103,26 @@ public final class Consumers {
     /** Marks everything as not processed, so that it is derived again when the consumers catch up. */
     public void restart(int shard) throws SQLException {
         for (ChangeConsumer consumer : consumers) {
-            connections.transaction(c -> {
-                try (var s = c.createStatement()) {
-                    s.execute("set transaction isolation level repeatable read");
+            connections.transaction(locked -> {
+                Locks.consumer(locked, shard, consumer.name());
+                if (consumer.needsSnapshotToRestart()) {
+                    restartInSnapshot(consumer, shard);
+                } else {
+                    consumer.restart(locked, shard);
                 }
-                Locks.consumer(c, shard, consumer.name());
-                consumer.restart(c, shard);
                 return shard;
             });
         }
+    }
+
+    /** It is a second transaction, because its snapshot must be taken after the wait for the lock. */
+    private void restartInSnapshot(ChangeConsumer consumer, int shard) throws SQLException {
+        connections.transaction(connection -> {
+            try (var statement = connection.createStatement()) {
+                statement.execute("set transaction isolation level repeatable read");
+            }
+            consumer.restart(connection, shard);
+            return shard;
+        });
     }
 }

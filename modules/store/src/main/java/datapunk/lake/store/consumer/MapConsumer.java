@@ -23,6 +23,11 @@ public final class MapConsumer implements ChangeConsumer {
     }
 
     @Override
+    public boolean needsSnapshotToRestart() {
+        return true;
+    }
+
+    @Override
     public void restart(Connection connection, int shard) throws SQLException {
         IndexRebuild.run(connection, shard);
     }

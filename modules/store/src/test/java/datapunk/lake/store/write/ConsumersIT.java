@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.store.consumer.ChangeConsumer;
 import datapunk.lake.store.consumer.Consumers;
 import datapunk.lake.store.consumer.DayConsumer;
 import datapunk.lake.store.consumer.MapConsumer;
+import datapunk.lake.store.day.ChangeBuilder;
+import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.day.Stream;
 import datapunk.lake.store.rollup.RollupConsumer;
 import datapunk.lake.store.write.TestLake.TestFile;
@@ -19,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 
 /** What is derived follows what is committed, and nobody suffers when it does not. */
@@ -105,6 +109,35 @@ class ConsumersIT {
             consumers.catchUp(lake.owner, true);
             assertEquals(healthy.days, broken.days);
             assertEquals("0", lake.text("select failures from consumer where name = 'broken'"));
+        }
+    }
+
+    @Test
+    void aRestartThatHasWaitedForARunningConsumerSucceeds() throws Exception {
+        try (var lake = new TestLake();
+                Connection running = lake.writeConnections.open();
+                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            lake.load(file, 100);
+            int shard = lake.owner.shard();
+            for (ChangeConsumer consumer : List.of(new MapConsumer(), new RollupConsumer())) {
+                var consumers =
+                        new Consumers(lake.writeConnections, (c, o, shown) -> Optional.empty(), List.of(consumer));
+                consumers.restart(shard);
+                running.setAutoCommit(false);
+                Locks.consumer(running, shard, consumer.name());
+                consumer.advance(running, shard, new ChangeBuilder());
+                var restart = threads.submit(() -> {
+                    consumers.restart(shard);
+                    return shard;
+                });
+                String waiting = "select count(*) from pg_locks l join pg_database d on d.oid = l.database"
+                        + " where not granted and locktype = 'advisory' and datname = current_database()";
+                while (lake.text(waiting).equals("0") && !restart.isDone()) {
+                    Thread.onSpinWait();
+                }
+                running.commit();
+                assertEquals(shard, restart.get());
+            }
         }
     }
 
