@@ -100,8 +100,11 @@ public final class Consumers {
         }
     }
 
-    /** Marks everything as not processed, so that it is derived again when the consumers catch up. */
-    public void restart(int shard) throws SQLException {
+    /**
+     * Marks everything as not processed, so that it is derived again when the consumers catch up. Accounts take turns,
+     * so that at most one additional connection is open.
+     */
+    public synchronized void restart(int shard) throws SQLException {
         for (ChangeConsumer consumer : consumers) {
             connections.transaction(locked -> {
                 Locks.consumer(locked, shard, consumer.name());
@@ -115,14 +118,18 @@ public final class Consumers {
         }
     }
 
-    /** It is a second transaction, because its snapshot must be taken after the wait for the lock. */
+    /**
+     * It is a second transaction, because its snapshot must be taken after the wait for the lock. Its connection is not
+     * from the pool, which may be full of transactions that wait for that lock.
+     */
     private void restartInSnapshot(ChangeConsumer consumer, int shard) throws SQLException {
-        connections.transaction(connection -> {
+        try (Connection connection = connections.open()) {
+            connection.setAutoCommit(false);
             try (var statement = connection.createStatement()) {
                 statement.execute("set transaction isolation level repeatable read");
             }
             consumer.restart(connection, shard);
-            return shard;
-        });
+            connection.commit();
+        }
     }
 }

@@ -83,8 +83,7 @@ public final class StoreWriteVerticle extends VerticleBase {
         bus.answer(
                 StoreWriteApi.REST,
                 rest -> throttle.restNanos() == 0 ? Future.succeededFuture(Done.DONE) : threads.read(this::rest));
-        // A rebuild takes two connections, so an account runs one at a time.
-        bus.answer(StoreApi.REBUILD, asked -> removing(asked.owner(), () -> writer.rebuild(asked)));
+        answer(StoreApi.REBUILD, writer::rebuild);
         bus.answer(StoreApi.CORRECT, this::correct);
         bus.answer(
                 StoreApi.TAKE_BACK,

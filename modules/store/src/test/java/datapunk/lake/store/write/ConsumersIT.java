@@ -113,15 +113,15 @@ class ConsumersIT {
     }
 
     @Test
-    void aRestartThatHasWaitedForARunningConsumerSucceeds() throws Exception {
+    void aRestartThatHasWaitedForARunningConsumerSucceedsWithOnePooledConnection() throws Exception {
         try (var lake = new TestLake();
+                var pool = lake.writeConnections.database().writers(1);
                 Connection running = lake.writeConnections.open();
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             lake.load(file, 100);
             int shard = lake.owner.shard();
             for (ChangeConsumer consumer : List.of(new MapConsumer(), new RollupConsumer())) {
-                var consumers =
-                        new Consumers(lake.writeConnections, (c, o, shown) -> Optional.empty(), List.of(consumer));
+                var consumers = new Consumers(pool, (c, o, shown) -> Optional.empty(), List.of(consumer));
                 consumers.restart(shard);
                 running.setAutoCommit(false);
                 Locks.consumer(running, shard, consumer.name());
