@@ -124,7 +124,6 @@ public final class Consumers {
      */
     private void restartInSnapshot(ChangeConsumer consumer, int shard) throws SQLException {
         try (Connection connection = connections.open()) {
-            connection.setAutoCommit(false);
             try (var statement = connection.createStatement()) {
                 statement.execute("set transaction isolation level repeatable read");
             }

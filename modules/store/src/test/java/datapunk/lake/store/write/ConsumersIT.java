@@ -123,7 +123,6 @@ class ConsumersIT {
             for (ChangeConsumer consumer : List.of(new MapConsumer(), new RollupConsumer())) {
                 var consumers = new Consumers(pool, (c, o, shown) -> Optional.empty(), List.of(consumer));
                 consumers.restart(shard);
-                running.setAutoCommit(false);
                 Locks.consumer(running, shard, consumer.name());
                 consumer.advance(running, shard, new ChangeBuilder());
                 var restart = threads.submit(() -> {
