@@ -86,14 +86,15 @@ class StructuresIT {
     @Test
     void pendingPointsAreABacklogAndNoDamage() throws SQLException {
         byte[] tile = tile();
-        try (Connection connection = new Database(DatabaseAddress.parse(lake.database.url())).open()) {
+        try (var connections = new Database(DatabaseAddress.parse(lake.database.url())).writers(1);
+                Connection connection = connections.open()) {
             // Holding the consumer's lock in the session keeps the points pending.
             try (Statement statement = connection.createStatement()) {
                 statement.execute(
                         "select pg_advisory_lock(%d, %d)".formatted(lake.owner.shard(), ("map".hashCode() & ~7) | 2));
             }
-            IndexRebuild.run(connection, lake.owner.shard());
             connection.commit();
+            IndexRebuild.run(connections, lake.owner.shard());
             assertEquals(4000, lake.index("map").figures().backlog());
             assertEquals(List.of(), lake.check("map"));
             assertEquals(Arrays.toString(tile), Arrays.toString(tile()));

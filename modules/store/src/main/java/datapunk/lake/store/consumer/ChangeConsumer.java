@@ -33,11 +33,6 @@ public interface ChangeConsumer {
      */
     boolean advance(Connection connection, int shard, ChangeBuilder shown) throws SQLException;
 
-    /** Whether {@link #restart} must see one snapshot of the database throughout. */
-    default boolean needsSnapshotToRestart() {
-        return false;
-    }
-
     /** Marks everything as not processed. What was derived stays until it is derived again. */
     void restart(Connection connection, int shard) throws SQLException;
 }

@@ -102,33 +102,15 @@ public final class Consumers {
 
     /**
      * Marks everything as not processed, so that it is derived again when the consumers catch up. Accounts take turns,
-     * so that at most one additional connection is open.
+     * because the map's restart opens an additional connection.
      */
     public synchronized void restart(int shard) throws SQLException {
         for (ChangeConsumer consumer : consumers) {
-            connections.transaction(locked -> {
-                Locks.consumer(locked, shard, consumer.name());
-                if (consumer.needsSnapshotToRestart()) {
-                    restartInSnapshot(consumer, shard);
-                } else {
-                    consumer.restart(locked, shard);
-                }
+            connections.transaction(c -> {
+                Locks.consumer(c, shard, consumer.name());
+                consumer.restart(c, shard);
                 return shard;
             });
-        }
-    }
-
-    /**
-     * It is a second transaction, because its snapshot must be taken after the wait for the lock. Its connection is not
-     * from the pool, which may be full of transactions that wait for that lock.
-     */
-    private void restartInSnapshot(ChangeConsumer consumer, int shard) throws SQLException {
-        try (Connection connection = connections.open()) {
-            try (var statement = connection.createStatement()) {
-                statement.execute("set transaction isolation level repeatable read");
-            }
-            consumer.restart(connection, shard);
-            connection.commit();
         }
     }
 }

@@ -1,5 +1,6 @@
 package datapunk.lake.store.consumer;
 
+import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.index.IndexRebuild;
 import datapunk.lake.store.index.IndexUpdate;
@@ -11,10 +12,19 @@ import java.sql.SQLException;
  * answers add the rest.
  */
 public final class MapConsumer implements ChangeConsumer {
+    /** The name of this consumer and of its lock. */
+    public static final String NAME = "map";
+
+    private final WriteConnections connections;
+
+    /** A consumer that restarts in the database of these connections. */
+    public MapConsumer(WriteConnections connections) {
+        this.connections = connections;
+    }
 
     @Override
     public String name() {
-        return "map";
+        return NAME;
     }
 
     @Override
@@ -23,12 +33,7 @@ public final class MapConsumer implements ChangeConsumer {
     }
 
     @Override
-    public boolean needsSnapshotToRestart() {
-        return true;
-    }
-
-    @Override
     public void restart(Connection connection, int shard) throws SQLException {
-        IndexRebuild.run(connection, shard);
+        IndexRebuild.run(connections, shard);
     }
 }

@@ -5,6 +5,7 @@ import datapunk.lake.geo.ZOrder;
 import datapunk.lake.model.table.FixTable;
 import datapunk.lake.pg.CopyReader;
 import datapunk.lake.pg.Sql;
+import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.store.block.BlockRows;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -13,8 +14,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Begins the index of one account anew: all fixes become pending, so answers stay exact while they are counted again. Runs
- * in a transaction that holds the lock of the index and sees one snapshot (repeatable read).
+ * Begins the index of one account anew: all fixes become pending, so answers stay exact while they are counted again.
  */
 public final class IndexRebuild {
     /** Fixes that are read at a time, about; limits the memory. */
@@ -30,9 +30,19 @@ public final class IndexRebuild {
         this.shard = shard;
     }
 
-    /** Replaces the index by pending fixes. */
-    public static void run(Connection connection, int shard) throws SQLException {
-        new IndexRebuild(connection, shard).run();
+    /**
+     * Replaces the index by pending fixes, while a transaction of the caller holds the lock of the index. The snapshot
+     * must be taken after the wait for that lock, so this is a second transaction. Its connection is not from the pool,
+     * which may be full of transactions that wait for the lock.
+     */
+    public static void run(WriteConnections connections, int shard) throws SQLException {
+        try (Connection connection = connections.open()) {
+            try (var statement = connection.createStatement()) {
+                statement.execute("set transaction isolation level repeatable read");
+            }
+            new IndexRebuild(connection, shard).run();
+            connection.commit();
+        }
     }
 
     private record Day(long stream, int day, int part, int n) {}

@@ -15,8 +15,6 @@ import java.util.Optional;
 
 /** Recomputes the map index of one account. Its points first become pending, so queries stay complete. Blocks. */
 final class MapRebuild {
-    private static final String CONSUMER = new MapConsumer().name();
-
     private final WriteConnections connections;
     private final boolean hint;
 
@@ -33,13 +31,8 @@ final class MapRebuild {
     /** Replaces the index with pending points, and returns the change that invalidates cached results. */
     Optional<Change> reset(Owner owner) throws SQLException {
         return connections.transaction(locked -> {
-            Locks.consumer(locked, owner.shard(), CONSUMER);
-            // A second transaction, whose snapshot is taken after the wait for the lock.
-            connections.transaction(connection -> {
-                useOneSnapshot(connection);
-                IndexRebuild.run(connection, owner.shard());
-                return true;
-            });
+            Locks.consumer(locked, owner.shard(), MapConsumer.NAME);
+            IndexRebuild.run(connections, owner.shard());
             return invalidate(locked, owner);
         });
     }
@@ -49,17 +42,11 @@ final class MapRebuild {
         int rows;
         do {
             rows = connections.transaction(connection -> {
-                Locks.consumer(connection, owner.shard(), CONSUMER);
+                Locks.consumer(connection, owner.shard(), MapConsumer.NAME);
                 return IndexUpdate.run(connection, owner.shard());
             });
         } while (rows > 0);
         return Done.DONE;
-    }
-
-    static void useOneSnapshot(Connection connection) throws SQLException {
-        try (var statement = connection.createStatement()) {
-            statement.execute("set transaction isolation level repeatable read");
-        }
     }
 
     private Optional<Change> invalidate(Connection connection, Owner owner) throws SQLException {

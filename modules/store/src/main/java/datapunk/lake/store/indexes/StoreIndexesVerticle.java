@@ -18,8 +18,8 @@ import java.util.function.Function;
 
 /** Answers the calls of {@link StoreIndexesApi}, throttled like an import. */
 public final class StoreIndexesVerticle extends VerticleBase {
-    /** A rebuild uses two transactions at once. */
-    private static final int CONNECTIONS = 2;
+    /** A rebuild opens a second connection outside the pool. */
+    private static final int CONNECTIONS = 1;
 
     private final Bus bus;
     private final WriteConnections connections;
@@ -70,7 +70,9 @@ public final class StoreIndexesVerticle extends VerticleBase {
         return BackgroundWork.run(
                 throttle::rest,
                 () -> connections.read(connection -> {
-                    MapRebuild.useOneSnapshot(connection);
+                    try (var statement = connection.createStatement()) {
+                        statement.execute("set transaction isolation level repeatable read");
+                    }
                     return check.run(connection, account.owner().shard());
                 }));
     }

@@ -82,7 +82,9 @@ public final class StoreWriter implements AutoCloseable {
         this.writeConnections = writeConnections;
         this.claims = new ImportClaims(writeConnections);
         this.consumers = new Consumers(
-                writeConnections, this::log, List.of(new MapConsumer(), new RollupConsumer(), timeline, photos));
+                writeConnections,
+                this::log,
+                List.of(new MapConsumer(writeConnections), new RollupConsumer(), timeline, photos));
         this.hint = hint;
         this.places = places;
     }

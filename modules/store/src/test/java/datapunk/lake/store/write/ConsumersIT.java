@@ -120,7 +120,7 @@ class ConsumersIT {
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             lake.load(file, 100);
             int shard = lake.owner.shard();
-            for (ChangeConsumer consumer : List.of(new MapConsumer(), new RollupConsumer())) {
+            for (ChangeConsumer consumer : List.of(new MapConsumer(pool), new RollupConsumer())) {
                 var consumers = new Consumers(pool, (c, o, shown) -> Optional.empty(), List.of(consumer));
                 consumers.restart(shard);
                 Locks.consumer(running, shard, consumer.name());
@@ -148,7 +148,7 @@ class ConsumersIT {
             var consumers = new Consumers(
                     lake.writeConnections,
                     (c, o, shown) -> Optional.empty(),
-                    List.of(new MapConsumer(), new RollupConsumer()));
+                    List.of(new MapConsumer(lake.writeConnections), new RollupConsumer()));
             lake.text(
                     "with a as (update pyramid set cells = '\\x00' returning 1), b as (update rollup set n = '{7}' returning 1)"
                             + " select count(*) from a, b");
