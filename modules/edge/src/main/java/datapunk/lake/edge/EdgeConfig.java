@@ -36,8 +36,15 @@ public record EdgeConfig(
      * @param key requests with one valid key
      * @param address requests with valid keys from one address
      * @param wrong wrong keys from one address
+     * @param passwordAddress wrong passwords from one address
+     * @param passwordName wrong passwords for one account name
      */
-    public record Limits(Optional<Rate> key, Optional<Rate> address, Optional<Rate> wrong) {
+    public record Limits(
+            Optional<Rate> key,
+            Optional<Rate> address,
+            Optional<Rate> wrong,
+            Optional<Rate> passwordAddress,
+            Optional<Rate> passwordName) {
         /** Lets a phone send a week of one point a second at any speed. */
         public static final String KEY = "1000000/10m";
 
@@ -47,15 +54,31 @@ public record EdgeConfig(
         /** Enough for somebody who mistypes a key. */
         public static final String WRONG = "30/1m";
 
+        /** Enough for a household behind one router. */
+        public static final String PASSWORD_ADDRESS = "30/10m";
+        /** Fewer than a thousand guesses a day. */
+        public static final String PASSWORD_NAME = "10/15m";
         /** The defaults. */
-        public static final Limits USUAL = parse(KEY, ADDRESS, WRONG);
+        public static final Limits USUAL = parse(KEY, ADDRESS, WRONG).withPasswords(PASSWORD_ADDRESS, PASSWORD_NAME);
 
-        /** Reads the settings {@code lake.limit.*}; see {@link Rate#parse}. */
+        /** Reads the settings {@code lake.limit.*} for keys, without limits for passwords; see {@link Rate#parse}. */
         public static Limits parse(String key, String address, String wrong) {
             return new Limits(
                     Rate.parse("lake.limit.key", key),
                     Rate.parse("lake.limit.address", address),
-                    Rate.parse("lake.limit.wrong", wrong));
+                    Rate.parse("lake.limit.wrong", wrong),
+                    Optional.empty(),
+                    Optional.empty());
+        }
+
+        /** Adds the settings {@code lake.limit.password.*}. */
+        public Limits withPasswords(String byAddress, String byName) {
+            return new Limits(
+                    key,
+                    address,
+                    wrong,
+                    Rate.parse("lake.limit.password.address", byAddress),
+                    Rate.parse("lake.limit.password.name", byName));
         }
     }
 

@@ -27,8 +27,10 @@ class EdgeConfigTest {
                 new EdgeConfig.Limits(
                         Optional.of(new Rate(5, Duration.ofSeconds(1))),
                         Optional.of(new Rate(600, Duration.ofMinutes(10))),
-                        Optional.empty()),
-                EdgeConfig.Limits.parse("5/s", "600/10m", "off"));
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(new Rate(3, Duration.ofHours(1)))),
+                EdgeConfig.Limits.parse("5/s", "600/10m", "off").withPasswords("off", "3/h"));
         for (String wrong : List.of("", "5", "0/s", "5/0s", "5/week", "99999999999999999999/s")) {
             var refused = assertThrows(IllegalArgumentException.class, () -> Rate.parse("lake.limit.key", wrong));
             assertTrue(refused.getMessage().startsWith("Invalid lake.limit.key"), wrong);

@@ -133,9 +133,12 @@ public record LakeConfig(
                     s.text(Setting.URL).map(EdgeConfig::parseUrl),
                     Proxies.parse(s.text(Setting.PROXIES).orElse("")),
                     EdgeConfig.Limits.parse(
-                            s.text(Setting.LIMIT_KEY).orElse(""),
-                            s.text(Setting.LIMIT_ADDRESS).orElse(""),
-                            s.text(Setting.LIMIT_WRONG).orElse("")),
+                                    s.text(Setting.LIMIT_KEY).orElse(""),
+                                    s.text(Setting.LIMIT_ADDRESS).orElse(""),
+                                    s.text(Setting.LIMIT_WRONG).orElse(""))
+                            .withPasswords(
+                                    s.text(Setting.LIMIT_PASSWORD_ADDRESS).orElse(""),
+                                    s.text(Setting.LIMIT_PASSWORD_NAME).orElse("")),
                     s.path(Setting.SHARDS_CA, data).map(file -> Authorities.withFile("lake.shards.ca", file)));
         } catch (IllegalArgumentException e) {
             throw new ConfigException(String.valueOf(e.getMessage()));

@@ -30,6 +30,10 @@ public enum Setting {
     LIMIT_ADDRESS("lake.limit.address", Limits.ADDRESS),
     /** Wrong keys from one address. */
     LIMIT_WRONG("lake.limit.wrong", Limits.WRONG),
+    /** Wrong passwords from one address. */
+    LIMIT_PASSWORD_ADDRESS("lake.limit.password.address", Limits.PASSWORD_ADDRESS),
+    /** Wrong passwords for one account name. */
+    LIMIT_PASSWORD_NAME("lake.limit.password.name", Limits.PASSWORD_NAME),
     /** PostgreSQL to use instead of a private one. */
     DATABASE_URL("lake.database.url", ""),
     /** Number of connections for questions. */

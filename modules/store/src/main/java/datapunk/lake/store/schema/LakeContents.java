@@ -22,14 +22,17 @@ public record LakeContents(List<String> migrations, List<Long> generations, long
     /** Tables that say which lake it is, who may look and how it is doing. What is in all others is data. */
     private static final Set<String> IDENTITY = Set.of(
             "account",
+            "account_password",
             "alert",
             "alert_mute",
             "alert_rule",
             "api_key",
+            "audit_entry",
             "event_log",
             "generation",
             "lake",
             "migration",
+            "oidc_identity",
             "session",
             "shard_state",
             "sign_in_code");

@@ -61,7 +61,11 @@ public final class Schema {
             "V046_moved_clients",
             "V047_geofences",
             "V048_mail_subjects",
-            "V049_photo_albums");
+            "V049_photo_albums",
+            "V050_passwords",
+            "V051_oidc_identities",
+            "V052_key_expiry",
+            "V053_audit_log");
 
     private Schema() {}
 

@@ -14,10 +14,13 @@ public final class RestoredAccount {
     private static final String LOCKS = "original_lock";
     private static final Set<String> ACCESS = Set.of(
             CopyLayout.ACCOUNT,
+            "account_password",
             "api_key",
+            "audit_entry",
             "event",
             "event_log",
             "family_member",
+            "oidc_identity",
             "session",
             "sign_in_code",
             "webhook",

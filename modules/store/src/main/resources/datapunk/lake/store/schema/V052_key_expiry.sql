@@ -1,0 +1,2 @@
+-- Null for a key that never expires.
+alter table api_key add column expires timestamptz;
