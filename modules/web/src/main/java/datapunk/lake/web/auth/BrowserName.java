@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Names a browser for people, such as "Firefox on Linux", from the header {@code User-Agent}. */
-final class BrowserName {
+public final class BrowserName {
     private static final int LENGTH = 40;
 
     /** Words of the header and what they mean. Many browsers also name others, so the order matters. */
@@ -59,7 +59,7 @@ final class BrowserName {
     }
 
     /** The name; for a program that is no browser, the first word of its header. */
-    static String of(@Nullable String userAgent) {
+    public static String of(@Nullable String userAgent) {
         if (userAgent == null || userAgent.isBlank()) {
             return "Unknown browser";
         }

@@ -31,6 +31,11 @@ public record Caller(Account account, boolean local, Optional<String> secretHash
         return Objects.requireNonNull(ctx.get(KEY), "this route is not behind the sign-in");
     }
 
+    /** The caller, unless the request is answered without a sign-in. */
+    static Optional<Caller> find(RoutingContext ctx) {
+        return Optional.ofNullable(ctx.get(KEY));
+    }
+
     /** Owner of the account's lake. */
     public Owner owner() {
         return account.owner();
