@@ -77,6 +77,11 @@ final class IgnoredSettings {
         } else if (s.text(Setting.PUBSUB_ENDPOINT).orElse("").startsWith("http://")) {
             unused(s, notices, "when lake.pubsub.endpoint does not use TLS", Setting.PUBSUB_CREDENTIALS);
         }
+        if (s.text(Setting.OIDC_ISSUER).isEmpty()) {
+            unused(s, notices, "without lake.oidc.issuer", Setting.OIDC_NAME);
+        } else if (s.flag(Setting.OPEN)) {
+            unused(s, notices, "while lake.open is true", Setting.OIDC_ISSUER);
+        }
         if (s.text(Setting.REDIS_URL).isEmpty()) {
             unused(
                     s,

@@ -7,6 +7,7 @@ import datapunk.lake.edge.Proxies;
 import datapunk.lake.edge.outbound.Authorities;
 import datapunk.lake.objects.bucket.BucketUrl;
 import datapunk.lake.search.SearchConfig;
+import datapunk.lake.web.oidc.OidcConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -21,6 +22,7 @@ import java.util.function.Consumer;
  * @param port port to listen on; 0 takes a free one
  * @param open whether the API can be used without a token
  * @param edge how other machines reach the lake
+ * @param oidc the OpenID Connect provider, if there is one
  * @param live the ways besides HTTP on which messages come
  * @param databaseUrl PostgreSQL to use; a private one when empty
  * @param databasePool number of connections for questions
@@ -41,6 +43,7 @@ public record LakeConfig(
         int port,
         boolean open,
         EdgeConfig edge,
+        Optional<OidcConfig> oidc,
         LiveConfig live,
         Optional<String> databaseUrl,
         int databasePool,
@@ -96,6 +99,7 @@ public record LakeConfig(
                 (int) s.number(Setting.PORT, 0, 65_535),
                 s.flag(Setting.OPEN),
                 edge(s, data),
+                OidcSettings.read(s, data),
                 LiveConfig.of(s, data),
                 s.text(Setting.DATABASE_URL),
                 (int) s.number(Setting.DATABASE_POOL, 1, 100),
@@ -170,6 +174,7 @@ public record LakeConfig(
                 port,
                 open,
                 edge,
+                oidc,
                 live,
                 databaseUrl,
                 databasePool,
@@ -193,6 +198,7 @@ public record LakeConfig(
                 port,
                 true,
                 edge,
+                oidc,
                 live,
                 databaseUrl,
                 databasePool,
@@ -216,6 +222,7 @@ public record LakeConfig(
                 other,
                 open,
                 edge,
+                oidc,
                 live,
                 databaseUrl,
                 databasePool,

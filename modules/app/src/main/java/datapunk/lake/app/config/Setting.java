@@ -34,6 +34,16 @@ public enum Setting {
     LIMIT_PASSWORD_ADDRESS("lake.limit.password.address", Limits.PASSWORD_ADDRESS),
     /** Wrong passwords for one account name. */
     LIMIT_PASSWORD_NAME("lake.limit.password.name", Limits.PASSWORD_NAME),
+    /** Issuer URL of the OpenID Connect provider; empty for none. */
+    OIDC_ISSUER("lake.oidc.issuer", ""),
+    /** The lake's client ID at that provider. */
+    OIDC_CLIENT_ID("lake.oidc.client.id", ""),
+    /** Its secret; empty for a public client. */
+    OIDC_CLIENT_SECRET("lake.oidc.client.secret", ""),
+    /** What the pages call the provider. */
+    OIDC_NAME("lake.oidc.name", "OpenID Connect"),
+    /** PEM file of an additional certificate authority for the provider. */
+    OIDC_CA("lake.oidc.ca", ""),
     /** PostgreSQL to use instead of a private one. */
     DATABASE_URL("lake.database.url", ""),
     /** Number of connections for questions. */

@@ -13,4 +13,7 @@ create table oidc_identity (
     primary key (shard_key, id)
 );
 
+-- The identity that opened a session, if any.
+alter table session add column oidc_identity uuid;
+
 select fence_tables();

@@ -1,0 +1,155 @@
+package datapunk.lake.web.oidc;
+
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.FaultException;
+import datapunk.lake.bus.store.oidc.IdentityApi.Identity;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.auth.oauth2.OAuth2Auth;
+import io.vertx.ext.auth.oauth2.OAuth2AuthorizationURL;
+import io.vertx.ext.auth.oauth2.OAuth2Options;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The client of the configured provider. It first contacts the provider when somebody signs in, and remembers nothing
+ * for longer than a second, so outages and new keys need no restart. For one event loop.
+ */
+final class Provider {
+    private static final Logger LOG = Logger.getLogger(Provider.class.getName());
+    private static final List<String> SCOPES = List.of("openid", "profile", "email");
+    private static final long DISCOVERY_MILLIS = 1_000;
+    private static final Fault CODE_REFUSED =
+            Fault.user("oidc-code-refused", "The provider refused the code. It has expired or was used. Start again.");
+
+    private final Vertx vertx;
+    private final OidcConfig config;
+    private final ProviderHttp http;
+    private @Nullable Future<Metadata> discovery;
+    private String lastWarning = "";
+
+    /** The parts of a discovery document that the flow needs. */
+    private record Metadata(String issuer, String authorizationUrl, String tokenUrl, String keysUrl) {}
+
+    Provider(Vertx vertx, OidcConfig config) {
+        this.vertx = vertx;
+        this.config = config;
+        this.http = new ProviderHttp(vertx, config.trust());
+    }
+
+    String name() {
+        return config.name();
+    }
+
+    /** The URL at which the user signs in. */
+    Future<String> start(Flow flow) {
+        return discover().map(metadata -> buildUrl(metadata, flow)).onFailure(this::warn);
+    }
+
+    /** Exchanges a code for the identity of the user. The keys are fetched only for a code that the provider accepts. */
+    Future<Identity> complete(Flow flow, String code) {
+        return discover()
+                .compose(metadata -> redeem(metadata, flow, code).compose(token -> verify(metadata, flow, token)))
+                .onComplete(_ -> lastWarning = "", this::warn);
+    }
+
+    /** Concurrent requests share one result, also a failure, so that they cannot flood the provider. */
+    private Future<Metadata> discover() {
+        Future<Metadata> shared = discovery;
+        if (shared == null) {
+            shared = http.get(config.discoveryUrl()).map(this::parseMetadata);
+            discovery = shared;
+            shared.onComplete(_ -> vertx.setTimer(DISCOVERY_MILLIS, _ -> discovery = null));
+        }
+        return shared;
+    }
+
+    private Metadata parseMetadata(JsonObject document) {
+        String issuer = requireUrl(document, "issuer");
+        if (!config.isIssuer(issuer)) {
+            throw ProviderFaults.invalid(
+                    "The provider's issuer is " + issuer + ", not " + config.issuer() + ". Check lake.oidc.issuer.");
+        }
+        return new Metadata(
+                issuer,
+                requireUrl(document, "authorization_endpoint"),
+                requireUrl(document, "token_endpoint"),
+                requireUrl(document, "jwks_uri"));
+    }
+
+    private static String requireUrl(JsonObject document, String field) {
+        if (document.getValue(field) instanceof String url && OidcConfig.isSecureUrl(url)) {
+            return url;
+        }
+        throw ProviderFaults.invalid("The provider's discovery document has no https:// URL in " + field
+                + ". If the provider is behind a proxy, check its forwarded headers.");
+    }
+
+    private String buildUrl(Metadata metadata, Flow flow) {
+        var request = new OAuth2AuthorizationURL()
+                .setRedirectUri(flow.redirectUri())
+                .setScopes(SCOPES)
+                .setState(flow.state())
+                .setCodeChallenge(flow.challenge())
+                .setCodeChallengeMethod("S256")
+                .putAdditionalParameter("nonce", flow.nonce());
+        if (flow.isLinking()) {
+            // On a shared device, somebody else may still be signed in at the provider.
+            request.setPrompt("login");
+        }
+        String endpoint = metadata.authorizationUrl();
+        OAuth2Auth library = OAuth2Auth.create(
+                vertx, new OAuth2Options().setClientId(config.clientId()).setAuthorizationPath(endpoint));
+        String query = library.authorizeURL(request).substring(endpoint.length() + 1);
+        library.close();
+        return endpoint + (endpoint.contains("?") ? "&" : "?") + query;
+    }
+
+    private Future<String> redeem(Metadata metadata, Flow flow, String code) {
+        var form = Map.of(
+                "grant_type", "authorization_code",
+                "client_id", config.clientId(),
+                "code", code,
+                "code_verifier", flow.verifier(),
+                "redirect_uri", flow.redirectUri());
+        Optional<String> credentials = config.clientSecret()
+                .map(secret -> ProviderHttp.encode(config.clientId()) + ":" + ProviderHttp.encode(secret));
+        return http.post(metadata.tokenUrl(), credentials, form).map(Provider::extractToken);
+    }
+
+    private static String extractToken(ProviderHttp.Reply reply) {
+        JsonObject body = reply.json().orElseGet(JsonObject::new);
+        if (reply.status() == 200 && body.getValue("id_token") instanceof String token) {
+            return token;
+        }
+        String error = body.getValue("error") instanceof String code && code.matches("\\w{1,50}")
+                ? code
+                : "status " + reply.status();
+        if ("invalid_grant".equals(error)) {
+            throw CODE_REFUSED.exception();
+        }
+        throw ProviderFaults.invalid("The provider issued no ID token (" + error
+                + "). Check lake.oidc.client.id and lake.oidc.client.secret.");
+    }
+
+    private Future<Identity> verify(Metadata metadata, Flow flow, String token) {
+        var verifier = new IdTokenVerifier(vertx, metadata.issuer(), config.clientId(), InstantSource.system());
+        return http.get(metadata.keysUrl()).compose(keys -> verifier.verify(token, keys, flow.nonce()));
+    }
+
+    /** Logs a failure of the provider, unless it repeats the last one. */
+    private void warn(Throwable error) {
+        if (error instanceof FaultException known && !CODE_REFUSED.equals(known.fault())) {
+            String detail = known.fault().detail();
+            if (!detail.equals(lastWarning)) {
+                lastWarning = detail;
+                LOG.warning(() -> "event=oidc-failed detail=\"" + detail + "\"");
+            }
+        }
+    }
+}
