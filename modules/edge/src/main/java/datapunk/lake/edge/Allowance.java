@@ -3,7 +3,7 @@ package datapunk.lake.edge;
 /**
  * What a limit says about one request.
  *
- * @param limit {@code key}, {@code address} or {@code wrong}, as in the settings
+ * @param limit the name of its setting, after {@code lake.limit.}
  * @param remaining requests that may follow at once
  * @param resetSeconds until all that was used has come back; if the request is refused, until the next may come
  */

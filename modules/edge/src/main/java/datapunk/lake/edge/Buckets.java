@@ -63,6 +63,7 @@ final class Buckets {
                 .withCustomTimePrecision(time)
                 .build();
         private long unshared;
+        private int held;
         private volatile boolean active;
 
         private Sender(String name) {
@@ -86,6 +87,26 @@ final class Buckets {
             active = true;
             long nanos = taken ? probe.getNanosToWaitForReset() : probe.getNanosToWaitForRefill();
             return new Allowance(limit, rate, taken, probe.getRemainingTokens(), Math.ceilDiv(nanos, 1_000_000_000L));
+        }
+
+        /** Sets a request aside until its outcome is known. @throws LimitException if none is left */
+        synchronized void hold() {
+            if (bucket.getAvailableTokens() <= held) {
+                refused.increment();
+                active = true;
+                long nanos = bucket.estimateAbilityToConsume(1).getNanosToWaitForRefill();
+                throw new LimitException(
+                        new Allowance(limit, rate, false, 0, Math.max(1, Math.ceilDiv(nanos, 1_000_000_000L))));
+            }
+            held++;
+        }
+
+        /** Ends a {@link #hold}, and counts the request if asked to. */
+        synchronized void release(boolean counted) {
+            held--;
+            if (counted) {
+                take();
+            }
         }
 
         /** Takes a place in line. @return nanoseconds until its turn, or -1 if that is beyond the patience */

@@ -20,13 +20,16 @@ public final class LimitException extends RuntimeException {
 
     /** The fault {@code rate-limited}. */
     public Fault fault() {
-        String cause = allowance.limit().equals(RateLimits.WRONG)
-                ? "Too many invalid keys from this address. Check your key."
-                : "Too many requests from this " + allowance.limit() + ".";
+        String cause = switch (allowance.limit()) {
+            case RateLimits.WRONG -> "Too many invalid keys from this address. Check your key. Nothing was stored.";
+            case PasswordLimits.ADDRESS -> "Too many wrong passwords from this address.";
+            case PasswordLimits.NAME -> "Too many wrong passwords for this name.";
+            default -> "Too many requests from this " + allowance.limit() + ". Nothing was stored.";
+        };
         return new Fault(
                 Fault.Category.CAPACITY,
                 "rate-limited",
-                cause + " Nothing was stored. Retry in " + allowance.resetSeconds()
-                        + " s. The limit is set by lake.limit." + allowance.limit() + ".");
+                cause + " Retry in " + allowance.resetSeconds() + " s. The limit is set by lake.limit."
+                        + allowance.limit() + ".");
     }
 }

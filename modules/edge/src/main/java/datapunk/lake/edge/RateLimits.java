@@ -38,6 +38,7 @@ public final class RateLimits {
     private final Optional<Buckets> wrong;
     private final Buckets line;
     private final Buckets lookups;
+    private final PasswordLimits passwords;
     private final Cache<String, Boolean> proven = Caffeine.newBuilder()
             .maximumSize(Buckets.MAX_SENDERS)
             .executor(Runnable::run)
@@ -50,6 +51,12 @@ public final class RateLimits {
         this.wrong = limits.wrong().map(rate -> new Buckets(WRONG, rate, time));
         this.line = new Buckets("line", SLOWLY, time);
         this.lookups = new Buckets("lookups", SLOWLY, time);
+        this.passwords = new PasswordLimits(limits, time);
+    }
+
+    /** The limits on wrong passwords. */
+    public PasswordLimits passwords() {
+        return passwords;
     }
 
     /**
@@ -128,10 +135,11 @@ public final class RateLimits {
     }
 
     List<Buckets> buckets() {
-        return Stream.of(keys, addresses, wrong).flatMap(Optional::stream).toList();
+        return Stream.concat(Stream.of(keys, addresses, wrong).flatMap(Optional::stream), passwords.buckets().stream())
+                .toList();
     }
 
-    private static String network(String address) {
+    static String network(String address) {
         if (address.indexOf(':') < 0) {
             return address;
         }

@@ -39,6 +39,15 @@ public final class AccountName {
                 .findFirst();
     }
 
+    /** The same text for all spellings that {@link #find} treats as one name. */
+    public static String fold(String typed) {
+        return normalize(typed)
+                .codePoints()
+                .map(letter -> Character.toLowerCase(Character.toUpperCase(letter)))
+                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
+                .toString();
+    }
+
     private static String normalize(String typed) {
         return Normalizer.normalize(typed.strip(), Normalizer.Form.NFC);
     }
