@@ -22,6 +22,9 @@ import datapunk.lake.store.account.BrowserSessions;
 import datapunk.lake.store.account.FenceWatch;
 import datapunk.lake.store.account.KeyTable;
 import datapunk.lake.store.account.Ledgers;
+import datapunk.lake.store.account.PasswordTable;
+import datapunk.lake.store.audit.AuditLog;
+import datapunk.lake.store.oidc.IdentityTable;
 import datapunk.lake.store.query.DatabaseLoadMeter;
 import datapunk.lake.store.query.FixTables;
 import datapunk.lake.store.query.QuestionHandler;
@@ -36,6 +39,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Answers the calls of {@link StoreApi} and reports the health of the database. */
 final class StoreVerticle extends VerticleBase {
@@ -50,6 +54,7 @@ final class StoreVerticle extends VerticleBase {
     private final Pool prefetchPool;
     private final Writes writes;
     private final DatabaseLoadMeter loadMeter;
+    private @Nullable AuditLog audit;
 
     /**
      * Connections to the database.
@@ -94,6 +99,8 @@ final class StoreVerticle extends VerticleBase {
         answerAccounts(new Accounts(pool, writes));
         new FenceWatch(bus, pool).start(vertx);
         new ShardTables(pool, writes).answer(bus);
+        new PasswordTable(pool, writes).answer(bus);
+        new IdentityTable(pool, writes).answer(bus);
         var sessions = new BrowserSessions(pool, writes);
         bus.answer(SessionApi.OPEN, sessions::open);
         bus.answer(SessionApi.LIST, sessions::list);
@@ -105,12 +112,19 @@ final class StoreVerticle extends VerticleBase {
         bus.answer(KeyApi.LIST, keys::list);
         bus.answer(KeyApi.USE, keys::use);
         bus.answer(KeyApi.REVOKE, keys::revoke);
+        audit = new AuditLog(vertx, pool);
+        audit.answer(bus);
         IdleBackoff backoff = IdleBackoff.on(bus);
         PollTimer.start(vertx, bus, REPORT_MILLIS, this::report);
         vertx.setPeriodic(LOAD_MILLIS, timer -> bus.publish(StoreApi.LOAD_MEASURED, loadMeter.current()));
         new AdaptiveTimer(vertx, ASKED_MILLIS, REPORT_MILLIS, () -> throttle.isNeeded() || !backoff.isIdle())
                 .start(this::noticeQuestionsElsewhere);
         return report();
+    }
+
+    @Override
+    public Future<?> stop() {
+        return audit == null ? Future.succeededFuture() : audit.close();
     }
 
     private void answerAccounts(Accounts accounts) {

@@ -1,5 +1,6 @@
 package datapunk.lake.web;
 
+import datapunk.lake.web.oidc.OidcConfig;
 import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.program.CommandName;
@@ -24,6 +25,7 @@ import java.util.function.Supplier;
  * @param keepOriginals whether uploaded files stay after their import, unless the import says otherwise
  * @param sample creates the sample archive if necessary, which blocks, and returns its path
  * @param version version of the lake, as shown to people
+ * @param oidc the OpenID Connect provider, if there is one; an open lake has none
  */
 public record WebConfig(
         String host,
@@ -37,7 +39,8 @@ public record WebConfig(
         long uploadQuota,
         boolean keepOriginals,
         Optional<Supplier<Path>> sample,
-        String version) {
+        String version,
+        Optional<OidcConfig> oidc) {
 
     /** The account of everyone who shows the local key, and of everyone when the lake is open. */
     public static final Owner OWNER = Owner.ADMINISTRATOR;
@@ -62,6 +65,7 @@ public record WebConfig(
         require(uploadLimit > 0, "lake.upload.bytes must be greater than 0, not " + uploadLimit + ".");
         uploads = uploads.toAbsolutePath().normalize();
         maps = maps.toAbsolutePath().normalize();
+        oidc = oidc.filter(_ -> !open);
     }
 
     private static void require(boolean condition, String otherwise) {

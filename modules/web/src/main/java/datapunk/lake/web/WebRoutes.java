@@ -15,6 +15,8 @@ import datapunk.lake.web.api.ImportRoutes;
 import datapunk.lake.web.api.KindRoutes;
 import datapunk.lake.web.api.QuestionRoutes;
 import datapunk.lake.web.api.RemovalRoutes;
+import datapunk.lake.web.audit.AuditHandler;
+import datapunk.lake.web.audit.AuditRoute;
 import datapunk.lake.web.auth.Authenticator;
 import datapunk.lake.web.auth.Client;
 import datapunk.lake.web.auth.KeyRoutes;
@@ -46,8 +48,12 @@ import datapunk.lake.web.mail.MailRoutes;
 import datapunk.lake.web.media.FormerImmichIds;
 import datapunk.lake.web.media.ImmichRoutes;
 import datapunk.lake.web.media.MediaRoutes;
+import datapunk.lake.web.oidc.OidcRoutes;
 import datapunk.lake.web.page.PageRoutes;
 import datapunk.lake.web.page.SecurityHeaders;
+import datapunk.lake.web.password.PasswordHasher;
+import datapunk.lake.web.password.PasswordRoutes;
+import datapunk.lake.web.password.PasswordSignIn;
 import datapunk.lake.web.pipeline.PipelineRoute;
 import datapunk.lake.web.problem.AddressCheck;
 import datapunk.lake.web.problem.FailureHandler;
@@ -96,6 +102,7 @@ final class WebRoutes {
     private final DeletionVerticle deletions;
     private final KnownShards shards;
     private final HomeShards homes;
+    private final PasswordHasher hasher;
     private final BodyMemory bodies = new BodyMemory();
     private final RecentExports recentExports = new RecentExports();
     /** New at every start. */
@@ -113,6 +120,7 @@ final class WebRoutes {
         this.deletions = new DeletionVerticle(bus, uploads::filesOf);
         this.shards = new KnownShards(bus);
         this.homes = new HomeShards(bus, shards, connections.edge().limits());
+        this.hasher = new PasswordHasher(vertx, connections.edge().limits().passwords());
         this.mcp = new McpEndpoint(bus, config.version());
         this.phoneAddress = () -> PhoneAddress.onlyHere(config.port());
         this.startId = UUID.randomUUID().toString().substring(0, 8);
@@ -131,13 +139,7 @@ final class WebRoutes {
     Router router(LiveRoute live) {
         ROUTER_LOG.setFilter(event -> event.getLevel().intValue() >= Level.FINE.intValue());
         Router router = Router.router(vertx);
-        new FormerImmichIds(bus).add(router);
-        new FailureHandler().guard(router);
-        router.route().handler(new RequestTracing(bus.tracing()));
-        router.route().handler(Client.behind(config.edge().proxies()));
-        router.route().handler(new ShardGate(shards, connections::known));
-        router.route().handler(connections::asked);
-        router.route().handler(new UrlLimit());
+        addCommon(router);
         var authenticator = new Authenticator(bus, WebConfig.OWNER, config.localKey(), InstantSource.system());
         var proxy = new ShardProxy(
                 bus, shards, new ShardConnections(vertx, config.edge().shardTrust()));
@@ -160,6 +162,10 @@ final class WebRoutes {
         var signInHandler = new SignInHandler(authenticator, access, WebConfig.OWNER);
         health.addPublic(router, signInHandler::caller);
         session.addPublic(router, shardRouter::routeSignIn);
+        new PasswordSignIn(bus, hasher, shards, shardRouter).addPublic(router);
+        var oidc = new OidcRoutes(
+                vertx, bus, config.oidc(), shards, connections.edge().limits());
+        oidc.addPublic(router);
         var members = new LocalMembers(bus, shards, () -> phoneAddress.get(), deletions);
         var accounts = new AccountRoutes(bus, WebConfig.OWNER, config.open(), shards, members);
         new PeerRoutes(bus).add(router);
@@ -170,10 +176,12 @@ final class WebRoutes {
         var exports = new ExportRoutes(bus, authenticator, recentExports, uploads.originals(), config.version());
         exports.addPublic(router);
         guard(router, signInHandler);
-        router.route("/api/*").handler(new FormatCheck());
+        router.route("/api/*").handler(new FormatCheck()).handler(new AuditHandler(bus));
         media.add(router);
         exports.add(router);
         session.add(router);
+        new PasswordRoutes(bus, hasher, access).add(router);
+        oidc.add(router);
         health.add(router);
         devices.add(router);
         accounts.add(router);
@@ -184,6 +192,17 @@ final class WebRoutes {
         router.route("/api/*").handler(ctx -> ctx.fail(404));
         new PageRoutes(PageRoutes.ROOT).add(router);
         return router;
+    }
+
+    /** Adds the handlers that see every request, also those of devices. */
+    private void addCommon(Router router) {
+        new FormerImmichIds(bus).add(router);
+        new FailureHandler().guard(router);
+        router.route().handler(new RequestTracing(bus.tracing()));
+        router.route().handler(Client.behind(config.edge().proxies()));
+        router.route().handler(new ShardGate(shards, connections::known));
+        router.route().handler(connections::asked);
+        router.route().handler(new UrlLimit());
     }
 
     /** Health checks and metrics are not forwarded, because they are about the lake at this address. */
@@ -214,6 +233,7 @@ final class WebRoutes {
         MailRoutes.add(router, bus);
         new ImmichRoutes(bus, WebConfig.OWNER).add(router);
         new KeyRoutes(bus).add(router);
+        new AuditRoute(bus).add(router);
         new MoveRoutes(bus, WebConfig.OWNER).add(router);
         new ShardRoutes(
                         bus,

@@ -219,6 +219,117 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/SignInCode'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/session/password:
+    get:
+      tags: [session]
+      operationId: showPasswordUse
+      x-access: public
+      summary: Find out whether any account here has a password. The sign-in page chooses its form by this.
+      security: []
+      responses:
+        '200':
+          description: Whether passwords are in use.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [inUse]
+                properties:
+                  inUse: {type: boolean}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      tags: [session]
+      operationId: signInWithPassword
+      x-access: public
+      summary: Create a browser session with a name and a password.
+      description: >-
+        An unknown name, an account without a password and a wrong password all get 401 `sign-in-failed`. After too
+        many of these from an address or for a name, the response is 429 `rate-limited` with `Retry-After`. While 32
+        passwords are waiting to be checked, it is 503 `sign-in-busy`. A member of another shard is forwarded there.
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [name, password]
+              additionalProperties: false
+              properties:
+                name: {type: string, description: "The account's name, in any case. The administrator's is `owner`."}
+                password: {type: string, format: password}
+      responses:
+        '200':
+          description: Signed in.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [secret]
+                properties:
+                  secret: {type: string, description: The session secret. It is only returned here.}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/password:
+    get:
+      tags: [session]
+      operationId: showPassword
+      x-access: member
+      summary: Find out whether the account has a password.
+      responses:
+        '200':
+          description: The account's name and password status.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PasswordStatus'}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      tags: [session]
+      operationId: setPassword
+      x-access: member
+      summary: Set or change the account's password.
+      description: >-
+        Changing a password ends all other sessions. If `currentNeeded` is true and `current` is missing, the response
+        is 403 `sign-in-stale`. A wrong `current` gets 403 `password-wrong`, and counts as a failed sign-in.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [password]
+              additionalProperties: false
+              properties:
+                password: {type: string, format: password, minLength: 12, maxLength: 256}
+                current: {type: string, format: password, description: The current password or the access token.}
+      responses:
+        '200':
+          description: The account's name and password status.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PasswordStatus'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/password/delete:
+    post:
+      tags: [session]
+      operationId: removePassword
+      x-access: member
+      summary: Remove the account's password, and end all other sessions if it had one.
+      description: It is confirmed in the same way as a change.
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                current: {type: string, format: password, description: The current password or the access token.}
+      responses:
+        '200':
+          description: The account's name and password status.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PasswordStatus'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/sessions:
     get:
       tags: [session]
@@ -421,6 +532,21 @@ paths:
       operationId: lookUpOnShard
       x-access: shard
       summary: Ask whether this shard has a credential's hash or a member.
+      security: [{shardKey: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object}
+      responses:
+        '200': {$ref: '#/components/responses/ShardInternal'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/shards/peer/password:
+    post:
+      tags: [shards]
+      operationId: findPasswordOnShard
+      x-access: shard
+      summary: Ask for the salt and cost of a member's password hash, by name.
       security: [{shardKey: []}]
       requestBody:
         required: true
@@ -672,6 +798,129 @@ paths:
       responses:
         '202': {$ref: '#/components/responses/AccountChanged'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/oidc:
+    get:
+      tags: [session]
+      operationId: showOidcProvider
+      x-access: public
+      summary: Get the name of the OpenID Connect provider.
+      security: []
+      responses:
+        '200':
+          description: The provider, which is not contacted.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OidcStatus'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/oidc/sign-in/start:
+    post:
+      tags: [session]
+      operationId: startOidcSignIn
+      x-access: public
+      summary: Start a sign-in through the provider.
+      description: |
+        The provider returns the browser to `/oidc-callback` at the origin of this request, with a state and a code.
+        Fails with `oidc-off`, `oidc-unreachable` or `oidc-failed`.
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/OidcStart'}
+      responses:
+        '200':
+          description: Where to send the browser.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OidcRedirect'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/oidc/sign-in:
+    post:
+      tags: [session]
+      operationId: signInWithOidc
+      x-access: public
+      summary: Create a browser session for a linked identity.
+      description: |
+        Fails with `oidc-state-wrong`, `oidc-code-refused`, `oidc-failed`, `identity-unknown` or `account-disabled`. If the
+        account is on another shard, the response is 421 `shard-elsewhere` with its `url`, where a new sign-in must start.
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/OidcCallback'}
+      responses:
+        '200':
+          description: The new session.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OidcSession'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/oidc/link/start:
+    post:
+      tags: [session]
+      operationId: startOidcLink
+      x-access: member
+      summary: Start to link an identity.
+      description: |
+        Requires a browser session that is less than 15 minutes old, and fails with `sign-in-stale` otherwise.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/OidcStart'}
+      responses:
+        '200':
+          description: Where to send the browser.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OidcRedirect'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/oidc/link:
+    post:
+      tags: [session]
+      operationId: linkOidcIdentity
+      x-access: member
+      summary: Link an identity to the account.
+      description: |
+        Only the session that started the flow can complete it. Fails with `identity-taken` if another account has the identity.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/OidcCallback'}
+      responses:
+        '200':
+          description: The linked identity.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OidcIdentity'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/oidc/identities:
+    get:
+      tags: [session]
+      operationId: listOidcIdentities
+      x-access: member
+      summary: List linked identities, oldest first.
+      responses:
+        '200':
+          description: The identities.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OidcIdentities'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/oidc/identities/{id}:
+    delete:
+      tags: [session]
+      operationId: unlinkOidcIdentity
+      x-access: member
+      summary: Unlink an identity, and end the other sessions that it has opened.
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+      responses:
+        '204':
+          description: The identity is unlinked.
+        default: {$ref: '#/components/responses/Problem'}
   /api/keys:
     get:
       tags: [session]
@@ -700,6 +949,10 @@ paths:
               properties:
                 name: {type: string, minLength: 1, maxLength: 100, description: Unique within the account.}
                 kinds: {type: array, minItems: 1, items: {$ref: '#/components/schemas/DataKind'}}
+                expires:
+                  type: [string, 'null']
+                  format: date-time
+                  description: At most 10 years ahead. By default, the key never expires.
       responses:
         '201':
           description: The key. Only this response contains `key`.
@@ -718,6 +971,23 @@ paths:
       responses:
         '204':
           description: The key is revoked.
+        default: {$ref: '#/components/responses/Problem'}
+  /api/audit:
+    get:
+      tags: [session]
+      operationId: listAuditEntries
+      x-access: member
+      summary: List the account's own audit log, newest first.
+      parameters:
+        - {name: category, in: query, schema: {$ref: '#/components/schemas/AuditCategory'}}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: The value of `next` from the previous page., schema: {type: string}}
+      responses:
+        '200':
+          description: One page of entries.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AuditEntries'}
         default: {$ref: '#/components/responses/Problem'}
   /api/summary:
     get:
@@ -5291,6 +5561,13 @@ components:
               type: string
               enum: [configured, network, machine]
             expires: {type: string, format: date-time}
+    PasswordStatus:
+      type: object
+      required: [name, changed, currentNeeded]
+      properties:
+        name: {type: string, description: The name with which the account signs in.}
+        changed: {type: [string, 'null'], format: date-time, description: When the password was set; null without one.}
+        currentNeeded: {type: boolean, description: Whether this caller must send `current` to change the password.}
     SignInCode:
       type: object
       examples:
@@ -6931,7 +7208,83 @@ components:
         kinds: {type: array, items: {$ref: '#/components/schemas/DataKind'}}
         created: {type: string, format: date-time}
         last_used: {type: [string, 'null'], format: date-time, description: Accurate to a minute.}
+        expires: {type: [string, 'null'], format: date-time, description: Null if the key never expires.}
+        expired: {type: boolean, description: An expired key gets 401 with the code `api-key-expired`.}
         key: {type: string, description: 'The secret, shown once.'}
+    OidcStatus:
+      type: object
+      required: [provider]
+      properties:
+        provider:
+          type: [object, 'null']
+          description: Null if none is configured, or if the lake is open.
+          required: [name]
+          properties:
+            name: {type: string}
+    OidcStart:
+      type: object
+      required: [secret]
+      properties:
+        secret: {type: string, minLength: 43, maxLength: 128, description: 'Random base64url text, new for each flow. The state, nonce and PKCE verifier are derived from it.'}
+    OidcRedirect:
+      type: object
+      required: [url]
+      properties:
+        url: {type: string}
+    OidcCallback:
+      type: object
+      required: [secret, state, code]
+      properties:
+        secret: {type: string, minLength: 43, maxLength: 128, description: The secret that started the flow.}
+        state: {type: string, description: As returned by the provider.}
+        code: {type: string, description: As returned by the provider.}
+    OidcSession:
+      type: object
+      required: [secret]
+      properties:
+        secret: {type: string, description: The bearer token of the session.}
+    OidcIdentity:
+      type: object
+      required: [id, issuer, subject, label, linked, last_used]
+      properties:
+        id: {type: string, format: uuid}
+        issuer: {type: string}
+        subject: {type: string}
+        label: {type: string, description: 'A user name or email address, only for display. May be empty.'}
+        linked: {type: string, format: date-time}
+        last_used: {type: [string, 'null'], format: date-time}
+    OidcIdentities:
+      type: object
+      required: [identities]
+      properties:
+        identities: {type: array, items: {$ref: '#/components/schemas/OidcIdentity'}}
+    AuditCategory: {type: string, enum: [sign-ins, failures, access, exports, deletions, administration]}
+    AuditEntry:
+      type: object
+      required: [id, time, action, category, actor, address, browser, subject, member, count]
+      properties:
+        id: {type: string, format: uuid}
+        time: {type: string, format: date-time}
+        action: {type: string, description: 'What happened, such as `sign-in-failed`. Later versions may add actions.'}
+        category: {$ref: '#/components/schemas/AuditCategory'}
+        actor: {type: string, enum: [member, administrator, command-line, unknown]}
+        address: {type: [string, 'null']}
+        browser: {type: [string, 'null']}
+        subject: {type: [string, 'null'], description: 'A short detail, such as the name of a key or the method of a sign-in.'}
+        member:
+          type: [object, 'null']
+          description: In the administrator's log, the member who was affected.
+          required: [id, name]
+          properties:
+            id: {type: integer}
+            name: {type: [string, 'null'], description: Null once the account is deleted.}
+        count: {type: integer, description: The number of identical events. `time` is that of the first.}
+    AuditEntries:
+      type: object
+      required: [entries, next]
+      properties:
+        entries: {type: array, items: {$ref: '#/components/schemas/AuditEntry'}}
+        next: {type: [string, 'null'], description: Null on the last page.}
     ApiKeys:
       type: object
       required: [keys]

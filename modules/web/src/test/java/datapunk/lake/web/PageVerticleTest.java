@@ -135,7 +135,8 @@ class PageVerticleTest {
                 0,
                 true,
                 Optional.empty(),
-                "0.1.0");
+                "0.1.0",
+                Optional.empty());
         var vertx = Vertx.vertx();
         try {
             var second = new WebModule(vertx, Bus.of(vertx), config);

@@ -90,7 +90,8 @@ class ProxyVerticleTest {
                             0,
                             true,
                             Optional.empty(),
-                            "0.1.0"));
+                            "0.1.0",
+                            Optional.empty()));
         }
     }
 }

@@ -82,7 +82,8 @@ class RoutesTest {
                     0,
                     true,
                     Optional.empty(),
-                    "0.1.0");
+                    "0.1.0",
+                    Optional.empty());
             var guard = new ConnectionGuard(
                     InstantSource.system(), new EdgeModule(vertx, bus, config.edge(), Optional.empty()));
             var webRoutes = new WebRoutes(

@@ -24,7 +24,8 @@ class WebConfigTest {
                 0,
                 true,
                 Optional.empty(),
-                "0.1.0");
+                "0.1.0",
+                Optional.empty());
     }
 
     @Test

@@ -26,6 +26,7 @@ import datapunk.lake.bus.store.StoreApi.Account;
 import datapunk.lake.bus.store.StoreApi.Imports;
 import datapunk.lake.bus.store.StoreApi.Reject;
 import datapunk.lake.bus.store.StoreApi.Rejects;
+import datapunk.lake.bus.store.audit.SignInMethod;
 import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.bus.store.live.DeviceApi;
 import datapunk.lake.bus.store.originals.OriginalsApi;
@@ -113,7 +114,8 @@ public final class WebRig implements AutoCloseable {
                 0,
                 true,
                 Optional.of(() -> folder.resolve("sample.zip")),
-                "0.1.0");
+                "0.1.0",
+                Optional.empty());
         answerCalls();
         web = new WebModule(vertx, bus, config);
         await(web.start());
@@ -200,7 +202,7 @@ public final class WebRig implements AutoCloseable {
             }
             var now = Instant.ofEpochSecond(1_700_000_000);
             sessions.put(open.secretHash(), new SessionApi.Session(UUID.randomUUID(), open.browser(), now, now, false));
-            return Future.succeededFuture(new SessionApi.SessionOpened(false));
+            return Future.succeededFuture(new SessionApi.SessionOpened(false, Optional.empty(), SignInMethod.TOKEN));
         });
         bus.answer(SessionApi.CREATE_CODE, create -> {
             codes.add(create.codeHash());

@@ -266,7 +266,8 @@ public final class RunningLake implements AutoCloseable {
                 config.uploadQuota(),
                 config.keepOriginals(),
                 Optional.of(sample::get),
-                version);
+                version,
+                config.oidc());
     }
 
     /** Port of the API. */

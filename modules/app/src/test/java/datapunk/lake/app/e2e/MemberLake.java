@@ -8,7 +8,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 
 /** The requests with which an administrator manages members, and with which they sign in. */
-record MemberLake(LakeUnderTest lake) {
+public record MemberLake(LakeUnderTest lake) {
     /** A member who has accepted the invitation. */
     record Member(int id, String session, String token) {}
 
@@ -39,9 +39,25 @@ record MemberLake(LakeUnderTest lake) {
         return new Member(id(added), signedIn.getString("secret"), signedIn.getString("token"));
     }
 
-    HttpResponse<String> signIn(String codeOrToken) {
+    public HttpResponse<String> signIn(String codeOrToken) {
         return send(
                 "", "POST", "/api/session", JsonObject.of("token", codeOrToken).encode());
+    }
+
+    HttpResponse<String> signIn(String name, String password) {
+        return send(
+                "",
+                "POST",
+                "/api/session/password",
+                JsonObject.of("name", name, "password", password).encode());
+    }
+
+    public HttpResponse<String> setPassword(String secret, String password) {
+        return send(
+                secret,
+                "PUT",
+                "/api/password",
+                JsonObject.of("password", password).encode());
     }
 
     /** The name of the account that has this secret, or the code of the refusal. */
@@ -69,7 +85,7 @@ record MemberLake(LakeUnderTest lake) {
         return invited.getJsonObject("invitation").getString("code");
     }
 
-    static JsonObject json(int status, HttpResponse<String> response) {
+    public static JsonObject json(int status, HttpResponse<String> response) {
         assertEquals(status, response.statusCode(), response.body());
         return new JsonObject(response.body());
     }

@@ -55,6 +55,7 @@ record Belongings(Account member, TestDatabase database) {
     /** Adds everything. The place is the ID of the lake's data folder. */
     void add(Path folder, String place) throws IOException {
         addCredentials(member);
+        member.own("PUT /api/password", "{'password':'password of {number}'}");
         byte[] archive = Life.archive(member);
         member.put("archiveHash", new Sha256().add(archive).hex());
         member.put("import", load(member, "{word}.zip", archive));
@@ -164,6 +165,10 @@ record Belongings(Account member, TestDatabase database) {
         }
         member.put("folderPath", watched);
         database.execute("update reading set due = now() where format like '%csv%' and shard_key = " + member.number);
+        member.put("identity", UUID.randomUUID());
+        database.execute("insert into oidc_identity (shard_key, id, lookup_hash, issuer, subject, label)"
+                + " values (%d, '%2$s', '%2$s', 'https://id.test', '%2$s', '%3$s')"
+                        .formatted(member.number, member.get("identity"), member.get("word")));
         member.put("webhook", UUID.randomUUID());
         // After a failure, a webhook rests until it is due.
         database.execute("""

@@ -161,6 +161,8 @@ final class Household implements AutoCloseable {
         return Await.valueWithBackoff("the background work of " + account + " is done", () -> {
             // A query starts the compaction of live data.
             account.own("GET /api/summary");
+            // Listing the audit log writes the entries that are waiting.
+            account.own("GET /api/audit?limit=1");
             if (!storage.backlog(account).isEmpty()) {
                 return Optional.empty();
             }

@@ -11,8 +11,11 @@ final class ReadCases {
     /** A request and its marker on each line. A count is exact, so it is also wrong if it includes another account. */
     private static final String READS = """
             GET /api/session | 'id':{number},
+            GET /api/password | 'name':'Member {number}'
+            GET /api/oidc/identities | {word}
             GET /api/sessions | {sessionId}
             GET /api/keys | {word}
+            GET /api/audit?category=access | {word}
             GET /api/summary | 'fixes':{points},
             GET /api/tiles/{z=0}/{x=0}/{y=0}.mvt | points={points};
             GET /api/tiles/{z=0}/{x=0}/{y=0}.mvt?from=2015-01-02T00:00:00Z&to=2021-01-02T00:00:00Z | points={points};
@@ -141,12 +144,19 @@ final class ReadCases {
 
     private static Stream<Impersonal> impersonal() {
         String maps = "All accounts share the street maps and the tile server, which the administrator sets.";
+        String oidc = "It needs a provider; see OidcPageIT.";
         return Stream.of(
                 impersonal("GET /health/live", 200, "It says only that the process runs."),
                 impersonal("GET /health/ready", 200, "It says only whether the server can answer."),
                 impersonal("GET /api/health", 200, "It describes the server."),
                 impersonal("GET /api/v1/health", 200, "It is a constant."),
                 impersonal("GET /api/openapi.yaml", 200, "It is a file of the program."),
+                impersonal("GET /api/session/password", 200, "It says only whether any account has a password."),
+                impersonal("GET /api/oidc", 200, "It describes the server."),
+                impersonal("POST /api/oidc/sign-in/start", 404, oidc),
+                impersonal("POST /api/oidc/sign-in", 404, oidc),
+                impersonal("POST /api/oidc/link/start", 404, oidc),
+                impersonal("POST /api/oidc/link", 404, oidc),
                 impersonal("GET /api/rules", 200, "The rules are part of the program."),
                 impersonal("GET /api/kinds", 200, "The kinds are part of the program."),
                 impersonal("GET /api/media/status", 200, "It counts only unfinished work, and none is left."),

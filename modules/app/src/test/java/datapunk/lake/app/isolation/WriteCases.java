@@ -84,13 +84,21 @@ final class WriteCases {
         add(OWN, "POST /api/live/devices", "{'name':'Bicycle','app':'other'}", "live_device");
         add(FORBIDDEN, "POST /api/live/devices", "{'name':'Car','app':'other','key':'{phoneKey}'}", "");
         add(BY_ID_OR_IGNORED, "DELETE /api/sessions/{sessionId}", "", "session");
+        add(
+                OWN,
+                "POST /api/session/password",
+                "{'name':'Member {number}','password':'password of {number}'}",
+                "session");
         cases.add(new Write(Request.of("POST /api/session/handover").using("session"), OWN, "sign_in_code"));
         cases.add(new Write(Request.of("DELETE /api/session").using("session"), OWN, "session"));
         add(OWN, "POST /api/session", "{'token':'{credential}'}", "session");
         add(OWN, "DELETE /api/sessions", "", "session");
+        add(OWN, "POST /api/password/delete", "", "account_password");
+        add(OWN, "PUT /api/password", "{'password':'password of {number}'}", "account_password");
         // The member who goes first needs a session again, which the other one must not end.
         add(OWN, "POST /api/session", "{'token':'{credential}'}", "session");
         add(OWN, "POST /api/keys", "{'name':'Script','kinds':['mail']}", "api_key");
+        add(BY_ID, "DELETE /api/oidc/identities/{identity}", "", "oidc_identity");
         add(BY_ID, "DELETE /api/keys/{key}", "", "api_key");
         add(OWN, "PUT /api/search/settings", "{'meaning':false}", "embedding_state");
         // Members may not post to this machine, and a test must not name another one.

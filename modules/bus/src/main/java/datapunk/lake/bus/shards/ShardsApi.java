@@ -3,7 +3,9 @@ package datapunk.lake.bus.shards;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.Topic;
+import datapunk.lake.bus.store.account.PasswordApi;
 import datapunk.lake.bus.store.shard.MoveStoreApi.AbortMoves;
 import datapunk.lake.bus.store.shard.ShardStoreApi.Lookup;
 import datapunk.lake.model.Owner;
@@ -31,6 +33,9 @@ public final class ShardsApi {
     /** Answers another shard's {@link #LOCATE}. */
     public static final Call<Lookup, Document> ANSWER_LOOKUP = new Call<>("shards.lookup.answer", SHORT);
 
+    /** Asks all other shards for the settings with which a member's password is hashed. */
+    public static final Call<PasswordApi.FindPassword, PasswordSettings> FIND_PASSWORD =
+            new Call<>("shards.password.find", SHORT);
     /** Counts a forwarded request. */
     public static final Call<Forwarded, Done> COUNT_FORWARD = new Call<>("shards.forward.count", SHORT);
 
@@ -90,8 +95,18 @@ public final class ShardsApi {
 
     /** The code of the fault that says that a shard does not answer. */
     public static final String UNREACHABLE = "shard-unreachable";
+    /** A credential cannot be located. Anyone can get this fault, so it names no shard. */
+    public static final Fault UNDECIDED =
+            Fault.outside(UNREACHABLE, "A server that may hold this account is unavailable. Try again in a moment.");
 
     private ShardsApi() {}
+
+    /**
+     * The settings of a password on another shard, as in {@link PasswordApi}.
+     *
+     * @param complete whether all shards have replied
+     */
+    public record PasswordSettings(Optional<String> settings, boolean complete) implements BusMessage {}
 
     /** A JSON object. */
     public record Document(String json) implements BusMessage {}

@@ -3,6 +3,7 @@ package datapunk.lake.bus.store;
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.store.audit.SignInMethod;
 import datapunk.lake.model.Owner;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,8 +53,10 @@ public final class SessionApi {
      * A session was opened.
      *
      * @param tokenIssued whether the account got the offered access token
+     * @param account empty if an existing session was handed over
      */
-    public record SessionOpened(boolean tokenIssued) implements BusMessage {}
+    public record SessionOpened(boolean tokenIssued, Optional<Owner> account, SignInMethod method)
+            implements BusMessage {}
 
     /** Asks for all sessions of an account. @param secretHash of the secret that the asking browser has */
     public record ListSessions(Owner owner, String secretHash) implements BusMessage {}

@@ -1,7 +1,7 @@
 package datapunk.lake.shards.peer;
 
 import datapunk.lake.bus.Bus;
-import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.shards.Peers.Peer;
 import datapunk.lake.bus.shards.ShardsApi;
 import datapunk.lake.bus.shards.ShardsApi.Location;
 import datapunk.lake.bus.store.shard.ShardStoreApi;
@@ -13,14 +13,11 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.Optional;
 
 /** Finds the shard that has a credential by asking all of them, so that no request needs the coordinator. */
 final class CredentialLookup {
-    /** Anyone can get this answer, so it names no shard. */
-    private static final Fault UNDECIDED = Fault.outside(
-            ShardsApi.UNREACHABLE, "A server that may hold this account is unavailable. Try again in a moment.");
-
     private final Bus bus;
     private final StateStore states;
     private final PeerClient client;
@@ -44,7 +41,7 @@ final class CredentialLookup {
                             .toList())
                     .onComplete(
                             _ -> found.tryComplete(new Location(Optional.empty())),
-                            _ -> found.tryFail(UNDECIDED.exception()));
+                            _ -> found.tryFail(ShardsApi.UNDECIDED.exception()));
             return found.future();
         });
     }
@@ -60,10 +57,35 @@ final class CredentialLookup {
                     boolean known = answer.getBoolean("known");
                     if (!known
                             && (answer.getBoolean("moving", false) || answer.getLong("listVersion") > list.version())) {
-                        throw UNDECIDED.exception();
+                        throw ShardsApi.UNDECIDED.exception();
                     }
                     return known;
                 });
+    }
+
+    /** See {@link ShardsApi#FIND_PASSWORD}. It waits for all shards, so that its duration does not reveal a name. */
+    Future<ShardsApi.PasswordSettings> findPassword(String name) {
+        return states.refreshIfPossible().compose(state -> {
+            List<Future<Optional<String>>> replies = state.list().others().stream()
+                    .map(shard -> askForPassword(shard, name))
+                    .toList();
+            return Future.join(replies)
+                    .transform(all -> Future.succeededFuture(new ShardsApi.PasswordSettings(
+                            replies.stream()
+                                    .filter(Future::succeeded)
+                                    .flatMap(reply -> reply.result().stream())
+                                    .findFirst(),
+                            all.succeeded())));
+        });
+    }
+
+    /** A shard that has failed its checks is not waited for, so that the members here can sign in as usual. */
+    private Future<Optional<String>> askForPassword(Shard shard, String name) {
+        if (states.peers().find(shard.name()).filter(Peer::unreachable).isPresent()) {
+            return Future.failedFuture(ShardsApi.UNDECIDED.exception());
+        }
+        return client.call(shard, HttpMethod.POST, "/password", JsonObject.of("name", name), PeerClient.QUICK)
+                .map(reply -> Optional.ofNullable(reply.getString("settings")));
     }
 
     /** See {@link ShardsApi#ANSWER_LOOKUP}. */

@@ -56,6 +56,7 @@ public final class PeerVerticle extends VerticleBase {
                         ? states.refresh().map(_ -> states.peers())
                         : Future.succeededFuture(states.peers()));
         bus.answer(ShardsApi.LOCATE, asked -> lookup.locate(asked).andThen(this::countLookup));
+        bus.answer(ShardsApi.FIND_PASSWORD, asked -> lookup.findPassword(asked.name()));
         bus.answer(ShardsApi.ANSWER_LOOKUP, asked -> lookup.answer(asked).map(json -> new Document(json.encode())));
         bus.answer(
                 ShardsApi.DESCRIBE,

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The accounts of the lake. Failures are faults. */
 public final class Accounts {
+    static final Fault TOKEN_UNKNOWN = Fault.user("token-unknown", "Invalid token or expired session. Sign in again.");
+
     private static final Logger LOG = Logger.getLogger(Accounts.class.getName());
     private static final int ATTEMPTS = 50;
     private static final Fault UNKNOWN = Fault.missing("account-unknown", "Account not found.");
@@ -48,9 +50,7 @@ public final class Accounts {
         return run("account_find", Tuple.of(question.tokenHash()))
                 .recover(e -> Future.failedFuture(SqlFaults.of(e)))
                 .compose(rows -> rows.size() == 0
-                        ? Future.failedFuture(
-                                Fault.user("token-unknown", "Invalid token or expired session. Sign in again.")
-                                        .exception())
+                        ? Future.failedFuture(TOKEN_UNKNOWN.exception())
                         : Future.succeededFuture(rows.iterator().next()))
                 .map(Accounts::requireEnabled)
                 .onSuccess(row -> noteUse(row, question.tokenHash()))

@@ -10,6 +10,8 @@ import datapunk.lake.bus.store.SessionApi.OpenSession;
 import datapunk.lake.bus.store.SessionApi.Session;
 import datapunk.lake.bus.store.SessionApi.SessionOpened;
 import datapunk.lake.bus.store.SessionApi.Sessions;
+import datapunk.lake.bus.store.audit.SignInMethod;
+import datapunk.lake.model.Owner;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.SqlFaults;
@@ -20,6 +22,7 @@ import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;
 import java.util.ArrayList;
+import java.util.Optional;
 
 /** Sessions of browsers, and the one-time codes that open them. Failures are faults. */
 public final class BrowserSessions {
@@ -47,7 +50,13 @@ public final class BrowserSessions {
                                     + CommandName.withoutDirectories() + " link")
                     .exception();
         }
-        return new SessionOpened(row.getBoolean("token_issued"));
+        SignInMethod method = Optional.ofNullable(row.getBoolean("invitation"))
+                .map(invitation -> invitation ? SignInMethod.INVITATION : SignInMethod.LINK)
+                .orElse(SignInMethod.TOKEN);
+        return new SessionOpened(
+                row.getBoolean("token_issued"),
+                Optional.ofNullable(row.getInteger("shard_key")).map(Owner::new),
+                method);
     }
 
     /** The sessions of an account. */

@@ -5,7 +5,7 @@ with blocked as (
            and (token_hash = $1 or shard_key = (select shard_key from sign_in_code where code_hash = $1 and expires > now()))),
      code as (
          delete from sign_in_code where code_hash = $1 and not exists (select from blocked)
-         returning shard_key, session, expires > now() as valid),
+         returning shard_key, session, invitation, expires > now() as valid),
      handed_over as (
          update session s set secret_hash = $2, used = now()
          from code where valid and s.shard_key = code.shard_key and s.id = code.session
@@ -23,4 +23,6 @@ with blocked as (
          returning shard_key)
 select exists (select from opened) or exists (select from handed_over) as opened,
        exists (select from issued) as token_issued,
+       (select shard_key from opened) as shard_key,
+       (select invitation from code) as invitation,
        exists (select from blocked) as disabled

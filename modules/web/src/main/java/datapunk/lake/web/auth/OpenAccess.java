@@ -31,7 +31,8 @@ public final class OpenAccess {
         return access;
     }
 
-    boolean isOpen() {
+    /** Whether requests need no token at present. */
+    public boolean isOpen() {
         return open;
     }
 

@@ -9,8 +9,10 @@ import datapunk.lake.bus.store.SessionApi.ListSessions;
 import datapunk.lake.bus.store.SessionApi.OpenSession;
 import datapunk.lake.bus.store.SessionApi.Session;
 import datapunk.lake.bus.store.SessionApi.Sessions;
+import datapunk.lake.bus.store.audit.SignInMethod;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.web.problem.JsonBody;
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Signing in and out, who is signed in, and the sessions of all browsers of an account. */
 public final class SessionRoutes {
     private static final int BODY_LIMIT = 4096;
-    private static final int SECRET_BYTES = 32;
+    private static final int CODE_LENGTH = Token.randomCode().length();
     private static final Duration CODE_VALIDITY = Duration.ofMinutes(15);
     private static final Duration HANDOVER_VALIDITY = Duration.ofMinutes(1);
     private final Bus bus;
@@ -74,17 +76,32 @@ public final class SessionRoutes {
     }
 
     private void signIn(RoutingContext ctx) {
-        String secret = Token.random(SECRET_BYTES);
-        String accessToken = Token.random(SECRET_BYTES);
+        String secret = Token.randomSecret();
+        String accessToken = Token.randomSecret();
         var asked = new OpenSession(
                 Token.of(token(ctx)).hex(),
                 Token.of(secret).hex(),
                 BrowserName.of(ctx.request().getHeader(HttpHeaders.USER_AGENT)),
                 Token.of(accessToken).hex());
-        send(ctx, bus.ask(SessionApi.OPEN, asked).map(opened -> {
-            var json = new JsonObject().put("secret", secret);
-            return opened.tokenIssued() ? json.put("token", accessToken) : json;
-        }));
+        send(
+                ctx,
+                bus.ask(SessionApi.OPEN, asked)
+                        .andThen(result -> record(ctx, result))
+                        .map(opened -> {
+                            var json = new JsonObject().put("secret", secret);
+                            return opened.tokenIssued() ? json.put("token", accessToken) : json;
+                        }));
+    }
+
+    /** A refused secret names no account, and only its length tells a link's code from a token. */
+    private void record(RoutingContext ctx, AsyncResult<SessionApi.SessionOpened> result) {
+        if (result.succeeded()) {
+            SessionApi.SessionOpened opened = result.result();
+            opened.account().ifPresent(account -> Audit.recordSignIn(bus, ctx, account, opened.method()));
+        } else if (Authenticator.isRefused(result.cause())) {
+            SignInMethod method = token(ctx).length() == CODE_LENGTH ? SignInMethod.LINK : SignInMethod.TOKEN;
+            Audit.recordFailure(bus, ctx, Optional.empty(), method);
+        }
     }
 
     private void signOut(RoutingContext ctx) {

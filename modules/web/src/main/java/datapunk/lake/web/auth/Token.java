@@ -9,6 +9,7 @@ import java.util.HexFormat;
 /** A secret that was sent with a request. Only its SHA-256 is passed on, and it is never printed. */
 public final class Token {
     private static final int CODE_BYTES = 16;
+    private static final int SECRET_BYTES = 32;
     private static final SecureRandom RANDOM = new SecureRandom();
     private final byte[] hash;
 
@@ -26,6 +27,11 @@ public final class Token {
         byte[] secret = new byte[bytes];
         RANDOM.nextBytes(secret);
         return Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
+    }
+
+    /** The secret of a new session. */
+    public static String randomSecret() {
+        return random(SECRET_BYTES);
     }
 
     /** A new one-time code, short enough for a QR code that fits into a terminal. */

@@ -104,7 +104,20 @@ public final class ShardRouter {
                 .onComplete(home -> home.ifPresentOrElse(shard -> sendAddress(ctx, shard), ctx::next), ctx::fail);
     }
 
-    private static void sendAddress(RoutingContext ctx, Peer shard) {
+    /** The other shard that has the credential with this hash. Fault {@code shard-unreachable}. */
+    public Future<Optional<Peer>> findHome(RoutingContext ctx, String hash) {
+        return mayForward(ctx)
+                ? homes.find(new Lookup(hash, 0), Client.of(ctx).address())
+                : Future.succeededFuture(Optional.empty());
+    }
+
+    /** Forwards a request whose body has been read to the shard that {@link #findHome} has found. */
+    public void forwardTo(RoutingContext ctx, String hash, Peer shard) {
+        forward(ctx, new Lookup(hash, 0), shard, Optional.ofNullable(ctx.body().buffer()));
+    }
+
+    /** Tells a browser the address of the shard at which it must sign in. */
+    public static void sendAddress(RoutingContext ctx, Peer shard) {
         var problem = new Problem(
                 MISDIRECTED, "shard-elsewhere", "This account is on another server. Sign in at " + shard.url() + ".");
         ctx.response()

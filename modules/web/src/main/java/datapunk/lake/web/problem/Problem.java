@@ -24,7 +24,12 @@ public record Problem(int status, String code, String detail) {
             Map.entry("key-unknown", 401),
             Map.entry("key-expired", 401),
             Map.entry("api-key-unknown", 401),
+            Map.entry("api-key-expired", 401),
             Map.entry("account-disabled", 401),
+            Map.entry("sign-in-failed", 401),
+            Map.entry("identity-unknown", 401),
+            Map.entry("sign-in-stale", 403),
+            Map.entry("password-wrong", 403),
             Map.entry("shard-key-unknown", 401),
             Map.entry("shard-key-forbidden", 403),
             Map.entry("api-key-forbidden", 403),
@@ -38,6 +43,7 @@ public record Problem(int status, String code, String detail) {
             Map.entry("method-unknown", 405),
             Map.entry("name-taken", 409),
             Map.entry("account-deleting", 409),
+            Map.entry("identity-taken", 409),
             Map.entry("key-taken", 409),
             Map.entry("geofence-exists", 409),
             Map.entry("account-is-administrator", 409),
@@ -91,6 +97,7 @@ public record Problem(int status, String code, String detail) {
             Map.entry("rate-limited", 429),
             Map.entry("too-many-imports", 429),
             Map.entry("immich-failed", 502),
+            Map.entry("oidc-failed", 502),
             Map.entry("tile-server-failed", 502),
             Map.entry("disk-full", 507));
 

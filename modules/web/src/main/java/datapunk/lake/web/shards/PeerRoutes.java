@@ -6,6 +6,7 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.shards.Peers;
 import datapunk.lake.bus.shards.ShardsApi;
 import datapunk.lake.bus.shards.ShardsApi.Document;
+import datapunk.lake.bus.store.account.PasswordApi;
 import datapunk.lake.bus.store.shard.ShardStoreApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.api.Params;
@@ -45,6 +46,7 @@ public final class PeerRoutes {
                         ShardsApi.LIST_RESIDENCES, new Document(JsonBody.of(ctx).encode())));
         serve(router.get(Peers.PATH + "/status"), _ -> bus.ask(ShardsApi.DESCRIBE, Done.DONE));
         serve(router.post(Peers.PATH + "/lookup").handler(JsonBody.receiver()), this::lookUp);
+        serve(router.post(Peers.PATH + "/password").handler(JsonBody.receiver()), this::findPassword);
         serve(
                 router.put(Peers.PATH + "/list").handler(JsonBody.receiver()),
                 ctx -> bus.ask(
@@ -88,6 +90,20 @@ public final class PeerRoutes {
             throw Params.malformed("id", "must be the ID of a member.");
         }
         return new Owner(Integer.parseInt(id));
+    }
+
+    /** Every shard has an administrator with the same name, so only members are found. The digest stays here. */
+    private Future<Document> findPassword(RoutingContext ctx) {
+        if (!(JsonBody.of(ctx).getValue("name") instanceof String name)) {
+            throw Fault.user("body-malformed", "Send name, the name of a member.")
+                    .exception();
+        }
+        return bus.ask(PasswordApi.FIND, new PasswordApi.FindPassword(name))
+                .map(found -> found.password()
+                        .filter(stored -> !stored.owner().equals(Owner.ADMINISTRATOR))
+                        .map(stored -> new Document(
+                                JsonObject.of("settings", stored.settings()).encode()))
+                        .orElse(EMPTY));
     }
 
     private Future<Document> lookUp(RoutingContext ctx) {

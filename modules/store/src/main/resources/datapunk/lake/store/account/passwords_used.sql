@@ -1,0 +1,1 @@
+select exists (select from account_password)

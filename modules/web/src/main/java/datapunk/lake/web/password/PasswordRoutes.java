@@ -1,0 +1,139 @@
+package datapunk.lake.web.password;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.store.account.PasswordApi;
+import datapunk.lake.bus.store.account.PasswordApi.Status;
+import datapunk.lake.bus.store.audit.AuditAction;
+import datapunk.lake.bus.store.audit.SignInMethod;
+import datapunk.lake.edge.PasswordLimits.Outcome;
+import datapunk.lake.web.auth.Audit;
+import datapunk.lake.web.auth.Caller;
+import datapunk.lake.web.auth.Client;
+import datapunk.lake.web.auth.OpenAccess;
+import datapunk.lake.web.auth.Token;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Lets an account set, change and remove its password. A stolen session alone can do none of these for long. */
+public final class PasswordRoutes {
+    private static final String PATH = "/api/password";
+    private static final String CURRENT = "current";
+    private static final Fault UNCONFIRMED = Fault.user(
+            "sign-in-stale",
+            "To confirm that it is you, send your current password or your access token in \"current\".");
+    private static final Fault WRONG =
+            Fault.user("password-wrong", "The current password or access token is wrong. Nothing was changed.");
+    private static final Fault OPEN = Fault.user(
+            "lake-open",
+            "An open lake (lake.open, --open or the demo) has no sign-in, so it cannot have passwords. Restart it without that setting.");
+
+    private final Bus bus;
+    private final PasswordHasher hasher;
+    private final OpenAccess access;
+
+    /** Routes that ask over this bus. */
+    public PasswordRoutes(Bus bus, PasswordHasher hasher, OpenAccess access) {
+        this.bus = bus;
+        this.hasher = hasher;
+        this.access = access;
+    }
+
+    /** Adds the routes, which need a sign-in. */
+    public void add(Router router) {
+        router.get(PATH).handler(ctx -> PasswordSignIn.send(ctx, describe(Caller.of(ctx))));
+        router.put(PATH).handler(PasswordBody.receiver()).handler(this::set);
+        router.post(PATH + "/delete").handler(PasswordBody.receiver()).handler(this::remove);
+    }
+
+    private void set(RoutingContext ctx) {
+        var body = new PasswordBody(ctx, "password", CURRENT);
+        String password = body.require("password");
+        PasswordRules.require(password, Caller.of(ctx).account().name());
+        change(ctx, body, () -> hasher.hashNew(password).map(Optional::of));
+    }
+
+    private void remove(RoutingContext ctx) {
+        change(ctx, new PasswordBody(ctx, CURRENT), () -> Future.succeededFuture(Optional.empty()));
+    }
+
+    private void change(RoutingContext ctx, PasswordBody body, Supplier<Future<Optional<String>>> newHash) {
+        if (access.isOpen()) {
+            throw OPEN.exception();
+        }
+        Caller caller = Caller.of(ctx);
+        Future<Boolean> confirmed = body.find(CURRENT)
+                .map(current -> hasher.attempt(
+                                Client.of(ctx).address(),
+                                caller.account().name(),
+                                () -> matches(caller, current),
+                                right -> right ? Outcome.RIGHT : Outcome.WRONG)
+                        .onSuccess(right -> recordIfWrong(ctx, right)))
+                .orElseGet(() -> read(caller, "").map(Status::confirmed));
+        Fault refusal = body.find(CURRENT).isPresent() ? WRONG : UNCONFIRMED;
+        PasswordSignIn.send(
+                ctx,
+                confirmed
+                        .compose(allowed -> allowed ? newHash.get() : Future.failedFuture(refusal.exception()))
+                        .compose(hash -> store(ctx, hash))
+                        .compose(_ -> describe(caller)));
+    }
+
+    private Future<PasswordApi.Changed> store(RoutingContext ctx, Optional<String> hash) {
+        Caller caller = Caller.of(ctx);
+        return bus.ask(
+                        PasswordApi.CHANGE,
+                        new PasswordApi.Change(
+                                caller.account(), caller.secretHash().orElse(""), hash))
+                .onSuccess(changed -> {
+                    if (changed.hadPassword()) {
+                        record(ctx, hash.isPresent() ? AuditAction.PASSWORD_CHANGED : AuditAction.PASSWORD_REMOVED);
+                    } else if (hash.isPresent()) {
+                        record(ctx, AuditAction.PASSWORD_SET);
+                    }
+                });
+    }
+
+    private void record(RoutingContext ctx, AuditAction action) {
+        Audit.record(bus, ctx, Caller.of(ctx).owner(), action, "");
+    }
+
+    private void recordIfWrong(RoutingContext ctx, boolean right) {
+        if (!right) {
+            Audit.recordFailure(bus, ctx, Optional.of(Caller.of(ctx).owner()), SignInMethod.PASSWORD);
+        }
+    }
+
+    /** Whether a text is the account's access token or its password. It is checked even if it was not needed. */
+    private Future<Boolean> matches(Caller caller, String current) {
+        String asToken = Token.of(current.strip()).hex();
+        return read(caller, asToken)
+                .compose(status -> status.password()
+                        .filter(_ -> !status.tokenMatches())
+                        .map(stored -> hasher.hash(current, stored.settings())
+                                .map(hash -> stored.matches(Token.of(hash).hex())))
+                        .orElseGet(() -> Future.succeededFuture(status.tokenMatches())));
+    }
+
+    private Future<Status> read(Caller caller, String tokenHash) {
+        return bus.ask(
+                PasswordApi.READ,
+                new PasswordApi.ReadStatus(caller.owner(), caller.secretHash().orElse(""), tokenHash));
+    }
+
+    private Future<JsonObject> describe(Caller caller) {
+        return read(caller, "")
+                .map(status -> new JsonObject()
+                        .put("name", caller.account().name())
+                        .put(
+                                "changed",
+                                status.password()
+                                        .map(stored -> stored.changed().toString())
+                                        .orElse(null))
+                        .put("currentNeeded", !status.confirmed()));
+    }
+}
