@@ -14,6 +14,8 @@ export class ApiError extends Error {
     readonly code?: string,
     /** With the code `shard-elsewhere`, the address of the account's shard. */
     readonly url?: string,
+    /** Seconds until the request may be repeated, if the lake has said so. */
+    readonly retryAfter?: number,
   ) {
     super(message)
   }
@@ -68,7 +70,7 @@ async function errorOf(answer: Response): Promise<ApiError> {
   try {
     const body = JSON.parse(text) as { title?: string; detail?: string; code?: string; url?: string }
     const detail = body.code === 'account-moving' ? w.shards.account.moving : body.detail
-    return new ApiError(answer.status, detail || body.title || w.answered(answer.status), body.code, body.url)
+    return new ApiError(answer.status, detail || body.title || w.answered(answer.status), body.code, body.url, Number(answer.headers.get('Retry-After')) || undefined)
   } catch {
     return new ApiError(answer.status, w.answered(answer.status))
   }

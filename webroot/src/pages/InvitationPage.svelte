@@ -2,17 +2,25 @@
   import { onMount } from 'svelte'
   import { ApiError, errorText, secret } from '../api/http'
   import * as api from '../api/lake'
+  import { type PasswordStatus, passwordStatus } from '../api/password'
   import CopyValue from '../parts/CopyValue.svelte'
   import Rich from '../parts/Rich.svelte'
+  import PasswordForm from '../password/PasswordForm.svelte'
   import { invitation } from '../state/invitation.svelte'
   import { w } from '../words'
 
-  /** Asks before using up an invitation, so that a link preview or a curious administrator does not. Then shows the access token. */
+  /** Asks before using up an invitation, so that a link preview or a curious administrator does not. Then offers a password, and shows the access token. */
   const s = w.accounts.invitation
   let signedInAs = $state('')
   let error = $state('')
   let isInvalid = $state(false)
   let busy = $state(false)
+  let password = $state.raw<PasswordStatus | undefined>()
+  let isPasswordSaved = $state(false)
+
+  $effect(() => {
+    if (invitation.isAccepted || invitation.token) passwordStatus().then((found) => (password = found), (e: unknown) => (error = errorText(e)))
+  })
 
   onMount(() => {
     if (secret.value) api.session().then(({ account }) => (signedInAs = account.name), () => {})
@@ -22,8 +30,8 @@
     if (busy) return
     busy = true
     try {
-      const isSignedIn = await invitation.signIn(invitation.code ?? '', location.hash)
-      if (isSignedIn && !invitation.token) await invitation.finish()
+      await invitation.accept()
+      error = ''
     } catch (e) {
       const code = e instanceof ApiError ? e.code : undefined
       isInvalid = code === 'token-unknown'
@@ -34,11 +42,22 @@
 </script>
 
 <main id="main" data-idle="true">
-  {#if invitation.token}
-    <h1 class="large" tabindex="-1" {@attach (heading) => heading.focus()}><Rich text={s.tokenTitle} /></h1>
-    <p class="lead dim">{s.tokenText}</p>
-    <dl class="card" data-testid="new-token"><CopyValue label={w.settings.signIn.token} value={invitation.token} /></dl>
-    <p class="actions"><button class="button primary" onclick={() => invitation.finish()}>{s.saved}</button></p>
+  {#if invitation.isAccepted || invitation.token}
+    <h1 class="large"><Rich text={isPasswordSaved ? s.passwordSaved : password?.changed ? s.newPasswordTitle : s.passwordTitle} /></h1>
+    {#if password}
+      <p class="lead dim">{isPasswordSaved ? w.accounts.password.signInAs(password.name) : s.passwordText}</p>
+      {#if !isPasswordSaved}<PasswordForm status={password} ondone={() => (isPasswordSaved = true)} />{/if}
+    {/if}
+    {#if error}<p class="wrong" role="alert">{error}</p>{/if}
+    {#if invitation.token}
+      <h2>{s.tokenTitle}</h2>
+      <p class="dim">{isPasswordSaved ? s.tokenOptional : s.tokenText}</p>
+      <dl class="card" data-testid="new-token"><CopyValue label={w.settings.signIn.token} value={invitation.token} /></dl>
+    {/if}
+    <p class="actions">
+      {#if isPasswordSaved}<button class="button primary" onclick={() => invitation.finish()} {@attach (button) => button.focus()}>{s.open}</button>
+      {:else}<button class="button" onclick={() => invitation.finish()}>{invitation.token ? s.saved : s.cancel}</button>{/if}
+    </p>
   {:else}
     <h1 class="large"><Rich text={s.title} /></h1>
     <p class="lead dim">{s.text} {w.accounts.privacy}</p>
@@ -62,8 +81,8 @@
     overflow: auto;
   }
 
-  h1 {
-    outline: 0;
+  h2 {
+    margin-top: var(--s24);
   }
 
   p,

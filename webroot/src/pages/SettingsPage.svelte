@@ -11,6 +11,7 @@
   import SystemLinks from '../parts/SystemLinks.svelte'
   import Town from '../parts/Town.svelte'
   import StatusText from '../parts/StatusText.svelte'
+  import PasswordSettings from '../password/PasswordSettings.svelte'
   import ApiKeys from '../settings/ApiKeys.svelte'
   import Corrections from '../settings/Corrections.svelte'
   import Devices from '../settings/Devices.svelte'
@@ -132,6 +133,7 @@
       {#if lake.session && !lake.isOwner}
         <Section title={w.accounts.yours}><p class="line"><span><bdi>{lake.session.account.name}</bdi> <span class="dim">{w.accounts.privacy}</span></span></p></Section>
       {/if}
+      {#if lake.session && !lake.session.open}<PasswordSettings onchange={() => load().catch((e: unknown) => lake.report(e))} />{/if}
       <Section title={s.browsers}>
         {#if lake.session?.open}<p class="line">{s.open}</p>
         {:else}
@@ -141,6 +143,9 @@
           </div>
           {#if others > 0}<div class="line"><span>{s.otherBrowsers(others)}</span><a class="link" href="#/sessions">{s.show}</a></div>{/if}
         {/if}
+      </Section>
+      <Section title={w.pages.audit}>
+        <div class="line"><span>{w.audit.summary}</span><a class="link" href="#/audit" aria-label="{s.show}: {w.pages.audit}">{s.show}</a></div>
       </Section>
       <Section title={s.yourData}>
         <div class="line">

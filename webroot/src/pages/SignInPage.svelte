@@ -1,13 +1,16 @@
 <script lang="ts">
   import Lock from '@lucide/svelte/icons/lock'
+  import User from '@lucide/svelte/icons/user'
   import { command } from '../api/command'
-  import { ApiError, errorText } from '../api/http'
+  import { ApiError, errorText, generations } from '../api/http'
   import * as api from '../api/lake'
+  import { arePasswordsInUse, signInWithPassword } from '../api/password'
   import { hereOn, today } from '../logic/format'
   import { Life } from '../logic/life'
   import { yearsLayout } from '../logic/ribbon'
   import Rich from '../parts/Rich.svelte'
   import Ribbon from '../parts/Ribbon.svelte'
+  import { describePasswordError } from '../password/errors'
   import { invitation } from '../state/invitation.svelte'
   import { lake } from '../state/lake.svelte'
   import { relocation } from '../state/relocation.svelte'
@@ -15,32 +18,50 @@
 
   /** Nothing of the life shows before the token is right: the ribbon is there, but empty. Then its colours arrive. */
   const s = w.settings.signIn
+  const p = w.accounts.password
   const ROWS = 11
   const ROW = 24
   /** How long the colours are seen before the life opens, in milliseconds. */
   const ARRIVAL = 900
   const movedTo = relocation.formerAccountHome
 
+  /** Undefined until it is known whether this lake has passwords. */
+  let method = $state<'token' | 'password' | undefined>(invitation.needsToken ? 'token' : undefined)
   let token = $state('')
+  let name = $state('')
+  let password = $state('')
   let error = $state(lake.isDisabled ? w.accounts.isDisabled : '')
   let busy = $state(false)
   let width = $state(0)
   let life = $state.raw<Life | undefined>()
   const layout = $derived(life && { ...yearsLayout(life, width, ROWS * ROW), left: 0, top: 0 })
 
+  void arePasswordsInUse().then((inUse) => (method ??= inUse ? 'password' : 'token'))
+
+  const focus = (input: HTMLElement) => input.focus()
+
+  function switchMethod() {
+    method = method === 'token' ? 'password' : 'token'
+    error = ''
+  }
+
   async function submit(e: SubmitEvent) {
     e.preventDefault()
     busy = true
     error = ''
     try {
-      if (!(await invitation.signIn(token.trim()))) return
+      if (method === 'password') {
+        await signInWithPassword(name, password)
+        invitation.needsToken = false
+        generations.reset()
+      } else if (!(await invitation.signIn(token.trim()))) return
       await showColours()
       lake.status = 'connecting'
       lake.linkRefused = false
       await lake.connect()
     } catch (failure) {
       const rejected = failure instanceof ApiError && failure.status === 401
-      error = !rejected ? errorText(failure) : failure.code === 'account-disabled' ? w.accounts.isDisabled : s.wrong
+      error = method === 'password' ? describePasswordError(failure) : !rejected ? errorText(failure) : failure.code === 'account-disabled' ? w.accounts.isDisabled : s.wrong
     } finally {
       busy = false
     }
@@ -56,24 +77,40 @@
   }
 </script>
 
-<main id="main" data-idle="true">
+<main id="main" data-idle={!!method}>
   <div>
     <h1 class="large">{#each lake.linkRefused ? s.used : s.title as line (line)}<span><Rich text={line} /></span>{' '}{/each}</h1>
     {#if invitation.needsToken}<p class="lead redirected" id="redirected">{w.accounts.redirected}</p>{/if}
     {#if movedTo && !invitation.needsToken}
       <p class="lead redirected" data-testid="moved">{w.shards.account.moved(new URL(movedTo).host)} <a class="link" href="{movedTo}/{location.hash}">{w.shards.account.go}</a></p>
     {/if}
-    <form onsubmit={submit}>
-      <label class="field">
-        <Lock size={18} strokeWidth={1.75} aria-hidden="true" />
-        <!-- svelte-ignore a11y_autofocus -->
-        <input type="password" aria-label={s.token} placeholder={s.token} bind:value={token} autocomplete="current-password" autofocus required aria-describedby={error ? 'token-error' : invitation.needsToken ? 'redirected' : undefined} aria-invalid={!!error} />
-      </label>
-      <button class="button primary" disabled={busy}>{busy ? s.opening : s.open}</button>
-    </form>
+    {#if method === 'password'}
+      <form class="stacked" method="post" onsubmit={submit}>
+        <label class="field">
+          <User size={18} strokeWidth={1.75} aria-hidden="true" />
+          <input name="username" aria-label={w.accounts.name} placeholder={w.accounts.name} bind:value={name} autocomplete="username" autocapitalize="none" spellcheck="false" required {@attach focus} />
+        </label>
+        <label class="field">
+          <Lock size={18} strokeWidth={1.75} aria-hidden="true" />
+          <input type="password" name="password" aria-label={p.title} placeholder={p.title} bind:value={password} autocomplete="current-password" required aria-describedby={error ? 'token-error' : undefined} aria-invalid={!!error} />
+        </label>
+        <button class="button primary" disabled={busy}>{busy ? s.opening : s.open}</button>
+      </form>
+    {:else if method}
+      <form method="post" onsubmit={submit}>
+        <label class="field">
+          <Lock size={18} strokeWidth={1.75} aria-hidden="true" />
+          <input type="password" aria-label={s.token} placeholder={s.token} bind:value={token} autocomplete="current-password" required aria-describedby={error ? 'token-error' : invitation.needsToken ? 'redirected' : undefined} aria-invalid={!!error} {@attach focus} />
+        </label>
+        <button class="button primary" disabled={busy}>{busy ? s.opening : s.open}</button>
+      </form>
+    {/if}
     {#if error}<p class="wrong" id="token-error" role="alert">{error}</p>{/if}
-    <p class="dim help">{lake.linkRefused ? `${s.usedText} ` : ''}<Rich text={s.help(command('link'))} /></p>
-    <p class="dim help">{w.accounts.signInHelp}</p>
+    {#if method}
+      <p class="help"><button class="link" onclick={switchMethod}>{method === 'token' ? p.usePassword : p.useToken}</button></p>
+      <p class="dim help">{lake.linkRefused ? `${s.usedText} ` : ''}<Rich text={method === 'token' ? s.help(command('link')) : p.help(command('link'))} /></p>
+      {#if method === 'token'}<p class="dim help">{w.accounts.signInHelp}</p>{/if}
+    {/if}
   </div>
   <div class="ribbon" bind:clientWidth={width} aria-hidden="true">
     <svg {width} height={ROWS * ROW}>
@@ -111,6 +148,15 @@
 
   .field {
     width: 296px;
+  }
+
+  .stacked {
+    display: grid;
+    max-width: 360px;
+  }
+
+  .stacked .field {
+    width: auto;
   }
 
   .wrong {

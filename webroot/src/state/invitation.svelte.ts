@@ -5,12 +5,15 @@ import { codeIn, invitationIn } from '../logic/url'
 import { w } from '../words'
 
 const TOKEN_KEY = 'lake-new-token'
+const ACCEPTED_KEY = 'lake-accepted-invitation'
 
 /** An invitation that is not accepted yet, or the access token that accepting it has issued. */
 class Invitation {
   readonly code = invitationIn(location.hash)
   /** It survives a reload until the member has saved it, because the lake cannot show it again. */
   token = $state(sessionStorage.getItem(TOKEN_KEY) ?? undefined)
+  /** Whether this tab has used up the invitation, and the member is choosing how to sign in from now on. */
+  isAccepted = $state(sessionStorage.getItem(ACCEPTED_KEY) === this.code)
   /** Whether another shard has sent the browser here. */
   readonly isRedirected = location.search === REDIRECTED
   /** Whether it did so for an access token, which has to be entered again. */
@@ -47,11 +50,19 @@ class Invitation {
     return true
   }
 
+  /** Signs in with the invitation, unless the browser has to go to another shard for it. */
+  async accept(): Promise<void> {
+    const code = this.code ?? ''
+    this.isAccepted = await this.signIn(code, location.hash)
+    if (this.isAccepted) sessionStorage.setItem(ACCEPTED_KEY, code)
+  }
+
   /** Forgets the invitation and the token, and opens the lake. */
   async finish(): Promise<void> {
     // Knowing the account now saves the next page load from having to reload.
     if (secret.value) await api.session().then(({ account }) => accountStorage.switchTo(account.id), () => {})
     sessionStorage.removeItem(TOKEN_KEY)
+    sessionStorage.removeItem(ACCEPTED_KEY)
     history.replaceState(null, '', '#/life')
     location.reload()
   }

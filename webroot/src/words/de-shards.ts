@@ -68,9 +68,9 @@ export const shards: typeof en = {
   },
   account: {
     moving: 'Dein Konto zieht gerade auf einen anderen Server um. Es wurde nichts geändert. Versuche es gleich noch einmal.',
-    moved: (host) => `Dein Konto ist nach ${host} umgezogen.`,
+    moved: (host) => `Dein Konto liegt auf ${host}.`,
     go: 'Dort weitermachen',
-    arrived: (host) => `Dein Konto ist nach ${host} umgezogen. Bitte aktualisiere deine Lesezeichen.`,
+    arrived: (host) => `Dein Konto liegt auf ${host}. Bitte aktualisiere deine Lesezeichen.`,
   },
   devices: {
     forwarded: (shard, url) => `Dieses Gerät sendet noch über den Shard ${shard} unter ${url}.`,

@@ -68,9 +68,9 @@ export const shards = {
   },
   account: {
     moving: 'Your account is being moved to another server. Nothing was changed. Try again in a moment.',
-    moved: (host: string) => `Your account has moved to ${host}.`,
+    moved: (host: string) => `Your account is stored at ${host}.`,
     go: 'Continue there',
-    arrived: (host: string) => `Your account has moved to ${host}. Please update your bookmarks.`,
+    arrived: (host: string) => `Your account is stored at ${host}. Please update your bookmarks.`,
   },
   devices: {
     forwarded: (shard: string, url: string) => `This device still sends through the shard ${shard} at ${url}.`,

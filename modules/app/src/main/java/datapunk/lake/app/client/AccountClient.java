@@ -40,6 +40,21 @@ public final class AccountClient {
         return lake.send("POST", "/api/session", JsonObject.of("token", code)).getString("token");
     }
 
+    /** The name of the selected account, and when its password was set. */
+    public JsonObject describePassword() {
+        return lake.send("GET", "/api/password", null);
+    }
+
+    /** Sets the selected account's password, and describes it. */
+    public JsonObject setPassword(String password) {
+        return lake.send("PUT", "/api/password", JsonObject.of("password", password));
+    }
+
+    /** Removes the selected account's password, and describes it. */
+    public JsonObject removePassword() {
+        return lake.send("POST", "/api/password/delete", new JsonObject());
+    }
+
     /** Returns the account and a new invitation. */
     public JsonObject invite(String member, Duration validity) {
         return lake.send("POST", path(member) + "/invitation", JsonObject.of("seconds", validity.toSeconds()));

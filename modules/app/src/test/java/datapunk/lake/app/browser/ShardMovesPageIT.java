@@ -107,7 +107,7 @@ class ShardMovesPageIT extends ShardedBrowserTestCase {
 
             assertThat(open.byTestId("moved"))
                     .containsText(
-                            "Your account has moved to " + URI.create(home).getAuthority());
+                            "Your account is stored at " + URI.create(home).getAuthority());
             open.assertAccessible();
             open.screenshot("moved-open-tab-phone");
             open.button("Continue there").click();

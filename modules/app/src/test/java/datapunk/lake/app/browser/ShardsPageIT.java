@@ -9,6 +9,7 @@ import com.microsoft.playwright.Locator;
 import datapunk.lake.app.client.AccountClient;
 import datapunk.lake.app.e2e.Await;
 import datapunk.lake.app.e2e.LakeUnderTest;
+import datapunk.lake.app.e2e.MemberLake;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -147,6 +148,24 @@ class ShardsPageIT extends ShardedBrowserTestCase {
             enterToken(session, token);
             session.byTestId("empty").waitFor();
             assertFalse(String.join(" ", addresses).contains(token));
+        }
+    }
+
+    @Test
+    void aPasswordAtTheWrongAddressSignsInAtTheRightOne() {
+        var eu = new MemberLake(lakes.get("eu"));
+        String token = MemberLake.json(200, eu.signIn(inviteOnEu("Paul"))).getString("token");
+        MemberLake.json(200, eu.setPassword(token, "correct horse battery"));
+        try (BrowserSession session = openOnBoth(Screen.PHONE).expecting("status of 401")) {
+            session.go("").button("Use a name and password").click();
+            session.page.getByLabel("Name").fill("Paul");
+            session.page.getByLabel("Password").fill("correct horse battery");
+            session.button("Sign in").click();
+            session.awaitText("Please update your bookmarks.");
+            assertThat(session.page).hasURL(euUrl() + "/#/life");
+            session.byTestId("empty").waitFor();
+            // The other tests expect the form for a token.
+            lakes.get("eu").database().execute("delete from account_password");
         }
     }
 

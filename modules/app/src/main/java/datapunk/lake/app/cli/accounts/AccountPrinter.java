@@ -3,6 +3,7 @@ package datapunk.lake.app.cli.accounts;
 import datapunk.lake.app.cli.options.Installation;
 import datapunk.lake.app.client.EditClient;
 import datapunk.lake.app.output.Terminal;
+import datapunk.lake.app.output.TextFormat;
 import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -91,9 +92,18 @@ final class AccountPrinter {
         printInvitation(response);
     }
 
+    void printPassword(JsonObject status) {
+        String name = TextFormat.printable(status.getString("name"));
+        out.say(
+                status.getValue("changed") == null
+                        ? "The account " + name + " has no password. To set one, run: "
+                                + CommandName.with("password set")
+                        : "The account " + name + " has a password. Sign in with that name.");
+    }
+
     void printReset(JsonObject response) {
-        out.say("Revoked the access token, browser sessions and API keys of " + name(response)
-                + ". Data and devices are kept.");
+        out.say("Revoked the password, linked identities, access token, browser sessions and API keys of "
+                + name(response) + ". Data and devices are kept.");
         printInvitation(response);
     }
 
