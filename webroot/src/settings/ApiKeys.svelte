@@ -1,7 +1,7 @@
 <script lang="ts">
   import { errorText } from '../api/http'
   import { type ApiKey, apiKeys, createApiKey, type NewApiKey, revokeApiKey } from '../api/keys'
-  import { clock, recentDay } from '../logic/format'
+  import { clock, dateTime, recentDay } from '../logic/format'
   import { kindName, separateKinds } from '../logic/kinds'
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
   import CopyValue from '../parts/CopyValue.svelte'
@@ -13,6 +13,7 @@
 
   /** Lists, creates and revokes the read-only keys for the API and MCP. */
   const s = w.apiKeys
+  const VALID_DAYS = [7, 30, 90, 365]
   let all = $state.raw<ApiKey[] | undefined>()
   let created = $state.raw<NewApiKey | undefined>()
   let revoking = $state.raw<ApiKey | undefined>()
@@ -20,6 +21,7 @@
   let adding = $state(false)
   let name = $state('')
   let chosen = $state.raw<string[]>([])
+  let days = $state(0)
   let problem = $state('')
   let busy = $state(false)
   let summary: HTMLElement
@@ -48,8 +50,8 @@
     e.preventDefault()
     if (!chosen.length) problem = s.noKinds
     else void change(async () => {
-      created = await createApiKey(name.trim(), chosen)
-      ;[name, chosen, adding] = ['', [], false]
+      created = await createApiKey(name.trim(), chosen, days)
+      ;[name, chosen, days, adding] = ['', [], 0, false]
     })
   }
 
@@ -70,6 +72,7 @@
   <div class="key" data-testid="api-key">
     <p><bdi>{key.name}</bdi> <span class="dim">{separateKinds(key.kinds).map(kindName).join(', ')}</span></p>
     <p class="small dim">{s.created(recentDay(key.created))} · {key.last_used ? s.used(w.settings.when(recentDay(key.last_used), clock(key.last_used))) : s.unused}</p>
+    {#if key.expires}<p class="small {key.expired ? 'wrong' : 'dim'}">{(key.expired ? s.expired : s.expires)(dateTime(key.expires))}</p>{/if}
   </div>
   <button class="link" aria-label="{s.revoke}: {key.name}" onclick={() => ([revoking, confirming] = [key, true])}>{s.revoke}</button>
 {/snippet}
@@ -96,6 +99,13 @@
             <button type="button" class="chip" aria-pressed={chosen.includes(kind)} title={w.add.kinds[kind]?.about} onclick={() => toggle(kind)}>{kindName(kind)}</button>
           {/each}
         </div>
+        <label>
+          {s.expiry}
+          <select class="input" bind:value={days}>
+            <option value={0}>{s.never}</option>
+            {#each VALID_DAYS as valid (valid)}<option value={valid}>{s.afterDays(valid)}</option>{/each}
+          </select>
+        </label>
         <p class="dim">{s.notice}</p>
         <p><button class="button" disabled={busy}>{s.create}</button></p>
       </form>

@@ -41,7 +41,13 @@ class KeyVerticleTest {
         rig.bus.answer(KeyApi.CREATE, request -> {
             var account = new StoreApi.Account(request.owner(), "anna");
             var key = new KeyApi.ApiKey(
-                    account, UUID.randomUUID(), request.name(), request.kinds(), Instant.EPOCH, Optional.empty());
+                    account,
+                    UUID.randomUUID(),
+                    request.name(),
+                    request.kinds(),
+                    Instant.EPOCH,
+                    Optional.empty(),
+                    request.expires());
             keys.put(request.hash(), key);
             return Future.succeededFuture(key);
         });
@@ -146,7 +152,7 @@ class KeyVerticleTest {
                             "{\"name\":\"a\\u001b\",\"kinds\":[\"mail\"]}", "control characters",
                             "{\"name\":\"a\",\"kinds\":[]}", "Choose from: places",
                             "{\"name\":\"a\",\"kinds\":[\"email\"]}", "\"email\"",
-                            "{\"name\":\"a\",\"kinds\":[\"mail\"],\"expires\":1}", "only the fields")
+                            "{\"name\":\"a\",\"kinds\":[\"mail\"],\"scope\":1}", "only the fields")
                     .forEach((body, detail) -> {
                         Reply reply = create(rig, body);
                         assertEquals(400, reply.status());

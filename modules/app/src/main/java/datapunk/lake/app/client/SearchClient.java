@@ -2,7 +2,9 @@ package datapunk.lake.app.client;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** The requests for searching and for read-only API keys. */
 public record SearchClient(LakeClient lake) {
@@ -33,8 +35,10 @@ public record SearchClient(LakeClient lake) {
     }
 
     /** Creates an API key. Only this response contains its secret. */
-    public JsonObject createKey(String name, List<String> kinds) {
-        return lake.send("POST", "/api/keys", JsonObject.of("name", name, "kinds", new JsonArray(kinds)));
+    public JsonObject createKey(String name, List<String> kinds, Optional<Instant> expires) {
+        JsonObject body = JsonObject.of("name", name, "kinds", new JsonArray(kinds));
+        expires.ifPresent(time -> body.put("expires", time.toString()));
+        return lake.send("POST", "/api/keys", body);
     }
 
     /** Revokes an API key. */

@@ -8,6 +8,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Describes read-only API keys. */
@@ -24,7 +25,10 @@ public final class KeyText {
             Instant used = key.getInstant("last_used");
             lines.add(key.getString("name") + ": " + kinds(key));
             lines.add("  created " + TIME.format(key.getInstant("created").atZone(zone))
-                    + (used == null ? ", never used" : ", last used " + TIME.format(used.atZone(zone))));
+                    + (used == null ? ", never used" : ", last used " + TIME.format(used.atZone(zone)))
+                    + formatExpiry(key, zone)
+                            .map(time -> (key.getBoolean("expired") ? ", expired " : ", expires ") + time)
+                            .orElse(""));
         }
         return lines.isEmpty()
                 ? List.of("No API keys yet. Create one with: "
@@ -33,9 +37,12 @@ public final class KeyText {
     }
 
     /** The lines for a new key, which also has the {@code url} of the MCP server and a client's {@code config}. */
-    public static List<String> created(JsonObject key) {
+    public static List<String> created(JsonObject key, ZoneId zone) {
         var lines = new ArrayList<>(List.of(
-                "Created the API key \"" + key.getString("name") + "\". It may read: " + kinds(key) + ".",
+                "Created the API key \"" + key.getString("name") + "\". It may read: " + kinds(key) + "."
+                        + formatExpiry(key, zone)
+                                .map(time -> " It expires on " + time + ".")
+                                .orElse(""),
                 "Copy it now; it is shown only once:",
                 "",
                 "  " + key.getString("key"),
@@ -52,6 +59,10 @@ public final class KeyText {
                 "",
                 "Whatever an assistant reads with this key is sent to the assistant's provider."));
         return lines;
+    }
+
+    private static Optional<String> formatExpiry(JsonObject key, ZoneId zone) {
+        return Optional.ofNullable(key.getInstant("expires")).map(time -> TIME.format(time.atZone(zone)));
     }
 
     private static String kinds(JsonObject key) {

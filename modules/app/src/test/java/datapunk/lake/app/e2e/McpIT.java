@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -326,7 +327,7 @@ class McpIT {
     @Test
     void aRevokedKeyEndsAConnectedClientsAccess() {
         var keys = new SearchClient(accounts.lake.client);
-        JsonObject key = keys.createKey("Short-lived", List.of("mail"));
+        JsonObject key = keys.createKey("Short-lived", List.of("mail"), Optional.empty());
         call(key.getString("key"), "get_statistics", "{}");
         keys.revokeKey(key.getString("id"));
         JsonObject refused = run(key.getString("key"), "get_statistics", "{}");

@@ -14,6 +14,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,7 +61,7 @@ class SessionsIT {
             Await.until("two refuses the session", () -> summary(two, secret) == 401);
 
             var keys = new SearchClient(one.client);
-            JsonObject key = keys.createKey("Script", List.of("mail"));
+            JsonObject key = keys.createKey("Script", List.of("mail"), Optional.empty());
             HttpRequest.Builder status =
                     two.request("/api/search/status").setHeader("Authorization", "Bearer " + key.getString("key"));
             assertEquals(200, send(status).statusCode());

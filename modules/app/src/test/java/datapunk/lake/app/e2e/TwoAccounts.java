@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -163,7 +164,7 @@ final class TwoAccounts implements AutoCloseable {
     /** A new API key of the owner. */
     String key(String... kinds) {
         return new SearchClient(lake.client)
-                .createKey(UUID.randomUUID().toString(), List.of(kinds))
+                .createKey(UUID.randomUUID().toString(), List.of(kinds), Optional.empty())
                 .getString("key");
     }
 

@@ -2,7 +2,6 @@ package datapunk.lake.bus.store;
 
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
-import datapunk.lake.bus.Done;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
 import java.time.Duration;
@@ -21,11 +20,11 @@ public final class KeyApi {
     /** Lists an account's keys, oldest first. */
     public static final Call<ListKeys, ApiKeys> LIST = new Call<>("store.keys.list", DEADLINE);
 
-    /** Finds a key and records its use; fault {@code api-key-unknown}. */
+    /** Finds a key and records its use; faults {@code api-key-unknown} and {@code api-key-expired}. */
     public static final Call<UseKey, ApiKey> USE = new Call<>("store.key.use", DEADLINE);
 
-    /** Deletes a key; fault {@code api-key-not-found}. */
-    public static final Call<RevokeKey, Done> REVOKE = new Call<>("store.key.revoke", DEADLINE);
+    /** Deletes a key and returns it; fault {@code api-key-not-found}. */
+    public static final Call<RevokeKey, ApiKey> REVOKE = new Call<>("store.key.revoke", DEADLINE);
 
     private KeyApi() {}
 
@@ -34,6 +33,7 @@ public final class KeyApi {
      *
      * @param kinds the data that it may read
      * @param lastUsed accurate to a minute
+     * @param expires empty if it never does
      */
     public record ApiKey(
             StoreApi.Account account,
@@ -41,7 +41,8 @@ public final class KeyApi {
             String name,
             List<KindGroup> kinds,
             Instant created,
-            Optional<Instant> lastUsed)
+            Optional<Instant> lastUsed,
+            Optional<Instant> expires)
             implements BusMessage {
         public ApiKey {
             kinds = List.copyOf(kinds);
@@ -56,7 +57,8 @@ public final class KeyApi {
     }
 
     /** Requests a new key. */
-    public record CreateKey(Owner owner, String name, List<KindGroup> kinds, String hash) implements BusMessage {
+    public record CreateKey(Owner owner, String name, List<KindGroup> kinds, String hash, Optional<Instant> expires)
+            implements BusMessage {
         public CreateKey {
             kinds = List.copyOf(kinds);
         }

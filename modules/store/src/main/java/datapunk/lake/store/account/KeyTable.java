@@ -1,6 +1,5 @@
 package datapunk.lake.store.account;
 
-import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.KeyApi;
 import datapunk.lake.bus.store.KeyApi.ApiKey;
@@ -16,6 +15,7 @@ import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;
 import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -37,7 +37,8 @@ public final class KeyTable {
     public Future<ApiKey> create(KeyApi.CreateKey key) {
         String[] kinds = key.kinds().stream().map(KindGroup::code).toArray(String[]::new);
         var taken = Fault.user("name-taken", "A key named \"" + key.name() + "\" already exists. Choose another name.");
-        return write("key_create", Tuple.of(key.owner().shard(), key.name(), kinds, key.hash()))
+        var expires = key.expires().map(time -> time.atOffset(ZoneOffset.UTC));
+        return write("key_create", Tuple.of(key.owner().shard(), key.name(), kinds, key.hash(), expires.orElse(null)))
                 .map(rows -> key(nonEmpty(rows, taken).iterator().next()));
     }
 
@@ -50,16 +51,28 @@ public final class KeyTable {
     /** See {@link KeyApi#USE}. */
     public Future<ApiKey> use(KeyApi.UseKey request) {
         return run("key_use", Tuple.of(request.hash()))
-                .map(rows -> key(Accounts.requireEnabled(
-                        nonEmpty(rows, UNKNOWN).iterator().next())));
+                .map(rows -> Accounts.requireEnabled(
+                        nonEmpty(rows, UNKNOWN).iterator().next()))
+                .map(KeyTable::requireUnexpired);
+    }
+
+    private static ApiKey requireUnexpired(Row row) {
+        ApiKey key = key(row);
+        if (row.getBoolean("expired")) {
+            throw Fault.user(
+                            "api-key-expired",
+                            "This API key expired at " + key.expires().orElseThrow()
+                                    + ". Create a new one on the API keys page.")
+                    .exception();
+        }
+        return key;
     }
 
     /** See {@link KeyApi#REVOKE}. */
-    public Future<Done> revoke(KeyApi.RevokeKey request) {
+    public Future<ApiKey> revoke(KeyApi.RevokeKey request) {
         var missing = Fault.missing("api-key-not-found", "API key not found. It may have been revoked already.");
         return write("key_revoke", Tuple.of(request.owner().shard(), request.id()))
-                .map(rows -> nonEmpty(rows, missing))
-                .map(Done.DONE);
+                .map(rows -> key(nonEmpty(rows, missing).iterator().next()));
     }
 
     private static RowSet<Row> nonEmpty(RowSet<Row> rows, Fault otherwise) {
@@ -78,7 +91,8 @@ public final class KeyTable {
                         .flatMap(code -> KindGroup.of(code).stream())
                         .toList(),
                 row.getOffsetDateTime("created").toInstant(),
-                Optional.ofNullable(row.getOffsetDateTime("last_used")).map(OffsetDateTime::toInstant));
+                Optional.ofNullable(row.getOffsetDateTime("last_used")).map(OffsetDateTime::toInstant),
+                Optional.ofNullable(row.getOffsetDateTime("expires")).map(OffsetDateTime::toInstant));
     }
 
     private Future<RowSet<Row>> write(String name, Tuple values) {

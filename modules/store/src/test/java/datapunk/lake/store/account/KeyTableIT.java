@@ -17,6 +17,7 @@ import datapunk.lake.store.schema.RestoredSchema;
 import io.vertx.core.Future;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -44,7 +45,8 @@ class KeyTableIT {
     }
 
     private static Future<ApiKey> create(Owner owner, String hash) {
-        return keys.create(new KeyApi.CreateKey(owner, "Assistant", List.of(KindGroup.PLACES, KindGroup.MAIL), hash));
+        return keys.create(new KeyApi.CreateKey(
+                owner, "Assistant", List.of(KindGroup.PLACES, KindGroup.MAIL), hash, Optional.empty()));
     }
 
     private static List<ApiKey> list(Owner owner) {

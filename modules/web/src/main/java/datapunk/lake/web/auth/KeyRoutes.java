@@ -4,6 +4,7 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.KeyApi;
 import datapunk.lake.bus.store.KeyApi.ApiKey;
+import datapunk.lake.bus.store.audit.AuditAction;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.web.problem.JsonBody;
 import io.vertx.core.http.HttpHeaders;
@@ -11,8 +12,12 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -22,6 +27,9 @@ import java.util.stream.Stream;
 /** Creates, lists and revokes read-only API keys. */
 public final class KeyRoutes {
     private static final int KEY_BYTES = 32;
+    /** Ten years, with their leap days. */
+    private static final Duration MAX_VALIDITY = Duration.ofDays(3653);
+
     private static final Pattern NAME = Pattern.compile("[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}]{1,100}");
     private static final String KINDS =
             Stream.of(KindGroup.values()).map(KindGroup::code).collect(Collectors.joining(", "));
@@ -49,16 +57,18 @@ public final class KeyRoutes {
 
     private void create(RoutingContext ctx) {
         JsonObject body = JsonBody.of(ctx);
-        if (!Set.of("name", "kinds").containsAll(body.fieldNames())) {
-            throw malformed("A key has only the fields \"name\" and \"kinds\".");
+        if (!Set.of("name", "kinds", "expires").containsAll(body.fieldNames())) {
+            throw malformed("A key has only the fields \"name\", \"kinds\" and \"expires\".");
         }
         String secret = Authenticator.KEY_PREFIX + Token.random(KEY_BYTES);
         var request = new KeyApi.CreateKey(
                 Caller.of(ctx).owner(),
                 name(body),
                 kinds(body),
-                Token.of(secret).hex());
+                Token.of(secret).hex(),
+                readExpiry(body));
         bus.ask(KeyApi.CREATE, request)
+                .onSuccess(key -> Audit.record(bus, ctx, request.owner(), AuditAction.API_KEY_CREATED, key.name()))
                 .onComplete(key -> send(ctx, 201, json(key).put("key", secret)), ctx::fail);
     }
 
@@ -71,6 +81,8 @@ public final class KeyRoutes {
                     .exception();
         }
         bus.ask(KeyApi.REVOKE, new KeyApi.RevokeKey(Caller.of(ctx).owner(), id))
+                .onSuccess(
+                        key -> Audit.record(bus, ctx, key.account().owner(), AuditAction.API_KEY_REVOKED, key.name()))
                 .onComplete(_ -> ctx.response().setStatusCode(204).end(), ctx::fail);
     }
 
@@ -98,6 +110,24 @@ public final class KeyRoutes {
                 .toList();
     }
 
+    private static Optional<Instant> readExpiry(JsonObject body) {
+        return Optional.ofNullable(body.getValue("expires")).map(value -> {
+            Instant expires;
+            try {
+                expires = Instant.parse(value.toString()).truncatedTo(ChronoUnit.SECONDS);
+            } catch (DateTimeException _) {
+                throw malformed(
+                        "expires must be a timestamp such as 2030-01-31T00:00:00Z. Omit it for a key that never expires.");
+            }
+            Instant now = Instant.now();
+            if (!expires.isAfter(now) || expires.isAfter(now.plus(MAX_VALIDITY))) {
+                throw malformed(
+                        "expires must be in the future, by at most 10 years. Omit it for a key that never expires.");
+            }
+            return expires;
+        });
+    }
+
     private static RuntimeException malformed(String detail) {
         return Fault.user("body-malformed", detail).exception();
     }
@@ -110,7 +140,13 @@ public final class KeyRoutes {
                         "kinds",
                         new JsonArray(key.kinds().stream().map(KindGroup::code).toList()))
                 .put("created", key.created().toString())
-                .put("last_used", key.lastUsed().map(Instant::toString).orElse(null));
+                .put("last_used", key.lastUsed().map(Instant::toString).orElse(null))
+                .put("expires", key.expires().map(Instant::toString).orElse(null))
+                .put(
+                        "expired",
+                        key.expires()
+                                .filter(time -> !time.isAfter(Instant.now()))
+                                .isPresent());
     }
 
     private static void send(RoutingContext ctx, int status, JsonObject json) {

@@ -10,10 +10,14 @@ import datapunk.lake.app.output.KeyText;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.model.program.CommandName;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,6 +29,7 @@ import picocli.CommandLine.Parameters;
         description = "List, add or revoke read-only API keys for AI assistants (MCP) and scripts.",
         synopsisSubcommandLabel = "[COMMAND]")
 public final class KeysCommand implements Callable<Integer> {
+    private static final int MAX_DAYS = 3650;
     private static final List<String> KINDS =
             Stream.of(KindGroup.values()).map(KindGroup::code).toList();
 
@@ -39,7 +44,7 @@ public final class KeysCommand implements Callable<Integer> {
         return list(shared);
     }
 
-    @Command(name = "list", description = "List all API keys with their kinds of data and last use.")
+    @Command(name = "list", description = "List all API keys with their kinds of data, last use and expiry.")
     int list(@Mixin GlobalOptions options) {
         try (var lake = options.requireRunning()) {
             JsonObject keys = new SearchClient(lake).keys();
@@ -64,7 +69,19 @@ public final class KeysCommand implements Callable<Integer> {
                             required = true,
                             description = "The data that the key may read: all, or any of places, health, photos, mail,"
                                     + " calendar, appointments, contacts, web, documents, devices.")
-                    List<String> kinds) {
+                    List<String> kinds,
+            @Option(
+                            names = "--days",
+                            paramLabel = "N",
+                            description = "Make the key expire after N days. Default: never.")
+                    @Nullable
+                    Integer days) {
+        if (days != null && (days < 1 || days > MAX_DAYS)) {
+            throw new UsageException("Invalid --days \"" + days + "\". Use 1 to " + MAX_DAYS
+                    + ", or omit it for a key that never expires.");
+        }
+        Optional<Instant> expires =
+                Optional.ofNullable(days).map(valid -> Instant.now().plus(Duration.ofDays(valid)));
         for (String kind : kinds) {
             if (!kind.equals("all") && !KINDS.contains(kind)) {
                 throw new UsageException(
@@ -76,9 +93,9 @@ public final class KeysCommand implements Callable<Integer> {
                 .toList();
         String url = options.requireProcess().address().resolve("/mcp").toString();
         try (var lake = options.requireRunning()) {
-            JsonObject key = new SearchClient(lake).createKey(name, kinds.contains("all") ? all : kinds);
+            JsonObject key = new SearchClient(lake).createKey(name, kinds.contains("all") ? all : kinds, expires);
             key.put("url", url).put("config", clientConfiguration(url, key.getString("key")));
-            return print(options, key, KeyText.created(key));
+            return print(options, key, KeyText.created(key, ZoneId.systemDefault()));
         }
     }
 
