@@ -51,6 +51,7 @@
     indexes: () => import('./pages/IndexesPage.svelte'),
     accounts: () => import('./pages/AccountsPage.svelte'),
     sessions: () => import('./pages/SessionsPage.svelte'),
+    audit: () => import('./pages/AuditPage.svelte'),
     about: () => import('./pages/AboutPage.svelte'),
     parts: () => import('./pages/PartsPage.svelte'),
   }

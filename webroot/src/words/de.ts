@@ -13,7 +13,9 @@ import { items } from './de-items'
 import { people } from './de-people'
 import { vitals } from './de-vitals'
 import { accounts } from './de-accounts'
+import { audit } from './de-audit'
 import { apiKeys } from './de-keys'
+import { oidc } from './de-oidc'
 import { search } from './de-search'
 import { settings } from './de-settings'
 import { shards } from './de-shards'
@@ -78,7 +80,7 @@ export const de: Words = {
   pages: {
     life: 'Leben', day: 'Tag', map: 'Karte', places: 'Orte', place: 'Ort', trips: 'Reisen', trip: 'Reise', years: 'Jahre', memories: 'Rückblick',
     geofences: 'Geofences', family: 'Familie', photos: 'Fotos', mail: 'E-Mail', people: 'Personen', vitals: 'Gesundheit',
-    search: 'Suche', add: 'Daten hinzufügen', settings: 'Einstellungen', devices: 'Geräte', status: 'Status', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Warnungen', indexes: 'Indizes', accounts: 'Konten', sessions: 'Angemeldete Browser', about: 'Info', parts: 'Komponenten',
+    search: 'Suche', add: 'Daten hinzufügen', settings: 'Einstellungen', devices: 'Geräte', status: 'Status', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Warnungen', indexes: 'Indizes', accounts: 'Konten', sessions: 'Angemeldete Browser', audit: 'Audit-Protokoll', about: 'Info', parts: 'Komponenten',
   } satisfies Record<Page, string>,
   failed: { title: 'Diese Seite konnte nicht geladen werden', text: 'Prüfe deine Verbindung.', broken: 'Ein Fehler ist aufgetreten', brokenText: 'Diese Seite kann wegen eines Programmfehlers nicht angezeigt werden. Deine Daten sind nicht betroffen.' },
   away: {
@@ -381,6 +383,8 @@ export const de: Words = {
   immich,
   vitals,
   apiKeys,
+  oidc,
+  audit,
   accounts,
   shards,
   settings,

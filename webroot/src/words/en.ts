@@ -13,7 +13,9 @@ import { items } from './en-items'
 import { people } from './en-people'
 import { vitals } from './en-vitals'
 import { accounts } from './en-accounts'
+import { audit } from './en-audit'
 import { apiKeys } from './en-keys'
+import { oidc } from './en-oidc'
 import { search } from './en-search'
 import { settings } from './en-settings'
 import { shards } from './en-shards'
@@ -71,7 +73,7 @@ export const en = {
   pages: {
     life: 'Life', day: 'Day', map: 'Map', places: 'Places', place: 'Place', trips: 'Trips', trip: 'Trip', years: 'Years', memories: 'Memories',
     geofences: 'Geofences', family: 'Family', photos: 'Photos', mail: 'Email', people: 'People', vitals: 'Health',
-    search: 'Search', add: 'Add data', settings: 'Settings', devices: 'Devices', status: 'Status', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Alerts', indexes: 'Indexes', accounts: 'Accounts', sessions: 'Signed-in browsers', about: 'About', parts: 'Components',
+    search: 'Search', add: 'Add data', settings: 'Settings', devices: 'Devices', status: 'Status', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Alerts', indexes: 'Indexes', accounts: 'Accounts', sessions: 'Signed-in browsers', audit: 'Audit log', about: 'About', parts: 'Components',
   } satisfies Record<Page, string>,
   failed: { title: 'This page could not be loaded', text: 'Check your connection.', broken: 'Something went wrong', brokenText: 'This page could not be displayed because of a bug. Your data is not affected.' },
   away: {
@@ -378,6 +380,8 @@ export const en = {
   immich,
   vitals,
   apiKeys,
+  oidc,
+  audit,
   accounts,
   shards,
   settings,

@@ -1,7 +1,9 @@
 package datapunk.lake.app.cli;
 
 import datapunk.lake.app.cli.accounts.AccountsCommand;
+import datapunk.lake.app.cli.accounts.PasswordCommand;
 import datapunk.lake.app.cli.alerts.AlertsCommand;
+import datapunk.lake.app.cli.audit.AuditCommand;
 import datapunk.lake.app.cli.cluster.ClusterCommand;
 import datapunk.lake.app.cli.diagnostics.LogsCommand;
 import datapunk.lake.app.cli.diagnostics.ProfileCommand;
@@ -40,6 +42,7 @@ import picocli.CommandLine.ScopeType;
             DemoCommand.class,
             UpCommand.class,
             LinkCommand.class,
+            PasswordCommand.class,
             StopCommand.class,
             StatusCommand.class,
             ServiceCommand.class,
@@ -63,6 +66,7 @@ import picocli.CommandLine.ScopeType;
             ItemsCommand.class,
             KeysCommand.class,
             AccountsCommand.class,
+            AuditCommand.class,
             ExportCommand.class,
             BackupCommand.class,
             RestoreCommand.class,

@@ -18,6 +18,7 @@ import datapunk.lake.objects.bucket.BucketUrl;
 import datapunk.lake.pg.DatabaseAddress;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.ServerSettings;
+import datapunk.lake.store.audit.BackupEntries;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -41,7 +42,11 @@ public final class LakeBackups {
 
     /** Writes a backup, whether the lake is running or not. */
     public BackupTarget.Entry write(BackupTarget to) {
-        return withDatabase(lake -> to.write(lake, Manifest.Reason.REQUEST, progress));
+        return withDatabase(lake -> {
+            BackupTarget.Entry written = to.write(lake, Manifest.Reason.REQUEST, progress);
+            BackupEntries.add(lake.database());
+            return written;
+        });
     }
 
     /** Restores one member while no lake is running. */

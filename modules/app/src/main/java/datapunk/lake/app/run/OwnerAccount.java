@@ -6,6 +6,9 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.shards.ShardsApi;
 import datapunk.lake.bus.store.SessionApi;
 import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.audit.AuditAction;
+import datapunk.lake.bus.store.audit.AuditApi;
+import datapunk.lake.bus.store.audit.AuditEvent;
 import datapunk.lake.model.Owner;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -84,6 +87,7 @@ final class OwnerAccount {
         String token = AccessTokens.create();
         var renewal = new StoreApi.RenewToken(owner(bus), AccessTokens.hash(token));
         retry(() -> bus.ask(StoreApi.RENEW_TOKEN, renewal));
+        record(bus, AuditAction.TOKEN_RENEWED);
         return token;
     }
 
@@ -93,8 +97,13 @@ final class OwnerAccount {
         return retry(() -> {
             String code = AccessTokens.createCode();
             return bus.ask(SessionApi.CREATE_CODE, new SessionApi.CreateCode(owner, AccessTokens.hash(code), validity))
+                    .onSuccess(_ -> record(bus, AuditAction.SIGN_IN_LINK_CREATED))
                     .map(code);
         });
+    }
+
+    private static void record(Bus bus, AuditAction action) {
+        bus.ask(AuditApi.RECORD, new AuditEvent(Owner.ADMINISTRATOR, action, AuditEvent.Origin.COMMAND_LINE));
     }
 
     private static Owner owner(Bus bus) {

@@ -32,6 +32,7 @@ class PagesIT extends BrowserTestCase {
             "#/settings",
             "#/health",
             "#/sessions",
+            "#/audit",
             "#/about");
     private static final String WIDER_THAN_THE_SCREEN =
             "() => Math.max(document.documentElement.scrollWidth, document.querySelector('main').scrollWidth) - innerWidth";

@@ -43,7 +43,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Restores one member from a backup, by the commands that people use. */
 class AccountRestoreIT {
     private static final String POINT = "{\"_type\": \"location\", \"tst\": 1700000000, \"lon\": 13.4, \"lat\": 52.5}";
-    private static final String OTHERS = "shard_key <> 2";
+    /** The rows of other accounts, apart from the entry that a restore adds to the administrator's audit log. */
+    private static final String OTHERS = "shard_key <> 2 and r::text !~ ',backup-restored,command-line,.*,2,1.$'";
 
     @TempDir
     Path folder;
@@ -181,6 +182,16 @@ class AccountRestoreIT {
         awaitHits(lake, "xylophone", 0);
         Await.until("the later upload is deleted", () -> originals(2).equals(files));
         assertEquals("token-unknown", members.identify(oldToken));
+        assertEquals(
+                List.of(
+                        "account-reset by administrator",
+                        "account-invited by administrator",
+                        "backup-restored by command-line"),
+                AuditEntries.read(members, token, "administration").subList(1, 4));
+        assertEquals(
+                "backup-created backup-restored",
+                database.queryText(
+                        "select string_agg(action, ' ' order by at) from audit_entry where shard_key = 1 and action like 'backup-%'"));
         assertEquals("token-unknown", members.identify(anna.member.session()));
         assertEquals(List.of(401, 200), List.of(useKey(oldKey), useKey(newKey)));
         assertEquals(List.of(401, 200, 200), List.of(usePhone(stolenPhone), usePhone(keptPhone), usePhone(newPhone)));

@@ -6,6 +6,7 @@ import datapunk.lake.bus.store.audit.AuditAction;
 import datapunk.lake.bus.store.audit.AuditApi;
 import datapunk.lake.bus.store.audit.AuditEvent;
 import datapunk.lake.model.Owner;
+import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.store.audit.AuditQueue.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -35,6 +36,7 @@ public final class AuditLog {
     private Future<Void> lastPass = Future.succeededFuture();
     private boolean isPassQueued;
     private boolean isTimerSet;
+    private boolean isFailing;
 
     /** The log in this database. */
     public AuditLog(Vertx vertx, Pool pool) {
@@ -112,6 +114,11 @@ public final class AuditLog {
             return;
         }
         table.add(entry.position(), entry.event(), entry.count()).onComplete(result -> {
+            if (result.failed() && !isFailing) {
+                LOG.warning(() -> "event=audit-entries-delayed code="
+                        + SqlFaults.of(result.cause()).fault().code());
+            }
+            isFailing = result.failed();
             if (result.failed() || result.result() == AuditTable.Outcome.FENCED) {
                 refusing.add(entry.event().log());
             } else {

@@ -76,6 +76,7 @@ final class AuditTable {
                 request.after().map(Position::id).orElse(null),
                 request.limit() + 1);
         return run("list", values)
+                .recover(error -> Future.failedFuture(SqlFaults.of(error)))
                 .map(rows -> new AuditEntries(
                         rows.stream()
                                 .limit(request.limit())
@@ -104,8 +105,6 @@ final class AuditTable {
     }
 
     private Future<RowSet<Row>> run(String name, Tuple values) {
-        return pool.preparedQuery(Sql.of(AuditTable.class, name))
-                .execute(values)
-                .recover(error -> Future.failedFuture(SqlFaults.of(error)));
+        return pool.preparedQuery(Sql.of(AuditTable.class, name)).execute(values);
     }
 }

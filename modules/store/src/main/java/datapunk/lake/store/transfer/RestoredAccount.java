@@ -58,6 +58,7 @@ public final class RestoredAccount {
 
     /** Completes the load, in its transaction. */
     public void settle() throws SQLException {
+        lake.execute("restore_record", owner.shard(), exists);
         if (!exists) {
             lake.execute("restore_unconfirmed", owner.shard());
         }

@@ -23,6 +23,9 @@ update webhook w set mark = l.last, claim = null, due = now(), failures = 0 from
 -- The alerts were about the lake as it was. Conditions that still hold fire again.
 delete from alert;
 delete from alert_mute;
+-- The audit logs have lost their newer entries, and say why.
+insert into audit_entry (shard_key, action, actor)
+select shard_key, 'backup-restored', 'command-line' from account where deleted is null and fence is distinct from 'gone';
 
 -- Members may have moved to another shard since. They stay read-only until the other shards have been asked.
 update account set fence = 'unconfirmed', move_epoch = 0, move_shard = ''

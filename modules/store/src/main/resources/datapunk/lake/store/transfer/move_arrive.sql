@@ -14,6 +14,8 @@ with asked (shard_key, epoch, place) as (
     delete from family_member f using asked a where f.shard_key = a.shard_key
 ), files as (
     delete from watched_file f using asked a where f.shard_key = a.shard_key
+), recorded as (
+    insert into audit_entry (shard_key, action, actor) select shard_key, 'account-moved', 'administrator' from asked
 ), old_locks as (
     delete from original_lock l using asked a where l.shard_key = a.shard_key and l.place <> a.place returning l.*
 ), new_locks as (

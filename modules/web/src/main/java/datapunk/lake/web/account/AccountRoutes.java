@@ -5,10 +5,12 @@ import datapunk.lake.bus.Done;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.shards.Peers;
 import datapunk.lake.bus.shards.ShardsApi;
+import datapunk.lake.bus.store.audit.AuditAction;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.account.Home;
 import datapunk.lake.model.program.CommandName;
 import datapunk.lake.web.api.Params;
+import datapunk.lake.web.auth.Audit;
 import datapunk.lake.web.auth.OwnerOnly;
 import datapunk.lake.web.problem.JsonBody;
 import datapunk.lake.web.shards.KnownShards;
@@ -127,6 +129,7 @@ public final class AccountRoutes {
                         ? bus.ask(ShardsApi.PLACE, new ShardsApi.PlaceMember(name, home))
                                 .map(ShardsApi.PlacedMember::owner)
                         : local.add(name))
+                .onSuccess(member -> Audit.recordAbout(bus, ctx, member, AuditAction.ACCOUNT_ADDED, ""))
                 .compose(member -> act(INVITATION, member, invitation));
     }
 

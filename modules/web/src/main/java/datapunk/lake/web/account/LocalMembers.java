@@ -6,6 +6,9 @@ import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.account.AccountApi;
 import datapunk.lake.bus.store.account.AccountApi.AccountStatus;
 import datapunk.lake.bus.store.account.PurgeApi;
+import datapunk.lake.bus.store.audit.AuditAction;
+import datapunk.lake.bus.store.audit.AuditApi;
+import datapunk.lake.bus.store.audit.AuditEvent;
 import datapunk.lake.bus.store.shard.ShardStoreApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.web.api.LedgerJson;
@@ -54,13 +57,13 @@ public final class LocalMembers {
     Future<Owner> add(String name) {
         return bus.ask(AccountApi.ADD, new AccountApi.AddMember(name))
                 .map(StoreApi.Account::owner)
-                .onSuccess(member -> log("added", member));
+                .onSuccess(member -> log("account-added", member));
     }
 
     /** Adds a member with a number from the coordinator, unless an earlier attempt did. */
     Future<JsonObject> add(Owner member, String name) {
         return bus.ask(ShardStoreApi.CREATE_MEMBER, new ShardStoreApi.CreateMember(member, name))
-                .onSuccess(_ -> log("added", member))
+                .onSuccess(_ -> log("account-added", member))
                 .map(new JsonObject());
     }
 
@@ -86,7 +89,7 @@ public final class LocalMembers {
         return bus.ask(
                         AccountApi.INVITE,
                         new AccountApi.InviteMember(member, Token.of(code).hex(), validity))
-                .onSuccess(_ -> log("invited", member))
+                .onSuccess(_ -> record(AuditAction.ACCOUNT_INVITED, member))
                 .map(status -> JsonObject.of(
                         "account",
                         json(status),
@@ -104,13 +107,13 @@ public final class LocalMembers {
 
     private Future<JsonObject> reset(Owner member, Duration validity) {
         return bus.ask(AccountApi.RESET, new AccountApi.ResetMember(member))
-                .onSuccess(_ -> log("reset", member))
+                .onSuccess(_ -> record(AuditAction.ACCOUNT_RESET, member))
                 .compose(_ -> invite(member, validity));
     }
 
     private Future<JsonObject> setDisabled(Owner member, boolean disabled) {
         return bus.ask(AccountApi.SET_DISABLED, new AccountApi.SetDisabled(member, disabled))
-                .onSuccess(_ -> log(disabled ? "disabled" : "enabled", member))
+                .onSuccess(_ -> record(disabled ? AuditAction.ACCOUNT_DISABLED : AuditAction.ACCOUNT_ENABLED, member))
                 .map(status -> JsonObject.of("account", json(status)));
     }
 
@@ -129,7 +132,7 @@ public final class LocalMembers {
                     return bus.ask(AccountApi.DELETE, new AccountApi.DeleteMember(member));
                 })
                 .map(status -> {
-                    log("deleting", member);
+                    log("account-deleting", member);
                     return JsonObject.of("account", json(status));
                 });
     }
@@ -173,7 +176,13 @@ public final class LocalMembers {
                 .put("uploadedBytes", uploadedBytes);
     }
 
+    /** The member's own entry. The administrator's is made where the request arrives, which may be another shard. */
+    private void record(AuditAction action, Owner member) {
+        log(action.code(), member);
+        bus.ask(AuditApi.RECORD, new AuditEvent(member, action, AuditEvent.Origin.ADMINISTRATOR));
+    }
+
     private static void log(String change, Owner member) {
-        LOG.info(() -> "event=account-" + change + " account=" + member.shard());
+        LOG.info(() -> "event=" + change + " account=" + member.shard());
     }
 }

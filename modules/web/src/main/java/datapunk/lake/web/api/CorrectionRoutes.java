@@ -4,9 +4,11 @@ import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.media.MediaApi;
 import datapunk.lake.bus.store.StoreApi;
+import datapunk.lake.bus.store.audit.AuditAction;
 import datapunk.lake.bus.store.correction.CorrectionJson;
 import datapunk.lake.bus.store.deletion.DeletionApi;
 import datapunk.lake.model.correction.Correction;
+import datapunk.lake.web.auth.Audit;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.problem.JsonBody;
 import io.vertx.core.json.DecodeException;
@@ -49,6 +51,9 @@ public final class CorrectionRoutes {
                     JsonObject answer = new JsonObject()
                             .put("ids", done.ids().stream().map(UUID::toString).toList());
                     done.deleted().ifPresent(deleted -> answer.put("deleted", DeletionRoutes.json(deleted)));
+                    if (corrections.getFirst() instanceof Correction.Delete) {
+                        Audit.record(bus, ctx, Caller.of(ctx).owner(), AuditAction.PERIOD_DELETED, "");
+                    }
                     ctx.json(answer);
                     if (done.deleted().isPresent()) { // uploads are deleted only after their media are saved
                         bus.ask(

@@ -6,9 +6,11 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.account.AccountApi;
+import datapunk.lake.bus.store.audit.AuditAction;
 import datapunk.lake.bus.store.export.ExportApi;
 import datapunk.lake.model.Owner;
 import datapunk.lake.objects.originals.OriginalStore;
+import datapunk.lake.web.auth.Audit;
 import datapunk.lake.web.auth.Authenticator;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.export.Export;
@@ -124,6 +126,7 @@ public final class ExportRoutes {
         ctx.addHeadersEndHandler(_ -> {
             if (response.getStatusCode() == 200) {
                 response.putHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"" + file + "\"");
+                record(ctx, permit.owner(), request);
             }
         });
         switch (request) {
@@ -147,6 +150,14 @@ public final class ExportRoutes {
                         (progress, out) -> new AccountArchive(bus, progress, new ExportZip(out, origin))
                                 .write(Optional.of(originals).filter(_ -> withOriginals)));
             }
+        }
+    }
+
+    private void record(RoutingContext ctx, Owner owner, ExportRequest request) {
+        if (request instanceof ExportRequest.Archive(boolean withOriginals)) {
+            Audit.record(bus, ctx, owner, AuditAction.ACCOUNT_EXPORTED, withOriginals ? "originals" : "");
+        } else {
+            Audit.record(bus, ctx, owner, AuditAction.DATA_EXPORTED, request.name() + "." + request.extension());
         }
     }
 

@@ -1,0 +1,105 @@
+package datapunk.lake.web.audit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.yaml.snakeyaml.Yaml;
+
+/** Whoever adds an operation that writes must decide whether the audit log records it. */
+class AuditRulesTest {
+    private static final Set<String> WRITING = Set.of("post", "put", "patch", "delete");
+
+    /** Phones send all day, and the shard that the administrator asks records what it tells the others. */
+    private static final Set<String> UNRECORDED_ACCESS = Set.of("device", "shard");
+
+    private static final String RECORDED_BY_THEIR_ROUTES = """
+            POST /api/session
+            POST /api/session/password
+            PUT /api/password
+            POST /api/password/delete
+            POST /api/oidc/sign-in
+            POST /api/oidc/link
+            DELETE /api/oidc/identities/{id}
+            POST /api/keys
+            DELETE /api/keys/{id}
+            POST /api/accounts
+            POST /api/corrections
+            """;
+
+    private static final String NOT_RECORDED = """
+            # These only read, or test.
+            POST /api/search
+            POST /mcp
+            POST /api/live/mappings/preview
+            POST /api/webhooks/{id}/test
+            POST /api/alerts/check
+            POST /api/alerts/receivers/{name}/test
+            # These only prepare what is recorded later, or continue the same session.
+            POST /api/oidc/sign-in/start
+            POST /api/oidc/link/start
+            POST /api/export/link
+            POST /api/session/handover
+            # These add data or derive it again. Imports have their own history.
+            POST /api/uploads
+            PATCH /api/uploads/{id}
+            DELETE /api/uploads/{id}
+            POST /api/imports
+            POST /api/imports/sample
+            POST /api/imports/{id}/cancel
+            POST /api/imports/{id}/pause
+            POST /api/imports/{id}/resume
+            POST /api/imports/{id}/reread
+            POST /api/live/devices/{id}/reread
+            POST /api/immich/sync
+            POST /api/media/copy
+            POST /api/media/scan
+            POST /api/rebuild
+            # These are edits that can be changed back.
+            DELETE /api/corrections/{id}
+            POST /api/items/hide
+            POST /api/items/restore
+            POST /api/geofences
+            PATCH /api/geofences/{id}
+            PATCH /api/live/devices/{id}
+            PUT /api/search/settings
+            """;
+
+    private static Set<String> readWritingOperations() throws IOException {
+        try (InputStream in = AuditRulesTest.class.getResourceAsStream("/datapunk/lake/web/openapi.yaml")) {
+            Map<String, Map<String, Map<String, Object>>> document = new Yaml().load(in);
+            var operations = new TreeSet<String>();
+            document.get("paths")
+                    .forEach((path, methods) -> methods.forEach((method, value) -> {
+                        if (WRITING.contains(method)
+                                && !UNRECORDED_ACCESS.contains(((Map<?, ?>) value).get("x-access"))) {
+                            operations.add(method.toUpperCase(Locale.ROOT) + " " + path);
+                        }
+                    }));
+            return operations;
+        }
+    }
+
+    @Test
+    void everyWritingOperationIsRecordedOrDeliberatelyNot() throws IOException {
+        List<String> decided = Stream.concat(
+                        AuditRules.ALL.stream().map(AuditRule::operation).distinct(),
+                        (RECORDED_BY_THEIR_ROUTES + NOT_RECORDED).lines().filter(line -> !line.startsWith("#")))
+                .toList();
+        Set<String> undecided = readWritingOperations();
+        assertEquals(
+                List.of(),
+                decided.stream()
+                        .filter(operation -> !undecided.remove(operation))
+                        .toList(),
+                "These are listed twice, or are not in openapi.yaml.");
+        assertEquals(Set.of(), undecided, "Add these to AuditRules, or to a list in this test.");
+    }
+}
