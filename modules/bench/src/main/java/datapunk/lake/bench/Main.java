@@ -23,6 +23,7 @@ import picocli.CommandLine.Command;
             CalendarBench.class,
             PeopleBench.class,
             AccountsBench.class,
+            SignInBench.class,
             ShardsBench.class,
             ExportBench.class,
             MediaBench.class,

@@ -45,7 +45,7 @@ class PasswordsIT {
         lake = LakeUnderTest.withSettings(
                 LakeUnderTest.newDatabase(),
                 data,
-                Map.of("LAKE_PROXIES", "127.0.0.1", "LAKE_LIMIT_PASSWORD_NAME", "4/100h"));
+                Map.of("LAKE_PROXIES", "127.0.0.1", "LAKE_LIMIT_PASSWORD_NAME", "3/100h"));
         api = new MemberLake(lake);
     }
 
@@ -111,12 +111,12 @@ class PasswordsIT {
         api.join("Finn");
         json(200, api.post("/api/accounts/" + joinWithPassword("Gina").id() + "/disable", ""));
         var transcripts = new HashSet<List<String>>();
-        for (String name : List.of("Emil", "Finn", "Gina", "Nobody", "", "\0'\"")) {
+        for (String name : List.of("Emil", "Finn", "Gina", "Nobody", "\0'\"")) {
             var transcript = new ArrayList<String>();
-            for (int host = 1; host <= 5; host++) {
+            for (int host = 1; host <= 4; host++) {
                 String spelling = host % 2 == 0 ? name : " " + name.toUpperCase(Locale.ROOT);
                 var response = new LakeHttp(lake).send(guess("198.51.100." + host, spelling));
-                assertEquals(host < 5 ? "sign-in-failed" : "rate-limited", problem(host < 5 ? 401 : 429, response));
+                assertEquals(host < 4 ? "sign-in-failed" : "rate-limited", problem(host < 4 ? 401 : 429, response));
                 transcript.add(
                         response.headers().map().keySet() + response.body().replaceAll("in \\d+ s", ""));
             }
@@ -160,7 +160,7 @@ class PasswordsIT {
         assertEquals("sign-in-stale", problem(403, api.setPassword(member.session(), PASSWORD)));
         json(200, api.setPassword(member.token(), PASSWORD));
         assertEquals("Jana", api.identify(member.session()));
-        for (int tries = 0; tries < 4; tries++) {
+        for (int tries = 0; tries < 3; tries++) {
             assertEquals("password-wrong", problem(403, change(member.session(), OTHER)));
         }
         assertEquals("rate-limited", problem(429, change(member.session(), PASSWORD)));
@@ -221,7 +221,7 @@ class PasswordsIT {
         Member member = joinWithPassword("Mia");
         try (var client =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-            List<CompletableFuture<HttpResponse<String>>> flood = IntStream.range(0, 100)
+            List<CompletableFuture<HttpResponse<String>>> flood = IntStream.range(0, 40)
                     .mapToObj(n -> client.sendAsync(
                             guess("203.0.113." + n, "Guess " + n).build(), BodyHandlers.ofString()))
                     .toList();

@@ -10,6 +10,7 @@ import datapunk.lake.bus.store.account.PasswordApi.Stored;
 import datapunk.lake.bus.store.audit.SignInMethod;
 import datapunk.lake.edge.PasswordLimits.Outcome;
 import datapunk.lake.model.Owner;
+import datapunk.lake.model.account.AccountName;
 import datapunk.lake.web.auth.Audit;
 import datapunk.lake.web.auth.Authenticator;
 import datapunk.lake.web.auth.BrowserName;
@@ -77,7 +78,7 @@ public final class PasswordSignIn {
     }
 
     private Future<Checked> check(RoutingContext ctx, String name, String password) {
-        var request = new PasswordApi.FindPassword(name);
+        var request = new PasswordApi.FindPassword(AccountName.parse(name).orElse(""));
         Future<PasswordApi.Found> here = bus.ask(PasswordApi.FIND, request);
         Future<PasswordSettings> elsewhere = shards.current().isSharded()
                 ? bus.ask(ShardsApi.FIND_PASSWORD, request)
