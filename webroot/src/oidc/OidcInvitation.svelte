@@ -8,6 +8,7 @@
   import ProviderButton from './ProviderButton.svelte'
 
   /** Offers to link an identity once an invitation is accepted. */
+  let { onlinked }: { onlinked?: () => void } = $props()
   const s = w.oidc
   const hasReturned = takeLinked()
   let name = $state<string | undefined>()
@@ -20,6 +21,7 @@
     const found = await providerName()
     if (found) label = (await identities()).at(-1)?.label
     name = found
+    if (hasReturned) onlinked?.()
   }
 </script>
 
@@ -27,7 +29,7 @@
   <section data-testid="oidc-invitation">
     <h2>{s.signIn(name)}</h2>
     {#if label !== undefined}
-      <p role="status" tabindex="-1" {@attach (status) => void (hasReturned && status.focus())}>{s.linkedAs(name, label)}</p>
+      <p role="status">{s.linkedAs(name, label)}</p>
     {:else}
       <p class="dim">{s.invitation(name)} {invitation.token ? s.tokenKept : ''}</p>
       <ProviderButton label={s.link(name)} flow={() => ({ purpose: 'link', hash: location.hash })} />
@@ -44,9 +46,5 @@
     max-width: 640px;
     margin-top: var(--s24);
     overflow-wrap: anywhere;
-  }
-
-  p {
-    outline: 0;
   }
 </style>

@@ -3,6 +3,7 @@
   import { ApiError, errorText, secret } from '../api/http'
   import * as api from '../api/lake'
   import { type PasswordStatus, passwordStatus } from '../api/password'
+  import OidcInvitation from '../oidc/OidcInvitation.svelte'
   import CopyValue from '../parts/CopyValue.svelte'
   import Rich from '../parts/Rich.svelte'
   import PasswordForm from '../password/PasswordForm.svelte'
@@ -17,6 +18,8 @@
   let busy = $state(false)
   let password = $state.raw<PasswordStatus | undefined>()
   let isPasswordSaved = $state(false)
+  let isLinked = $state(false)
+  const isReady = $derived(isPasswordSaved || isLinked)
 
   $effect(() => {
     if (invitation.isAccepted || invitation.token) passwordStatus().then((found) => (password = found), (e: unknown) => (error = errorText(e)))
@@ -43,19 +46,20 @@
 
 <main id="main" data-idle="true">
   {#if invitation.isAccepted || invitation.token}
-    <h1 class="large"><Rich text={isPasswordSaved ? s.passwordSaved : password?.changed ? s.newPasswordTitle : s.passwordTitle} /></h1>
-    {#if password}
+    <h1 class="large"><Rich text={isPasswordSaved ? s.passwordSaved : isLinked ? w.oidc.ready : password?.changed ? s.newPasswordTitle : s.passwordTitle} /></h1>
+    {#if password && !isLinked}
       <p class="lead dim">{isPasswordSaved ? w.accounts.password.signInAs(password.name) : s.passwordText}</p>
       {#if !isPasswordSaved}<PasswordForm status={password} ondone={() => (isPasswordSaved = true)} />{/if}
     {/if}
     {#if error}<p class="wrong" role="alert">{error}</p>{/if}
+    <OidcInvitation onlinked={() => (isLinked = true)} />
     {#if invitation.token}
       <h2>{s.tokenTitle}</h2>
-      <p class="dim">{isPasswordSaved ? s.tokenOptional : s.tokenText}</p>
+      <p class="dim">{isReady ? s.tokenOptional : s.tokenText}</p>
       <dl class="card" data-testid="new-token"><CopyValue label={w.settings.signIn.token} value={invitation.token} /></dl>
     {/if}
     <p class="actions">
-      {#if isPasswordSaved}<button class="button primary" onclick={() => invitation.finish()} {@attach (button) => button.focus()}>{s.open}</button>
+      {#if isReady}<button class="button primary" onclick={() => invitation.finish()} {@attach (button) => button.focus()}>{s.open}</button>
       {:else}<button class="button" onclick={() => invitation.finish()}>{invitation.token ? s.saved : s.cancel}</button>{/if}
     </p>
   {:else}

@@ -7,6 +7,7 @@
   import { matterOf } from '../logic/health'
   import { kindCounts } from '../logic/kinds'
   import { yearOf } from '../logic/life'
+  import OidcSettings from '../oidc/OidcSettings.svelte'
   import Rich from '../parts/Rich.svelte'
   import SystemLinks from '../parts/SystemLinks.svelte'
   import Town from '../parts/Town.svelte'
@@ -134,6 +135,7 @@
         <Section title={w.accounts.yours}><p class="line"><span><bdi>{lake.session.account.name}</bdi> <span class="dim">{w.accounts.privacy}</span></span></p></Section>
       {/if}
       {#if lake.session && !lake.session.open}<PasswordSettings onchange={() => load().catch((e: unknown) => lake.report(e))} />{/if}
+      <OidcSettings />
       <Section title={s.browsers}>
         {#if lake.session?.open}<p class="line">{s.open}</p>
         {:else}

@@ -8,6 +8,7 @@
   import { hereOn, today } from '../logic/format'
   import { Life } from '../logic/life'
   import { yearsLayout } from '../logic/ribbon'
+  import OidcSignIn from '../oidc/OidcSignIn.svelte'
   import Rich from '../parts/Rich.svelte'
   import Ribbon from '../parts/Ribbon.svelte'
   import { describePasswordError } from '../password/errors'
@@ -106,6 +107,7 @@
       </form>
     {/if}
     {#if error}<p class="wrong" id="token-error" role="alert">{error}</p>{/if}
+    <OidcSignIn />
     {#if method}
       <p class="help"><button class="link" onclick={switchMethod}>{method === 'token' ? p.usePassword : p.useToken}</button></p>
       <p class="dim help">{lake.linkRefused ? `${s.usedText} ` : ''}<Rich text={method === 'token' ? s.help(command('link')) : p.help(command('link'))} /></p>

@@ -9,6 +9,7 @@ export const oidc: typeof en = {
   signInFailed: 'Anmeldung fehlgeschlagen',
   linkFailed: 'Verknüpfung fehlgeschlagen',
   back: 'Zurück',
+  ready: 'Dein Konto ist *bereit*',
   invitation: (provider) => `Wenn du ein Konto bei ${provider} hast, verknüpfe es, um dich ohne eigenes Passwort anzumelden.`,
   tokenKept: 'Danach kommst du zu dieser Seite zurück. Lass diesen Tab offen, oder speichere zuerst dein Zugangstoken.',
   linkedAs: (provider, label) => `Du kannst dich jetzt mit ${provider}${label && ` als ${label}`} anmelden.`,

@@ -7,6 +7,7 @@ export const oidc = {
   signInFailed: 'Sign-in failed',
   linkFailed: 'Linking failed',
   back: 'Back',
+  ready: 'Your account is *ready*',
   invitation: (provider: string) => `If you have an account at ${provider}, link it to sign in without a separate password.`,
   tokenKept: 'You return to this page afterwards. Keep this tab open, or save your access token first.',
   linkedAs: (provider: string, label: string) => `You can now sign in with ${provider}${label && ` as ${label}`}.`,

@@ -24,8 +24,13 @@ public final class ShardedLakes implements AutoCloseable {
 
     /** Starts the coordinator, and joins a lake for each name. */
     public ShardedLakes(Path folder, String... others) {
+        this(folder, Map.of(), others);
+    }
+
+    /** The same, with the coordinator's settings in these environment variables. */
+    public ShardedLakes(Path folder, Map<String, String> variables, String... others) {
         this.folder = folder;
-        startStandalone("main");
+        startStandalone("main", variables);
         for (String name : others) {
             startStandalone(name);
             json(201, join(name));

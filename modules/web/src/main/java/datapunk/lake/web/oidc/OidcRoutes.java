@@ -17,7 +17,6 @@ import datapunk.lake.web.auth.BrowserName;
 import datapunk.lake.web.auth.Caller;
 import datapunk.lake.web.auth.Client;
 import datapunk.lake.web.auth.Token;
-import datapunk.lake.web.forward.ShardRouter;
 import datapunk.lake.web.problem.JsonBody;
 import datapunk.lake.web.problem.Problem;
 import datapunk.lake.web.shards.KnownShards;
@@ -35,6 +34,7 @@ import java.util.UUID;
 /** Signs in through the provider, and links and unlinks identities. For one event loop. */
 public final class OidcRoutes {
     private static final int BODY_LIMIT = 8192;
+    private static final int CONFLICT = 409;
     private static final Fault NO_PROVIDER = Fault.missing(
             "oidc-off", "This server has no OpenID Connect provider. The administrator can set lake.oidc.issuer.");
     private static final Fault WRONG_STATE =
@@ -219,9 +219,12 @@ public final class OidcRoutes {
                 .put("last_used", linked.lastUsed().map(Instant::toString).orElse(null));
     }
 
+    /** The status is not 421, because browsers then repeat the request, and the code works only once. */
     private static Future<Void> sendAddress(RoutingContext ctx, Peer shard) {
-        ShardRouter.sendAddress(ctx, shard);
-        return Future.succeededFuture();
+        var problem = new Problem(
+                CONFLICT, "shard-elsewhere", "This account is on another server. Sign in at " + shard.url() + ".");
+        ctx.response().setStatusCode(CONFLICT).putHeader(HttpHeaders.CONTENT_TYPE, Problem.MEDIA_TYPE);
+        return send(ctx, problem.json().put("url", shard.url()));
     }
 
     private static Future<Void> send(RoutingContext ctx, JsonObject json) {
