@@ -3,6 +3,7 @@
   import { AUDIT_CATEGORIES, type AuditCategory, type AuditEntries, type AuditEntry, listAuditEntries } from '../api/audit'
   import { errorText } from '../api/http'
   import { dateTime } from '../logic/format'
+  import Rich from '../parts/Rich.svelte'
   import { lake } from '../state/lake.svelte'
   import { w } from '../words'
 
@@ -57,7 +58,7 @@
 
 <div class="page" data-idle={!loading}>
   <p><a class="link" href="#/settings">{w.bar.settings}</a></p>
-  <h1 class="large">{w.pages.audit}</h1>
+  <h1 class="large"><Rich text="*{w.pages.audit}*" /></h1>
   <p class="lead dim">{lake.isOwner ? s.leadOwner : s.lead}</p>
   <div class="filter" role="group" aria-label={s.filter}>
     {#each ['', ...AUDIT_CATEGORIES] as const as one (one)}

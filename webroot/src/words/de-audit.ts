@@ -14,7 +14,7 @@ export const audit: typeof en = {
   times: (n) => `${count(n)}-mal`,
   deletedAccount: (id) => `gelöschtes Konto ${id}`,
   originals: 'mit Originaldateien',
-  actors: { member: 'Von dir', administrator: 'Vom Administrator', 'command-line': 'Durch einen Befehl auf dem Server', unknown: '' },
+  actors: { member: 'Von deinem Konto', administrator: 'Vom Administrator', 'command-line': 'Durch einen Befehl auf dem Server', unknown: '' },
   methods: { token: 'mit einem Zugangstoken', link: 'mit einem Link', invitation: 'mit einer Einladung', password: 'mit einem Passwort', 'openid-connect': 'mit OpenID Connect' },
   actions: {
     'sign-in': 'Angemeldet',

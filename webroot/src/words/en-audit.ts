@@ -14,7 +14,7 @@ export const audit = {
   times: (n: number) => `${count(n)} times`,
   deletedAccount: (id: number) => `deleted account ${id}`,
   originals: 'with original files',
-  actors: { member: 'By you', administrator: 'By the administrator', 'command-line': 'By a command on the server', unknown: '' },
+  actors: { member: 'From your account', administrator: 'By the administrator', 'command-line': 'By a command on the server', unknown: '' },
   methods: { token: 'with an access token', link: 'with a link', invitation: 'with an invitation', password: 'with a password', 'openid-connect': 'with OpenID Connect' } as Record<string, string>,
   actions: {
     'sign-in': 'Signed in',

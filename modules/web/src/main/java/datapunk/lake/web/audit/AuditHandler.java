@@ -14,13 +14,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import java.util.stream.Collectors;
 
 /** Records the successful requests that {@link AuditRules} lists, and downloads of lists. It follows the sign-in. */
 public final class AuditHandler implements Handler<RoutingContext> {
-    private static final Logger LOG = Logger.getLogger(AuditHandler.class.getName());
     private static final Map<String, List<AuditRule>> RULES =
             AuditRules.ALL.stream().collect(Collectors.groupingBy(AuditRule::operation));
 
@@ -34,14 +31,7 @@ public final class AuditHandler implements Handler<RoutingContext> {
     @Override
     public void handle(RoutingContext ctx) {
         for (AuditRule rule : findRules(ctx)) {
-            ctx.addHeadersEndHandler(_ -> {
-                try {
-                    record(ctx, rule);
-                } catch (RuntimeException e) {
-                    // The change is committed, so its response must still be sent.
-                    LOG.log(Level.SEVERE, e, () -> "event=audit-entry-lost route=\"" + rule.operation() + "\"");
-                }
-            });
+            ctx.addHeadersEndHandler(_ -> record(ctx, rule));
         }
         ctx.next();
     }
