@@ -842,7 +842,7 @@ paths:
       summary: Create a browser session for a linked identity.
       description: |
         Fails with `oidc-state-wrong`, `oidc-code-refused`, `oidc-failed`, `identity-unknown` or `account-disabled`. If the
-        account is on another shard, the response is 421 `shard-elsewhere` with its `url`, where a new sign-in must start.
+        account is on another shard, the response is 409 `shard-elsewhere` with its `url`, where a new sign-in must start.
       security: []
       requestBody:
         required: true
