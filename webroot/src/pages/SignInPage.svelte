@@ -162,6 +162,7 @@
   }
 
   .wrong {
+    max-width: 560px;
     margin-bottom: var(--s8);
     font: var(--t16);
   }

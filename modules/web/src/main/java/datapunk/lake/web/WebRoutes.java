@@ -102,6 +102,7 @@ final class WebRoutes {
     private final DeletionVerticle deletions;
     private final KnownShards shards;
     private final HomeShards homes;
+    private final OidcRoutes oidc;
     private final PasswordHasher hasher;
     private final BodyMemory bodies = new BodyMemory();
     private final RecentExports recentExports = new RecentExports();
@@ -121,6 +122,8 @@ final class WebRoutes {
         this.shards = new KnownShards(bus);
         this.homes = new HomeShards(bus, shards, connections.edge().limits());
         this.hasher = new PasswordHasher(vertx, connections.edge().limits().passwords());
+        this.oidc = new OidcRoutes(
+                vertx, bus, config.oidc(), shards, connections.edge().limits());
         this.mcp = new McpEndpoint(bus, config.version());
         this.phoneAddress = () -> PhoneAddress.onlyHere(config.port());
         this.startId = UUID.randomUUID().toString().substring(0, 8);
@@ -163,8 +166,6 @@ final class WebRoutes {
         health.addPublic(router, signInHandler::caller);
         session.addPublic(router, shardRouter::routeSignIn);
         new PasswordSignIn(bus, hasher, shards, shardRouter).addPublic(router);
-        var oidc = new OidcRoutes(
-                vertx, bus, config.oidc(), shards, connections.edge().limits());
         oidc.addPublic(router);
         var members = new LocalMembers(bus, shards, () -> phoneAddress.get(), deletions);
         var accounts = new AccountRoutes(bus, WebConfig.OWNER, config.open(), shards, members);

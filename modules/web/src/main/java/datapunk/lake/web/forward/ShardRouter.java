@@ -116,8 +116,7 @@ public final class ShardRouter {
         forward(ctx, new Lookup(hash, 0), shard, Optional.ofNullable(ctx.body().buffer()));
     }
 
-    /** Tells a browser the address of the shard at which it must sign in. */
-    public static void sendAddress(RoutingContext ctx, Peer shard) {
+    private static void sendAddress(RoutingContext ctx, Peer shard) {
         var problem = new Problem(
                 MISDIRECTED, "shard-elsewhere", "This account is on another server. Sign in at " + shard.url() + ".");
         ctx.response()
