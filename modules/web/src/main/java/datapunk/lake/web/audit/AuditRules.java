@@ -2,6 +2,7 @@ package datapunk.lake.web.audit;
 
 import static datapunk.lake.web.audit.AuditRule.on;
 
+import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.audit.AuditAction;
 import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.Caller;
@@ -98,7 +99,7 @@ final class AuditRules {
     private static String readHost(RoutingContext ctx) {
         try {
             return Objects.toString(new URI(field("url").apply(ctx).strip().replaceAll("[{}]", "")).getHost(), "");
-        } catch (URISyntaxException _) {
+        } catch (URISyntaxException | FaultException _) { // The route of webhooks also accepts invalid UTF-8.
             return "";
         }
     }
