@@ -1,9 +1,9 @@
 package datapunk.lake.web;
 
-import datapunk.lake.web.oidc.OidcConfig;
 import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.program.CommandName;
+import datapunk.lake.web.oidc.OidcConfig;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;

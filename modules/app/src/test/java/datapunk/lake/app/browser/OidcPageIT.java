@@ -24,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,7 +74,7 @@ class OidcPageIT extends BrowserTestCase {
 
     /** Sends a request from outside the page, with the provider's cookies but without the page's session. */
     private APIResponse send(BrowserSession tab, String bearer, String request, JsonObject body) {
-        String[] parts = request.split(" ");
+        String[] parts = request.split(" ", 2);
         var options = RequestOptions.create()
                 .setMethod(parts[0])
                 .setHeader("Authorization", "Bearer " + bearer)
@@ -111,7 +112,7 @@ class OidcPageIT extends BrowserTestCase {
             assertEquals(303, response.status(), response.text());
             url = URI.create(url).resolve(response.headers().get("location")).toString();
         }
-        for (String parameter : URI.create(url).getQuery().split("&")) {
+        for (String parameter : URI.create(url).getQuery().split("&", -1)) {
             String[] pair = parameter.split("=", 2);
             flow.put(pair[0], pair[1]);
         }
@@ -158,6 +159,7 @@ class OidcPageIT extends BrowserTestCase {
             logIn(phone, "ann");
             phone.awaitText("You can now sign in with Home ID as ann.");
             assertThat(phone.byTestId("new-token")).containsText(token);
+            phone.checkPage("oidc-linked-phone");
 
             desktop.go("#/settings").button(SIGN_IN).waitFor();
             desktop.checkPage("oidc-sign-in-desktop");
@@ -193,12 +195,27 @@ class OidcPageIT extends BrowserTestCase {
         try (BrowserSession tab = openTab(Screen.PHONE)) {
             String session = addLinkedMember(tab, "bea");
             JsonObject begun = authorize(tab, session, "link", "bea");
-            tab.page.navigate(lake.link());
-            tab.byTestId("empty").waitFor();
-            lake.database().execute("update session set created = now() - interval '16 minutes'");
+            String administrator = openSession(tab, lake.token());
+            JsonObject taken = authorize(tab, administrator, "link", "bea");
+            assertRefused(409, "identity-taken", send(tab, administrator, "POST oidc/link", taken));
+            ageSessions();
             assertRefused(403, "sign-in-stale", send(tab, session, "POST oidc/link", begun));
             assertRefused(403, "sign-in-stale", send(tab, lake.token(), "POST oidc/link/start", createSecret()));
+        }
+    }
 
+    private void ageSessions() {
+        lake.database().execute("update session set created = now() - interval '16 minutes'");
+    }
+
+    @Test
+    @Tag("slow")
+    void settingsExplainWhyLinkingFailsUntilItSucceeds() {
+        try (BrowserSession tab = openTab(Screen.PHONE)) {
+            addLinkedMember(tab, "hal");
+            tab.page.navigate(lake.link());
+            tab.byTestId("empty").waitFor();
+            ageSessions();
             tab.go("#/settings").button(LINK).click();
             tab.button("Sign in again").scrollIntoViewIfNeeded();
             tab.checkPage("oidc-stale-phone");
@@ -206,7 +223,10 @@ class OidcPageIT extends BrowserTestCase {
             tab.page.getByLabel("Access token").fill(lake.token());
             tab.page.keyboard().press("Enter");
             tab.button(LINK).click();
-            logIn(tab, "bea");
+            tab.button("Cancel").click();
+            tab.awaitText("The sign-in was cancelled");
+            tab.button("Try again").click();
+            logIn(tab, "hal");
             tab.awaitText("already linked to another account");
             tab.page.context().clearCookies();
             tab.button("Try again").click();
@@ -248,9 +268,6 @@ class OidcPageIT extends BrowserTestCase {
     void aCodeWorksOnceAndOnlyInItsOwnFlow() {
         try (BrowserSession tab = openTab(Screen.DESKTOP)) {
             tab.go("").button(SIGN_IN).click();
-            tab.button("Cancel").click();
-            tab.awaitText("The sign-in was cancelled");
-            tab.button("Try again").click();
             tab.page.getByLabel("Provider user").waitFor();
 
             String session = addLinkedMember(tab, "dan");

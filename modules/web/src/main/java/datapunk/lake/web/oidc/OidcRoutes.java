@@ -31,7 +31,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Signs in through the provider, and links and unlinks identities. For one event loop. */
+/** Signs in through the provider, and links and unlinks identities. All event loops share one instance. */
 public final class OidcRoutes {
     private static final int BODY_LIMIT = 8192;
     private static final int CONFLICT = 409;

@@ -3,6 +3,7 @@ package datapunk.lake.web.oidc;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.bus.store.oidc.IdentityApi.Identity;
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The client of the configured provider. It first contacts the provider when somebody signs in, and remembers nothing
- * for longer than a second, so outages and new keys need no restart. For one event loop.
+ * for longer than a second, so outages and new keys need no restart. Thread-safe.
  */
 final class Provider {
     private static final Logger LOG = Logger.getLogger(Provider.class.getName());
@@ -31,10 +32,11 @@ final class Provider {
     private final OidcConfig config;
     private final ProviderHttp http;
     private @Nullable Future<Metadata> discovery;
-    private String lastWarning = "";
+    private volatile String lastWarning = "";
 
-    /** The parts of a discovery document that the flow needs. */
-    private record Metadata(String issuer, String authorizationUrl, String tokenUrl, String keysUrl) {}
+    /** The parts of a discovery document that the flow needs, and the library's client for them. */
+    private record Metadata(
+            String issuer, String authorizationUrl, String tokenUrl, String keysUrl, OAuth2Auth library) {}
 
     Provider(Vertx vertx, OidcConfig config) {
         this.vertx = vertx;
@@ -59,14 +61,22 @@ final class Provider {
     }
 
     /** Concurrent requests share one result, also a failure, so that they cannot flood the provider. */
-    private Future<Metadata> discover() {
+    private synchronized Future<Metadata> discover() {
         Future<Metadata> shared = discovery;
         if (shared == null) {
             shared = http.get(config.discoveryUrl()).map(this::parseMetadata);
             discovery = shared;
-            shared.onComplete(_ -> vertx.setTimer(DISCOVERY_MILLIS, _ -> discovery = null));
+            shared.onComplete(result -> vertx.setTimer(DISCOVERY_MILLIS, _ -> forget(result)));
         }
-        return shared;
+        // The caller continues on its own event loop.
+        return Future.fromCompletionStage(shared.toCompletionStage(), vertx.getOrCreateContext());
+    }
+
+    private synchronized void forget(AsyncResult<Metadata> result) {
+        discovery = null;
+        if (result.succeeded()) {
+            result.result().library().close();
+        }
     }
 
     private Metadata parseMetadata(JsonObject document) {
@@ -75,11 +85,14 @@ final class Provider {
             throw ProviderFaults.invalid(
                     "The provider's issuer is " + issuer + ", not " + config.issuer() + ". Check lake.oidc.issuer.");
         }
+        String authorizationUrl = requireUrl(document, "authorization_endpoint");
+        var options = new OAuth2Options().setClientId(config.clientId()).setAuthorizationPath(authorizationUrl);
         return new Metadata(
                 issuer,
-                requireUrl(document, "authorization_endpoint"),
+                authorizationUrl,
                 requireUrl(document, "token_endpoint"),
-                requireUrl(document, "jwks_uri"));
+                requireUrl(document, "jwks_uri"),
+                OAuth2Auth.create(vertx, options));
     }
 
     private static String requireUrl(JsonObject document, String field) {
@@ -90,7 +103,7 @@ final class Provider {
                 + ". If the provider is behind a proxy, check its forwarded headers.");
     }
 
-    private String buildUrl(Metadata metadata, Flow flow) {
+    private static String buildUrl(Metadata metadata, Flow flow) {
         var request = new OAuth2AuthorizationURL()
                 .setRedirectUri(flow.redirectUri())
                 .setScopes(SCOPES)
@@ -103,10 +116,8 @@ final class Provider {
             request.setPrompt("login");
         }
         String endpoint = metadata.authorizationUrl();
-        OAuth2Auth library = OAuth2Auth.create(
-                vertx, new OAuth2Options().setClientId(config.clientId()).setAuthorizationPath(endpoint));
-        String query = library.authorizeURL(request).substring(endpoint.length() + 1);
-        library.close();
+        // The library always appends a question mark, even if the endpoint has a query.
+        String query = metadata.library().authorizeURL(request).substring(endpoint.length() + 1);
         return endpoint + (endpoint.contains("?") ? "&" : "?") + query;
     }
 
