@@ -139,6 +139,7 @@ class AccountRestoreIT {
         var ben = new RestorableMember(lake, "Ben", folder);
         String oldToken = anna.member.token();
         JsonObject oldKey = addKey(oldToken, "Old");
+        json(200, members.setPassword(oldToken, "a stolen password"));
         JsonObject stolenPhone = addPhone(oldToken, "Stolen");
         JsonObject keptPhone = addPhone(oldToken, "Kept");
         List<String> files = originals(2);
@@ -182,6 +183,7 @@ class AccountRestoreIT {
         awaitHits(lake, "xylophone", 0);
         Await.until("the later upload is deleted", () -> originals(2).equals(files));
         assertEquals("token-unknown", members.identify(oldToken));
+        assertEquals(401, members.signIn("Anna", "a stolen password").statusCode());
         assertEquals(
                 List.of(
                         "account-reset by administrator",
@@ -228,7 +230,10 @@ class AccountRestoreIT {
         var anna = new RestorableMember(lake, "Anna", folder);
         JsonObject key = addKey(anna.member.token(), "Assistant");
         JsonObject phone = addPhone(anna.member.token(), "Phone");
+        json(200, members.setPassword(anna.member.token(), "a stolen password"));
         stop();
+        database.execute(
+                "insert into oidc_identity (shard_key, lookup_hash, issuer, subject, label) values (2, '', '', '', '')");
         database.execute("insert into webhook (shard_key, id, url, secret, types, devices, box, mark, due)"
                 + " values (2, gen_random_uuid(), '', '', '{}', '{}', '{}', 0, 'infinity')");
         String backup = backUp();
@@ -247,7 +252,9 @@ class AccountRestoreIT {
 
         assertNull(restored.getString("previous"));
         assertEquals(others, checksums(database, OTHERS));
-        assertEquals("0", database.queryText("select count(*) from webhook"));
+        for (String table : List.of("webhook", "account_password", "oidc_identity")) {
+            assertEquals("0", database.queryText("select count(*) from " + table), table);
+        }
         start();
         assertEquals("token-unknown", members.identify(anna.member.token()));
         assertEquals("token-unknown", members.identify(anna.member.session()));
