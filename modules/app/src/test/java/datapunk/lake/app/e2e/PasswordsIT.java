@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -217,6 +218,7 @@ class PasswordsIT {
     }
 
     @Test
+    @Tag("slow")
     void duringAFloodOtherRequestsAreServedAndAfterwardsPasswordsToo() {
         Member member = joinWithPassword("Mia");
         try (var client =
