@@ -195,9 +195,14 @@ class OidcPageIT extends BrowserTestCase {
         try (BrowserSession tab = openTab(Screen.PHONE)) {
             String session = addLinkedMember(tab, "bea");
             JsonObject begun = authorize(tab, session, "link", "bea");
+            JsonObject second = authorize(tab, session, "link", "bea");
             String administrator = openSession(tab, lake.token());
             JsonObject taken = authorize(tab, administrator, "link", "bea");
             assertRefused(409, "identity-taken", send(tab, administrator, "POST oidc/link", taken));
+            // A session from the future was opened before the clock was set back, so its age is unknown.
+            lake.database().execute("update session set created = now() + interval '1 day'");
+            assertRefused(403, "sign-in-stale", send(tab, session, "POST oidc/link/start", createSecret()));
+            assertRefused(403, "sign-in-stale", send(tab, session, "POST oidc/link", second));
             ageSessions();
             assertRefused(403, "sign-in-stale", send(tab, session, "POST oidc/link", begun));
             assertRefused(403, "sign-in-stale", send(tab, lake.token(), "POST oidc/link/start", createSecret()));

@@ -12,6 +12,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.sqlclient.Pool;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -31,7 +32,7 @@ public final class AuditLog {
 
     private final Vertx vertx;
     private final AuditTable table;
-    private final AuditQueue queue = new AuditQueue();
+    private final AuditQueue queue = new AuditQueue(InstantSource.system());
     private final Deque<Waiting> writing = new ArrayDeque<>();
     private Future<Void> lastPass = Future.succeededFuture();
     private boolean isPassQueued;

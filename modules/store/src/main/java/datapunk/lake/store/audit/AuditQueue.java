@@ -4,6 +4,7 @@ import datapunk.lake.bus.store.audit.AuditAction;
 import datapunk.lake.bus.store.audit.AuditApi.Position;
 import datapunk.lake.bus.store.audit.AuditEvent;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,13 +28,19 @@ final class AuditQueue {
 
     private final Map<AuditEvent, Waiting> failures = new LinkedHashMap<>();
     private final Map<Integer, List<Waiting>> others = new HashMap<>();
+    private final InstantSource clock;
     private Instant latest = Instant.EPOCH;
+
+    AuditQueue(InstantSource clock) {
+        this.clock = clock;
+    }
 
     /** Adds an event that has just happened, unless the queue is full. */
     boolean add(AuditEvent event) {
-        // Distinct times keep the entries in order.
-        Instant now = Instant.now().truncatedTo(ChronoUnit.MICROS);
-        latest = now.isAfter(latest) ? now : latest.plus(1, ChronoUnit.MICROS);
+        // Distinct times keep the entries in order. A clock that was set back is followed, because it was corrected.
+        Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);
+        boolean isTie = !now.isAfter(latest) && now.plusSeconds(1).isAfter(latest);
+        latest = isTie ? latest.plus(1, ChronoUnit.MICROS) : now;
         return add(new Waiting(new Position(latest, UUID.randomUUID()), event, 1));
     }
 

@@ -10,7 +10,8 @@ with target as (
     update audit_entry set count = least(count::bigint + $10::int, 2000000000)
     where (shard_key, at, id) = (
         select shard_key, at, id from audit_entry
-        where $11 and shard_key = (table writable) and at > $2::timestamptz - interval '10 minutes'
+        where $11 and shard_key = (table writable)
+          and at between $2::timestamptz - interval '10 minutes' and $2::timestamptz + interval '1 minute'
           and (action, actor, address, browser, subject) = ($4::text, $5::text, $6::text, $7::text, $8::text)
           and member is not distinct from $9::int
         order by at desc limit 1

@@ -18,6 +18,8 @@ import datapunk.lake.store.query.KnownLake;
 import io.vertx.core.Future;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -119,6 +121,29 @@ class AuditLogIT {
     }
 
     @Test
+    void entriesFollowAClockThatWasSetBackAndStayInOrder() {
+        Instant right = Instant.parse("2026-05-01T12:00:00Z");
+        Instant wrong = right.plus(Duration.ofDays(30));
+        var queue = new AuditQueue(List.of(wrong, right, right).iterator()::next);
+        for (int i = 0; i < 3; i++) {
+            queue.add(new AuditEvent(Owner.ADMINISTRATOR, AuditAction.SIGN_IN, Origin.COMMAND_LINE));
+        }
+        assertEquals(
+                List.of(wrong, right, right.plusNanos(1_000)),
+                queue.takeAll().stream().map(entry -> entry.position().time()).toList());
+    }
+
+    @Test
+    void aFailureIsNotCountedInAnEntryFromTheFuture() {
+        Owner zoe = addAccount("zoe");
+        record(zoe, AuditAction.SIGN_IN_FAILED, "192.0.2.1", "password");
+        assertEquals(1, list(zoe).size());
+        execute("update audit_entry set at = at + interval '30 days' where shard_key = " + zoe.shard());
+        record(zoe, AuditAction.SIGN_IN_FAILED, "192.0.2.1", "password");
+        assertEquals(List.of(1, 1), list(zoe).stream().map(AuditEntry::count).toList());
+    }
+
+    @Test
     void anOldEntryIsHiddenAndGoesWithTheNextWrite() {
         Owner carla = addAccount("carla");
         record(carla, AuditAction.SIGN_IN, "", "old");
@@ -158,7 +183,7 @@ class AuditLogIT {
 
     @Test
     void theQueueIsBoundedForEachAccountAndForFailures() {
-        var queue = new AuditQueue();
+        var queue = new AuditQueue(InstantSource.system());
         var export = new AuditEvent(new Owner(2), AuditAction.ACCOUNT_EXPORTED, Origin.COMMAND_LINE);
         for (int i = 0; i < 2_000; i++) {
             var origin = new Origin(Actor.UNKNOWN, "2001:db8::" + i, "");
