@@ -3,11 +3,14 @@ package datapunk.lake.web.password;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.edge.PasswordLimits;
 import datapunk.lake.edge.PasswordLimits.Outcome;
+import datapunk.lake.model.Owner;
 import datapunk.lake.model.account.AccountName;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -27,6 +30,7 @@ public final class PasswordHasher {
     private final WorkerExecutor thread;
     private final PasswordLimits limits;
     private final Semaphore places = new Semaphore(MAX_ATTEMPTS);
+    private final Set<Owner> changing = ConcurrentHashMap.newKeySet();
 
     /** A hasher for all event loops of a process. */
     public PasswordHasher(Vertx vertx, PasswordLimits limits) {
@@ -49,9 +53,12 @@ public final class PasswordHasher {
         });
     }
 
-    /** Hashes a new password; fault {@code sign-in-busy}. */
-    Future<String> hashNew(String password) {
-        return enqueue(() -> hash(password, Argon2id.createSettings()));
+    /** Hashes a new password; fault {@code sign-in-busy}. An account gets one place, so that it cannot fill the queue. */
+    Future<String> hashNew(Owner account, String password) {
+        if (!changing.add(account)) {
+            return Future.failedFuture(BUSY.exception());
+        }
+        return enqueue(() -> hash(password, Argon2id.createSettings())).andThen(_ -> changing.remove(account));
     }
 
     /** Hashes a password within an {@link #attempt}. */

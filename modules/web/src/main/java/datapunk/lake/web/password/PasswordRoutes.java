@@ -54,7 +54,7 @@ public final class PasswordRoutes {
         var body = new PasswordBody(ctx, "password", CURRENT);
         String password = body.require("password");
         PasswordRules.require(password, Caller.of(ctx).account().name());
-        change(ctx, body, () -> hasher.hashNew(password).map(Optional::of));
+        change(ctx, body, () -> hasher.hashNew(Caller.of(ctx).owner(), password).map(Optional::of));
     }
 
     private void remove(RoutingContext ctx) {

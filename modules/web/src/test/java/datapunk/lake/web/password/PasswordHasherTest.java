@@ -10,11 +10,14 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.edge.EdgeModule;
 import datapunk.lake.edge.PasswordLimits.Outcome;
+import datapunk.lake.model.Owner;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -41,8 +44,8 @@ class PasswordHasherTest {
         for (int sender = 0; sender < PasswordHasher.MAX_ATTEMPTS; sender++) {
             assertFalse(attempt(sender, stalled.future()).isComplete());
         }
-        for (Future<?> refused :
-                List.of(attempt(99, Future.succeededFuture(Outcome.RIGHT)), hasher.hashNew("password"))) {
+        for (Future<?> refused : List.of(
+                attempt(99, Future.succeededFuture(Outcome.RIGHT)), hasher.hashNew(Owner.ADMINISTRATOR, "password"))) {
             assertEquals(
                     "sign-in-busy",
                     assertInstanceOf(FaultException.class, refused.cause())
@@ -50,7 +53,23 @@ class PasswordHasherTest {
                             .code());
         }
         stalled.fail("The database is down.");
-        assertTrue(hasher.hashNew("password").await().startsWith("$argon2id$"));
+        assertTrue(hasher.hashNew(Owner.ADMINISTRATOR, "password").await().startsWith("$argon2id$"));
+    }
+
+    @Test
+    void oneAccountCannotFillTheQueueWithNewPasswords() {
+        var release = new CountDownLatch(1);
+        vertx.createSharedWorkerExecutor("lake-password")
+                .executeBlocking(() -> release.await(1, TimeUnit.MINUTES), false);
+        Future<String> first = hasher.hashNew(new Owner(2), "password");
+        for (int tries = 0; tries < PasswordHasher.MAX_ATTEMPTS; tries++) {
+            assertTrue(hasher.hashNew(new Owner(2), "password").failed());
+        }
+        assertEquals(
+                Outcome.RIGHT, attempt(1, Future.succeededFuture(Outcome.RIGHT)).result());
+        release.countDown();
+        first.await();
+        assertTrue(hasher.hashNew(new Owner(2), "password").await().startsWith("$argon2id$"));
     }
 
     @Test
