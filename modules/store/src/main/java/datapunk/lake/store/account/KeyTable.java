@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** Answers the calls of {@link KeyApi}. */
 public final class KeyTable {
     private static final Fault UNKNOWN =
-            Fault.user("api-key-unknown", "Invalid or revoked API key. Create a new one on the API keys page.");
+            Fault.user("api-key-unknown", "Invalid or revoked API key. Create a new one in Settings.");
 
     private final Pool pool;
     private final Writes writes;
@@ -62,7 +62,7 @@ public final class KeyTable {
             throw Fault.user(
                             "api-key-expired",
                             "This API key expired at " + key.expires().orElseThrow()
-                                    + ". Create a new one on the API keys page.")
+                                    + ". Create a new one in Settings.")
                     .exception();
         }
         return key;
