@@ -75,7 +75,15 @@ public final class ResponseStream extends OutputStream {
         chunk = Buffer.buffer(CHUNK);
         onChunk.accept(full.length());
         sent = Future.future(written -> context.runOnContext(
-                _ -> check.get().compose(_ -> how.apply(full)).onComplete(written)));
+                _ -> check.get().compose(_ -> failAsClosed(how.apply(full))).onComplete(written)));
+    }
+
+    /**
+     * A write fails only if its connection is lost. Vert.x reports that with several exception types, and sometimes
+     * before it marks the response as closed.
+     */
+    private static Future<Void> failAsClosed(Future<Void> write) {
+        return write.recover(_ -> Future.failedFuture(new ClosedChannelException()));
     }
 
     /** The server closes a connection that stays idle, so this does not wait forever. */
@@ -84,7 +92,7 @@ public final class ResponseStream extends OutputStream {
             if (sent.cause() instanceof FaultException refusal) {
                 throw refusal;
             }
-            if (sent.cause() instanceof IOException || response.closed()) {
+            if (sent.cause() instanceof ClosedChannelException || response.closed()) {
                 throw new ClosedChannelException();
             }
             throw new IllegalStateException(sent.cause());
