@@ -192,7 +192,7 @@ class ExportIT {
         URI url = URI.create(lake.url());
         String request = "GET /api/export?kind=points&format=geojson HTTP/1.1\r\nHost: " + url.getAuthority()
                 + "\r\nAuthorization: Bearer " + lake.token() + "\r\n\r\n";
-        Await.until("no export runs", () -> !http.text("/api/export/progress").contains("running"));
+        Await.until("no export runs", () -> !listStatuses().contains("running"));
         try (var first = new Socket();
                 var second = new Socket()) {
             for (Socket socket : List.of(first, second)) {
@@ -203,8 +203,15 @@ class ExportIT {
             }
             assertEquals("exports-busy", MemberLake.problem(503, http.send(lake.request("/api/export"))));
         }
-        Await.until(
-                "both are cancelled", () -> http.text("/api/export/progress").split("cancelled").length == 3);
+        Await.until("both have ended", () -> !listStatuses().contains("running"));
+        assertEquals(List.of("cancelled", "cancelled"), listStatuses().subList(0, 2));
+    }
+
+    /** The latest export comes first. The list includes those of other tests, which may have been cancelled too. */
+    private static List<String> listStatuses() {
+        return http.json("/api/export/progress").getJsonArray("exports").stream()
+                .map(export -> ((JsonObject) export).getString("status"))
+                .toList();
     }
 
     @Test
