@@ -124,8 +124,8 @@ ensure_jar() {
 
 script=
 case "$* " in
-  "--help ") cat "$lib/help.txt" && developer_help && exit ;; # needs neither Java nor a build
-  "help build " | "build --help " | "build -h ") developer_help && exit ;;
+  "--help ") cat "$lib/help.txt" && developer_help; exit ;; # needs neither Java nor a build
+  "help build " | "build --help " | "build -h ") developer_help; exit ;;
   "help test " | "help dev " | "help docs " | "help bench " | "help gen " | "help release ") exec sh "$0" "$2" --help ;;
   "build "*)
     ensure_jar
