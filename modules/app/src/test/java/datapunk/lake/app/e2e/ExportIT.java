@@ -255,6 +255,17 @@ class ExportIT {
     }
 
     @Test
+    void anAccountWithoutDataCanExportByLink() throws Exception {
+        HttpResponse<String> link = members.send(members.join("Cleo").token(), "POST", "/api/export/link", "");
+        assertEquals(200, link.statusCode(), link.body());
+        var media = new MediaLake(lake);
+        String url = new JsonObject(link.body()).getString("url");
+        HttpResponse<byte[]> export = media.send(media.anonymous(url + "&kind=points"));
+        assertEquals(200, export.statusCode());
+        assertEquals(0, export.body().length);
+    }
+
+    @Test
     void theCommandTakesTheFormatFromTheFileAndReplacesNothing(@TempDir Path target) throws IOException {
         Path file = target.resolve("people.csv");
         var saved = export("--kind", "contacts", "--json", file.toString());
