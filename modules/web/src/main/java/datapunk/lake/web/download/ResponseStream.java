@@ -92,8 +92,8 @@ public final class ResponseStream extends OutputStream {
             if (sent.cause() instanceof FaultException refusal) {
                 throw refusal;
             }
-            if (sent.cause() instanceof ClosedChannelException || response.closed()) {
-                throw new ClosedChannelException();
+            if (sent.cause() instanceof ClosedChannelException closed) {
+                throw closed;
             }
             throw new IllegalStateException(sent.cause());
         }
