@@ -29,7 +29,7 @@
   onMount(() => void open(query === CONTINUE ? prepare(flow) : complete(started, new URLSearchParams(query))))
 </script>
 
-<main id="main" data-idle={!!failure}>
+<main id="main" class="standalone" data-idle={!!failure}>
   {#if failure}
     <h1 class="large">{isLinking ? s.linkFailed : s.signInFailed}</h1>
     <FailureText {failure} />
@@ -41,14 +41,3 @@
     <h1 class="large">{isLinking ? s.linking : s.signingIn}</h1>
   {/if}
 </main>
-
-<style>
-  main {
-    display: grid;
-    align-content: start;
-    gap: var(--s16);
-    height: 100%;
-    padding: var(--s64) var(--margin) var(--s40);
-    overflow: auto;
-  }
-</style>

@@ -44,7 +44,7 @@
   }
 </script>
 
-<main id="main" data-idle="true">
+<main id="main" class="standalone" data-idle="true">
   {#if invitation.isAccepted || invitation.token}
     <h1 class="large"><Rich text={isPasswordSaved ? s.passwordSaved : isLinked ? w.oidc.ready : password?.changed ? s.newPasswordTitle : s.passwordTitle} /></h1>
     {#if password && !isLinked}
@@ -76,15 +76,6 @@
 </main>
 
 <style>
-  main {
-    display: grid;
-    align-content: start;
-    gap: var(--s16);
-    height: 100%;
-    padding: var(--s64) var(--margin) var(--s40);
-    overflow: auto;
-  }
-
   h2 {
     margin-top: var(--s24);
   }
