@@ -41,6 +41,7 @@
 
   function describeSubject({ action, subject }: AuditEntry): string | null {
     if (action === 'sign-in' || action === 'sign-in-failed') return s.methods[subject ?? ''] ?? subject
+    if (action === 'share-created' || action === 'share-revoked') return s.shareKinds[subject ?? ''] ?? subject
     return action === 'account-exported' && subject ? s.originals : subject
   }
 

@@ -19,6 +19,7 @@ import { oidc } from './de-oidc'
 import { search } from './de-search'
 import { settings } from './de-settings'
 import { shards } from './de-shards'
+import { shared } from './de-shared'
 import { add } from './de-add'
 import type { Words } from './en'
 
@@ -64,6 +65,7 @@ export const de: Words = {
   live,
   geofences,
   family,
+  shared,
 
   bar: {
     more: 'Mehr',

@@ -19,6 +19,7 @@ import { oidc } from './en-oidc'
 import { search } from './en-search'
 import { settings } from './en-settings'
 import { shards } from './en-shards'
+import { shared } from './en-shared'
 import { add } from './en-add'
 
 const many = (n: number, one: string, more = `${one}s`): string => `${count(n)} ${n === 1 ? one : more}`
@@ -56,6 +57,7 @@ export const en = {
   live,
   geofences,
   family,
+  shared,
 
   bar: {
     main: 'Main',
