@@ -95,6 +95,7 @@ export const purposes = {
   photo_undated: 'Listet die Fotos ohne Datum nach Namen auf.',
   place_pkey: 'Findet Stadt und Land einer Kartenzelle.',
   place_pkey1: 'Findet einen Ort nach seiner Position.',
+  privacy_zone_pkey: 'Listet und ändert Privatzonen.',
   pyramid_pkey: 'Findet die Punktzahlen einer Kartenkachel.',
   quarantine_pkey: 'Listet die abgelehnten Datensätze einer Datei.',
   reading_content: 'Erkennt eine bereits importierte Datei.',

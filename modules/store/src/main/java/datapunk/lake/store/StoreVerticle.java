@@ -29,6 +29,7 @@ import datapunk.lake.store.query.DatabaseLoadMeter;
 import datapunk.lake.store.query.FixTables;
 import datapunk.lake.store.query.QuestionHandler;
 import datapunk.lake.store.shard.ShardTables;
+import datapunk.lake.store.share.ZoneTable;
 import datapunk.lake.store.throttle.BackgroundThrottle;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -112,6 +113,7 @@ final class StoreVerticle extends VerticleBase {
         bus.answer(KeyApi.LIST, keys::list);
         bus.answer(KeyApi.USE, keys::use);
         bus.answer(KeyApi.REVOKE, keys::revoke);
+        new ZoneTable(queryHandler, writes).answer(bus);
         audit = new AuditLog(vertx, pool);
         audit.answer(bus);
         IdleBackoff backoff = IdleBackoff.on(bus);

@@ -69,6 +69,7 @@ import datapunk.lake.web.shards.MoveRoutes;
 import datapunk.lake.web.shards.PeerRoutes;
 import datapunk.lake.web.shards.ShardGate;
 import datapunk.lake.web.shards.ShardRoutes;
+import datapunk.lake.web.share.ZoneRoutes;
 import datapunk.lake.web.streets.StreetMapRoutes;
 import datapunk.lake.web.streets.TileServerRoutes;
 import datapunk.lake.web.upload.UploadRoutes;
@@ -253,6 +254,7 @@ final class WebRoutes {
         new FolderRoutes(bus).add(router);
         new GeofenceRoutes(bus).add(router);
         new FamilyRoutes(bus).add(router);
+        new ZoneRoutes(bus).add(router);
         new WebhookRoutes(bus, new WebhookClient(vertx, WebConfig.OWNER)).add(router);
         new StreetMapRoutes(vertx, config.maps(), uploads, WebConfig.OWNER).add(router);
         tileServer.add(router);

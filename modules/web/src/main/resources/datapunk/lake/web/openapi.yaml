@@ -50,6 +50,8 @@ tags:
     description: Subscriptions and webhooks.
   - name: geofences
     description: Geofences and the family map.
+  - name: sharing
+    description: Share links and privacy zones.
   - name: maps
     description: Street maps and tile servers.
   - name: session
@@ -3874,6 +3876,67 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/GeofenceVisits'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/privacy-zones:
+    get:
+      tags: [sharing]
+      operationId: listPrivacyZones
+      x-access: member
+      summary: List the privacy zones, homes first.
+      responses:
+        '200':
+          description: The zones.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PrivacyZones'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      tags: [sharing]
+      operationId: createPrivacyZone
+      x-access: member
+      summary: Add a privacy zone. It needs `name`, `lon` and `lat`, and applies to existing links.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PrivacyZoneFields'}
+      responses:
+        '201':
+          description: The zone.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PrivacyZone'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/privacy-zones/{id}:
+    patch:
+      tags: [sharing]
+      operationId: updatePrivacyZone
+      x-access: member
+      summary: Change a privacy zone. The zone of a home cannot be moved.
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PrivacyZoneFields'}
+      responses:
+        '200':
+          description: The zone.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PrivacyZone'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      tags: [sharing]
+      operationId: deletePrivacyZone
+      x-access: member
+      summary: Delete a privacy zone. Existing links then show what it hid.
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+      responses:
+        '204':
+          description: The zone is deleted.
+        default: {$ref: '#/components/responses/Problem'}
   /api/family:
     get:
       tags: [geofences]
@@ -4954,6 +5017,39 @@ components:
       headers: {Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}}
       description: The client's cached response is still valid.
   schemas:
+    PrivacyZoneFields:
+      type: object
+      properties:
+        name: {type: string, maxLength: 100}
+        lon: {type: number, minimum: -180, maximum: 180}
+        lat: {type: number, minimum: -90, maximum: 90}
+        radius: {type: integer, minimum: 200, maximum: 5000, description: Metres. A new zone has 200 by default.}
+        enabled: {type: boolean}
+    PrivacyZone:
+      type: object
+      required: [id, name, lon, lat, radius, home, enabled, removable, hidden_area]
+      properties:
+        id: {type: string, format: uuid}
+        name: {type: string, description: Empty for a home that has not been named.}
+        lon: {type: number}
+        lat: {type: number}
+        radius: {type: integer}
+        home: {type: boolean, description: Whether it was made from a home of the timeline.}
+        enabled: {type: boolean}
+        removable: {type: boolean, description: False while the timeline has this home.}
+        hidden_area:
+          type: object
+          description: The larger circle with a shifted centre that is removed from links.
+          required: [lon, lat, radius]
+          properties:
+            lon: {type: number}
+            lat: {type: number}
+            radius: {type: integer}
+    PrivacyZones:
+      type: object
+      required: [zones]
+      properties:
+        zones: {type: array, items: {$ref: '#/components/schemas/PrivacyZone'}}
     MediaFile:
       type: object
       required: [id, name, type, bytes, where, available, positionRemoved, previewOnly]

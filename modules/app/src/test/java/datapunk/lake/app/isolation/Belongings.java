@@ -78,6 +78,10 @@ record Belongings(Account member, TestDatabase database) {
         member.put("session", signIn(member));
         addCorrections();
         addGeofences();
+        member.put(
+                "zone",
+                member.own("POST /api/privacy-zones", "{'name':'{word}','lon':0,'lat':0}")
+                        .at("/id"));
         addLiveData();
         addRows(folder, place);
     }

@@ -15,6 +15,7 @@ final class ReadCases {
             GET /api/oidc/identities | {word}
             GET /api/sessions | {sessionId}
             GET /api/keys | {word}
+            GET /api/privacy-zones | {word}
             GET /api/audit?category=access | {word}
             GET /api/summary | 'fixes':{points},
             GET /api/tiles/{z=0}/{x=0}/{y=0}.mvt | points={points};

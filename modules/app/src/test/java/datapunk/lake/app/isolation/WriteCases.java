@@ -29,6 +29,7 @@ final class WriteCases {
         all.addDevices("{id=tablet}", "{tabletJournal}", OWN);
         all.addSettings();
         all.addGeofences();
+        all.addSharing();
         all.addEdits();
         all.addUploads();
         all.addImports();
@@ -117,6 +118,12 @@ final class WriteCases {
         add(OWN, "DELETE /api/geofences/{id=home}", "", "geofence");
         // Opting in is meant to reveal a position; see FamilyIT.
         add(OWN, "PUT /api/family", "{'sharing':false}", "");
+    }
+
+    private void addSharing() {
+        add(OWN, "POST /api/privacy-zones", "{'name':'Work','lon':{lon},'lat':{lat}}", "privacy_zone");
+        add(BY_ID, "PATCH /api/privacy-zones/{zone}", "{'radius':300}", "privacy_zone");
+        add(BY_ID, "DELETE /api/privacy-zones/{zone}", "", "privacy_zone");
     }
 
     private void addEdits() {

@@ -65,7 +65,8 @@ public final class Schema {
             "V050_passwords",
             "V051_oidc_identities",
             "V052_key_expiry",
-            "V053_audit_log");
+            "V053_audit_log",
+            "V054_privacy_zones");
 
     private Schema() {}
 

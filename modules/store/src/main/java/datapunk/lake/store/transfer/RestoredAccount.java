@@ -21,6 +21,7 @@ public final class RestoredAccount {
             "event_log",
             "family_member",
             "oidc_identity",
+            "privacy_zone",
             "session",
             "sign_in_code",
             "webhook",

@@ -33,6 +33,9 @@ final class AuditRules {
             on("PUT /api/family", AuditAction.FAMILY_JOINED).when(isTrue("sharing")),
             on("PUT /api/family", AuditAction.FAMILY_LEFT)
                     .when(isTrue("sharing").negate()),
+            on("POST /api/privacy-zones", AuditAction.PRIVACY_ZONE_ADDED),
+            on("PATCH /api/privacy-zones/{id}", AuditAction.PRIVACY_ZONE_CHANGED),
+            on("DELETE /api/privacy-zones/{id}", AuditAction.PRIVACY_ZONE_DELETED),
             on("POST /api/items/delete", AuditAction.ITEMS_DELETED)
                     .when(isTrue("dryRun").negate())
                     .withSubject(AuditRules::countIds),

@@ -46,6 +46,7 @@ public record Problem(int status, String code, String detail) {
             Map.entry("identity-taken", 409),
             Map.entry("key-taken", 409),
             Map.entry("geofence-exists", 409),
+            Map.entry("zone-is-home", 409),
             Map.entry("account-is-administrator", 409),
             Map.entry("lake-open", 409),
             Map.entry("not-sharded", 409),

@@ -1,0 +1,1 @@
+delete from privacy_zone where shard_key = $1 and id = $2
