@@ -1,11 +1,22 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte'
-import { defineConfig, loadEnv } from 'vite'
+import { defineConfig, loadEnv, type Rolldown } from 'vite'
 import { pageLicences } from './licences/page.js'
 
 /** Where `npm run dev` finds a running lake. */
 const lake = loadEnv('development', '.', 'LAKE_DEV_')['LAKE_DEV_API'] ?? 'http://127.0.0.1:8080'
 
 const licences = pageLicences()
+
+/** Whether the visitor of a share link needs a module: whether it is imported other than through the signed-in app. */
+function isForVisitors(id: string, graph: Rolldown.ChunkingContext): boolean {
+  const importers = new Set([id])
+  for (const importer of importers) {
+    const module = importer.endsWith('/src/signed-in.ts') ? null : graph.getModuleInfo(importer)
+    if (module?.isEntry) return true
+    for (const next of [...(module?.importers ?? []), ...(module?.dynamicImporters ?? [])]) importers.add(next)
+  }
+  return false
+}
 
 export default defineConfig({
   plugins: [svelte(), licences],
@@ -18,6 +29,8 @@ export default defineConfig({
     rolldownOptions: { output: { codeSplitting: { groups: [
       { name: 'maplibre', test: /node_modules\/maplibre-gl\// },
       // A browser asks the lake for six files at a time, so that many small ones would come late.
+      // A chunk runs as a whole, and a visitor's browser must not run the state of the signed-in app.
+      { name: (id, graph) => (isForVisitors(id, graph) ? 'common' : null), minShareCount: 2 },
       { name: 'shared', minShareCount: 2 },
     ] } } },
   },

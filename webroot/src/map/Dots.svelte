@@ -1,6 +1,5 @@
 <script lang="ts">
   import { offsetIn } from '../logic/geo'
-  import { lonLat } from '../logic/live'
   import type { View } from '../logic/url'
   import { w } from '../words'
   import type { Dot } from './scene'
@@ -10,10 +9,10 @@
 </script>
 
 <div>
-  {#each dots as { id, name, position, staleAge } (id)}
-    {@const [x, y] = offsetIn(view, lonLat(position))}
+  {#each dots as { id, name, description, position, staleAge } (id)}
+    {@const [x, y] = offsetIn(view, [position.lon, position.lat])}
     {@const label = name && staleAge ? `${name}, ${staleAge}` : name}
-    <span class:other={name} class:stale={staleAge} style:translate="{x}px {y}px" role="img" aria-label={label ?? w.live.youAreHere} data-testid={name ? 'other-dot' : 'now-dot'}>
+    <span class:other={name} class:stale={staleAge} style:translate="{x}px {y}px" role="img" aria-label={label ?? description ?? w.live.youAreHere} data-testid={name ? 'other-dot' : 'now-dot'}>
       {#if !staleAge}{#key position.time}<i></i>{/key}{/if}
       {#if name}<b class="small">{label}</b>{/if}
     </span>

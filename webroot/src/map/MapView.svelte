@@ -1,98 +1,18 @@
 <script lang="ts">
-  import { onMount, type Snippet, untrack } from 'svelte'
+  import { onDestroy, untrack } from 'svelte'
   import { ApiError } from '../api/http'
-  import { areAlike } from '../logic/geo'
-  import type { View } from '../logic/url'
   import { lake } from '../state/lake.svelte'
   import { streets } from '../state/streets.svelte'
   import { toasts } from '../state/toasts.svelte'
-  import { attributions } from '../streets/maps'
   import { w } from '../words'
-  import Dots from './Dots.svelte'
-  import Loading from './Loading.svelte'
-  import { shareRoom } from './markers'
-  import { openMap } from './open'
-  import type { Cover, Dot, LakeMap, MapEvents, Scene } from './scene'
+  import MapFrame from './MapFrame.svelte'
+  import type { MapProps } from './props'
 
-  interface Props {
-    scene: Scene
-    start: View
-    /** What is shown, such as a day. With another one the map goes to `start`; with the same it follows `start` until somebody touches it. */
-    subject?: string | number | undefined
-    dots?: Dot[]
-    events?: MapEvents
-    map?: LakeMap | undefined
-    /** What screen readers call the map. */
-    label: string
-    /** Drawn over the map, with the view that is on the screen. */
-    overlay?: Snippet<[View]>
-  }
-  let { scene: given, start, subject, dots = [], events = {}, map = $bindable(), label, overlay }: Props = $props()
-  let covers = $state.raw<Cover[]>([])
-  const discs = $derived(given.discs)
-  shareRoom({ discs: () => discs, cover: (all) => (covers = all) })
-  const scene = $derived<Scene>({ ...given, streets: streets.all, covers })
-  const credits = $derived(attributions(streets.all))
-  let isSimple = $state(false)
-  let drawn = $state.raw<View | undefined>()
-  let el: HTMLDivElement
+  /** The map of the signed-in app: with the lake's street maps, and reloaded when the data changes. */
+  let { map = $bindable(), ...rest }: MapProps = $props()
 
-  /** How often tiles are requested again when the server is busy, and after how many milliseconds. */
-  const [RETRIES, RETRY_DELAY] = [3, 2000]
-  let retries = 0
-  let retry = $state<ReturnType<typeof setTimeout> | undefined>()
-  /** Whether the map has been drawn completely once. Later panning and zooming show no notice. */
-  let hasLoaded = $state(false)
-
-  function idle(is: boolean) {
-    if (is && !retry) [hasLoaded, retries] = [true, 0]
-    events.idle?.(is)
-  }
-
-  function simple() {
-    isSimple = true
-    events.simple?.()
-  }
-
-  function reload() {
-    retry = undefined
-    hasLoaded = false
-    map?.reload()
-  }
-
-  /** While the lake is away, the page says so already. */
-  function failed(status = 500) {
-    if (!lake.online || retry) return
-    if (status === 503 && retries++ < RETRIES) retry = setTimeout(reload, RETRY_DELAY)
-    else lake.report(new ApiError(status, w.map.failed), () => map?.reload())
-  }
-
-  onMount(() => {
-    const opened = openMap(el, start, scene, { ...events, idle, failed, drawn: (view) => (drawn = view), simple }, label, streets.load())
-    map = opened
-    return () => {
-      map = undefined
-      clearTimeout(retry)
-      toasts.withdraw(w.map.failed)
-      opened.destroy()
-    }
-  })
-
-  let painted: Scene | undefined
-  $effect(() => {
-    const next = scene
-    if (map && painted && painted !== next) map.paint(next)
-    painted = next
-  })
-
-  let fitted = untrack(() => ({ subject, view: start, isTouched: false }))
-  const touch = () => (fitted.isTouched = true)
-  $effect(() => {
-    const view = start
-    if (!map || subject === undefined || (subject === fitted.subject && (fitted.isTouched || areAlike(fitted.view, view)))) return
-    fitted = { subject, view, isTouched: false }
-    map.show(view)
-  })
+  const onfailed = (status: number) => lake.report(new ApiError(status, w.map.failed), () => map?.reload())
+  onDestroy(() => toasts.withdraw(w.map.failed))
 
   let shownVersion = untrack(() => lake.dataVersion)
   $effect(() => {
@@ -101,29 +21,4 @@
   })
 </script>
 
-<div class="map" bind:this={el} data-testid={isSimple ? 'simple-map' : 'map'} onpointerdowncapture={touch} onwheelcapture={touch} onkeydowncapture={touch}></div>
-{#if drawn && dots.length}<Dots {dots} view={drawn} />{/if}
-{#if drawn}{@render overlay?.(drawn)}{/if}
-{#if (!hasLoaded || retry) && lake.online}<Loading />{/if}
-{#if credits.length}<p class="credit">{credits.join(', ')}</p>{/if}
-{#if isSimple}<p class="visually-hidden" role="status">{w.map.simple}</p>{/if}
-
-<style>
-  .map {
-    position: absolute;
-    inset: 0;
-    font: inherit;
-  }
-
-  .credit {
-    position: absolute;
-    inset: auto 4px 2px auto;
-    color: var(--dim);
-    max-width: 70%;
-    overflow: hidden;
-    font-size: 0.6875rem;
-    white-space: nowrap;
-    text-overflow: ellipsis;
-    pointer-events: none;
-  }
-</style>
+<MapFrame {...rest} bind:map streets={streets.all} loadStreets={() => streets.load()} online={lake.online} {onfailed} />

@@ -1,8 +1,8 @@
 import { VectorTile } from '@mapbox/vector-tile'
 import { PbfReader } from 'pbf'
-import { lakeHeaders, noteHeaders } from '../api/http'
 import { toWorld, worldSize } from '../logic/geo'
 import type { View } from '../logic/url'
+import { credentials } from './credentials'
 import { maxZoomOf, type Tiles } from './scene'
 import { worldFile } from './world'
 
@@ -31,7 +31,7 @@ export class CanvasTiles {
     return this.#visible(view, w, h, maxZoomOf(tiles), (x, y, z) => {
       const url = tiles.url.replace('{z}', String(z)).replace('{x}', String(x)).replace('{y}', String(y))
       return this.#load(url, async () => {
-        const r = noteHeaders(await fetch(url, { headers: lakeHeaders() }))
+        const r = credentials.observe(await fetch(url, { headers: credentials.headers() }))
         if (!r.ok) throw new Error(String(r.status))
         return r.status === 204 ? undefined : r.arrayBuffer()
       })

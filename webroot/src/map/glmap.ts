@@ -2,10 +2,10 @@ import 'maplibre-gl/dist/maplibre-gl.css'
 import * as ml from 'maplibre-gl'
 import workerUrl from 'maplibre-gl/dist/maplibre-gl-worker.mjs?worker&url'
 import { Protocol } from 'pmtiles'
-import { lakeHeaders } from '../api/http'
 import type { LonLat } from '../logic/geo'
 import type { View } from '../logic/url'
 import { STREETS, streetTiles } from '../streets/tiles'
+import { credentials } from './credentials'
 import { FONT, placeLabels } from './labels'
 import { labelSource, PART, ROOM, SOURCES, styleOf } from './layers'
 import { DRAWING_PREFIX, isLakeUrl, type LakeMap, type MapEvents, pathsOf, type Scene } from './scene'
@@ -15,7 +15,7 @@ ml.setWorkerUrl(workerUrl)
 const worlds = new Protocol()
 ml.addProtocol('pmtiles', worlds.tile)
 worlds.add(worldFile)
-ml.addProtocol(STREETS, streetTiles(location.origin, lakeHeaders))
+ml.addProtocol(STREETS, streetTiles(location.origin, () => credentials.headers()))
 
 const PICK_RADIUS = 6
 const reducedMotion = () => matchMedia('(prefers-reduced-motion: reduce)').matches
@@ -41,7 +41,7 @@ export function glMap(el: HTMLElement, view: View, first: Scene, events: MapEven
     center: [view.lon, view.lat],
     zoom: view.zoom,
     attributionControl: false,
-    transformRequest: (url) => (isLakeUrl(url) ? { url, headers: lakeHeaders() } : { url }),
+    transformRequest: (url) => (isLakeUrl(url) ? { url, headers: credentials.headers() } : { url }),
     fadeDuration: 0,
     refreshExpiredTiles: false,
     dragRotate: false,

@@ -58,8 +58,10 @@ const NO_MARKS: Marks = { rings: [], lines: [] }
 /** Where somebody is now. The person themselves has no name. */
 export interface Dot {
   id: string
-  position: Position
+  position: Pick<Position, 'lon' | 'lat' | 'time'>
   name?: string
+  /** What screen readers call a dot without a name, if it is not the person. */
+  description?: string
   /** How long ago the position was reported, in words, if it is no longer current. */
   staleAge?: string
 }

@@ -36,6 +36,8 @@ export interface TileServer {
   /** Address of the tiles in the lake, which gets them from the server. */
   tiles: string
   attribution: string
+  /** The greatest zoom with tiles, if it is known. */
+  maxZoom?: number
   /** The address as it was set; only for the owner, because it may hold a secret key. */
   url?: string
 }
@@ -45,6 +47,11 @@ export interface StreetMaps {
   maps: StreetMap[]
   server?: TileServer
 }
+
+export const NO_STREETS: StreetMaps = { maps: [] }
+
+/** Where the visitor of a share link gets the street map and its tiles. */
+export const SHARED_MAP = '/api/shared/map'
 
 export const isShown = (map: StreetMap): map is ShownMap => map.schema !== 'unknown'
 

@@ -117,10 +117,10 @@ function mapSource(map: ShownMap, besidePictures: boolean): SourceSpecification 
   return vectorSource(tilesOf(map), ownZoom, map.maxZoom, { bounds: map.bounds, sparse: false })
 }
 
-const serverSource = ({ kind, tiles }: TileServer): SourceSpecification =>
+const serverSource = ({ kind, tiles, maxZoom }: TileServer): SourceSpecification =>
   kind === 'vector'
-    ? vectorSource(tilesOf(tiles), STREETS_FROM, SERVER_ZOOM)
-    : { type: 'raster', tiles: [tilesOf(tiles)], maxzoom: PICTURE_ZOOM, tileSize: 256 }
+    ? vectorSource(tilesOf(tiles), STREETS_FROM, maxZoom ?? SERVER_ZOOM)
+    : { type: 'raster', tiles: [tilesOf(tiles)], maxzoom: maxZoom ?? PICTURE_ZOOM, tileSize: 256 }
 
 const pictureLayer = (source: string, c: StreetColours): Drawn => [
   'pictures',
@@ -138,7 +138,7 @@ const pictureLayer = (source: string, c: StreetColours): Drawn => [
 
 /**
  * Sources and layers of all street maps and of the tile server. MapLibre gets their tiles by a protocol, which must be added
- * once: `addProtocol(STREETS, streetTiles(location.origin, lakeHeaders))`.
+ * once: `addProtocol(STREETS, streetTiles(location.origin, headers))`.
  */
 export function streetStyle({ maps, server }: StreetMaps, colours: StreetColours): StreetStyle {
   const sources: Record<string, SourceSpecification> = {}

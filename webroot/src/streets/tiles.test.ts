@@ -12,6 +12,7 @@ const lake = (file: ArrayBuffer) => async (url: string, init: RequestInit) => {
   keys.add(headers.get('authorization'))
   const [, first, last] = /bytes=(\d+)-(\d+)/.exec(headers.get('range') ?? '') ?? []
   if (url === 'http://lake/api/maps/My%20town.pmtiles') return new Response(file.slice(Number(first), Number(last) + 1), { status: 206 })
+  if (url === 'http://lake/api/shared/map/9/0/0') return new Response(null, { status: 204 })
   return url === 'http://lake/api/tile-server/1/0/0?v=1' ? new Response() : new Response('', { status: 404 })
 }
 beforeEach(async () => void vi.stubGlobal('fetch', lake(await (await fetch(town)).arrayBuffer())))
@@ -36,4 +37,5 @@ test('a tile of the tile server has its ground too', async () => {
 test('a missing tile is told in the way that lets MapLibre enlarge another one', async () => {
   await expect(get('/api/maps/My%20town.pmtiles/14/0/0')).rejects.toMatchObject({ status: 404 })
   await expect(get('/api/tile-server/9/0/0?v=1')).rejects.toMatchObject({ status: 404 })
+  await expect(get('/api/shared/map/9/0/0')).rejects.toMatchObject({ status: 404 })
 })

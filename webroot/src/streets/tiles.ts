@@ -1,6 +1,6 @@
 import { type AddProtocolAction, AJAXError } from 'maplibre-gl'
 import { FetchSource, PMTiles } from 'pmtiles'
-import type { ShownMap } from './maps'
+import { SHARED_MAP, type ShownMap } from './maps'
 
 /** Name of the protocol to give to `addProtocol` of MapLibre. */
 export const STREETS = 'streets'
@@ -28,6 +28,9 @@ const groundLayer = (): Uint8Array => {
   const layer = [(15 << 3) | 0, 2, ...field(1, [...new TextEncoder().encode(GROUND)]), ...field(2, polygon), (5 << 3) | 0, ...varint(extent)]
   return Uint8Array.from(field(3, layer))
 }
+
+/** With this status, MapLibre shows the tile of a lower zoom instead. */
+const noTile = (url: string) => new AJAXError(404, 'No tile', url, new Blob())
 
 const SQUARE = groundLayer()
 
@@ -62,18 +65,18 @@ export function streetTiles(lake: string, headers: () => Record<string, string>)
   const ofServer = async (path: string, signal: AbortSignal) => {
     const answer = await fetch(lake + path, { headers: headers(), signal })
     if (!answer.ok) throw new AJAXError(answer.status, answer.statusText, path, await answer.blob())
+    if (answer.status === 204) throw noTile(path)
     const tile = await answer.arrayBuffer()
     return { data: answer.headers.get('content-type')?.startsWith('image/') ? tile : withGround(tile) }
   }
 
   return async ({ url }, { signal }) => {
     const path = url.slice(`${STREETS}://`.length)
-    if (path.startsWith(TILE_SERVER)) return ofServer(path, signal)
+    if (path.startsWith(TILE_SERVER) || path.startsWith(SHARED_MAP)) return ofServer(path, signal)
     const [, file, z, x, y] = /^(.+)\/(\d+)\/(\d+)\/(\d+)$/.exec(path) ?? []
     if (!file) throw new Error(`${url} is no tile.`)
     const tile = await archive(file).getZxy(Number(z), Number(x), Number(y), signal)
-    // With this status, MapLibre shows the tile of a lower zoom instead.
-    if (!tile) throw new AJAXError(404, 'No tile', url, new Blob())
+    if (!tile) throw noTile(url)
     return { data: withGround(tile.data) }
   }
 }
