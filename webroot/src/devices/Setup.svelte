@@ -1,17 +1,14 @@
 <script lang="ts">
   import type { Issued } from '../api/devices'
-  import { appName, qrPath } from '../logic/live'
+  import { appName } from '../logic/live'
   import Choice from '../parts/Choice.svelte'
   import CopyValue from '../parts/CopyValue.svelte'
+  import QrCode from '../parts/QrCode.svelte'
   import { w } from '../words'
 
   /** What tells an app where to send: a code, a link for the phone itself, or values to type. */
   let { issued, typing = $bindable() }: { issued: Issued; typing: boolean } = $props()
   const s = w.live.connect
-  /** The empty margin that a scanner needs, in modules. */
-  const QUIET = 4
-  /** In pixels, of which each module gets a whole number. */
-  const WIDEST = 312
   let chosen = $state(0)
   const { ways } = $derived(issued.setup)
   const { app } = $derived(issued.device)
@@ -20,8 +17,7 @@
 
 {#if ways.length > 1}<div><Choice label={s.via} options={ways.map((way, i) => [i, way.via.toUpperCase()] as const)} value={chosen} onchoose={(i) => (chosen = i)} /></div>{/if}
 {#if code && !typing}
-  {@const size = code.rows.length + 2 * QUIET}
-  <svg viewBox="{-QUIET} {-QUIET} {size} {size}" width={size * Math.floor(WIDEST / size)} shape-rendering="crispEdges" role="img" aria-label={s.code} data-testid="code"><path d={qrPath(code.rows)} /></svg>
+  <QrCode rows={code.rows} label={s.code} />
   <p class="dim">{s.scan[code.scan](appName(app))} {app === 'owntracks' ? s.allowLinks : code.scan === 'copy' ? s.where[app] : ''}</p>
   {#if code.scan === 'camera'}<a class="button here" href={code.text}>{s.openHere(appName(app))}</a>{/if}
 {:else}
@@ -36,15 +32,6 @@
 <p class="dim">{s.once} {#if code}<button class="link" onclick={() => (typing = !typing)}>{typing ? s.scanInstead : s.typeInstead}</button>{/if}</p>
 
 <style>
-  /* Dark on white in both themes: not every scanner reads the reverse. */
-  svg {
-    justify-self: center;
-    max-width: 100%;
-    border-radius: var(--r);
-    background: #fff;
-    fill: #000;
-  }
-
   @media (min-width: 701px) and (pointer: fine) {
     .here {
       display: none;

@@ -4,6 +4,7 @@
   import { errorText } from '../api/http'
   import { type RingIndex, ringIndexesOf, partsOf } from '../logic/geofences'
   import { w } from '../words'
+  import CircleFields from './CircleFields.svelte'
   import { type Draft, RADIUS } from './draft.svelte'
 
   interface Props {
@@ -18,15 +19,8 @@
   /** The name and shape of a draft. A refusal of the server leaves both as they are. */
   let { draft, canDraw, onreveal, onsaved, oncancel }: Props = $props()
   const s = w.geofences.form
-  let lat = $state<number | null>(null)
-  let lon = $state<number | null>(null)
-  let radius = $state<number | null>(RADIUS.usual)
   let problem = $state('')
   let busy = $state(false)
-
-  $effect(() => {
-    if (draft.shape?.shape === 'circle') ({ lat, lon, radius } = draft.shape)
-  })
 
   const parts = $derived(draft.shape ? partsOf(draft.shape) : [])
   const rings = $derived(draft.shape ? ringIndexesOf(draft.shape) : [])
@@ -35,10 +29,7 @@
     return draft.tools === 'ready' ? s[draft.shape ? 'edit' : 'draw'][draft.kind] : s.tools[draft.tools]
   })
 
-  /** Takes the typed circle once all of its fields are valid. */
-  function takeCircle(fields: HTMLElement) {
-    if (lat === null || lon === null || radius === null || fields.querySelector(':invalid')) return
-    const circle: api.Circle = { shape: 'circle', lon, lat, radius }
+  function takeCircle(circle: api.Circle) {
     draft.replace(circle)
     onreveal(partsOf(circle).flat())
   }
@@ -74,11 +65,7 @@
   <p class="dim" role="status">{hint}</p>
   <label><span class="small dim">{s.name}</span><input class="input" bind:value={draft.name} maxlength="100" required {@attach focusName} /></label>
   {#if draft.kind === 'circle'}
-    <div class="circle" oninput={(e) => takeCircle(e.currentTarget)}>
-      <label><span class="small dim">{s.lat}</span><input class="input" type="number" min="-90" max="90" step="any" bind:value={lat} required /></label>
-      <label><span class="small dim">{s.lon}</span><input class="input" type="number" min="-180" max="180" step="any" bind:value={lon} required /></label>
-      <label><span class="small dim">{s.radius}</span><input class="input" type="number" min={RADIUS.min} max={RADIUS.max} step="any" bind:value={radius} required /></label>
-    </div>
+    <CircleFields circle={draft.shape?.shape === 'circle' ? draft.shape : undefined} limits={RADIUS} onchange={takeCircle} />
   {:else if rings.length > 1 && canDraw}
     <label>
       <span class="small dim">{s.ring}</span>
@@ -102,12 +89,6 @@
     grid-template-columns: minmax(0, 1fr);
     gap: var(--s8);
     margin-top: var(--s8);
-  }
-
-  .circle {
-    display: grid;
-    grid-template-columns: repeat(3, 1fr);
-    gap: var(--s8);
   }
 
   .actions {

@@ -1,5 +1,6 @@
 <script lang="ts">
   import Copy from '@lucide/svelte/icons/copy'
+  import { copyText } from '../logic/clipboard'
   import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'
 
@@ -8,11 +9,8 @@
   const s = w.live.connect
   let code: HTMLElement
 
-  /** Without HTTPS a page has no clipboard, but it may still copy what is selected. */
   async function copy() {
-    getSelection()?.selectAllChildren(code)
-    const isCopied = (await navigator.clipboard?.writeText(value).then(() => true, () => false)) || document.execCommand('copy')
-    if (isCopied) toasts.info(s.copied)
+    if (await copyText(value, code)) toasts.info(s.copied)
   }
 </script>
 

@@ -12,7 +12,7 @@
   let { label, checked, isTabStop = false, onclick }: Props = $props()
 </script>
 
-<button role="checkbox" aria-checked={checked} aria-label={label} tabindex={isTabStop ? 0 : -1} {onclick} data-testid="select-mark"><span><Check size={14} strokeWidth={3} aria-hidden="true" /></span></button>
+<button type="button" role="checkbox" aria-checked={checked} aria-label={label} tabindex={isTabStop ? 0 : -1} {onclick} data-testid="select-mark"><span><Check size={14} strokeWidth={3} aria-hidden="true" /></span></button>
 
 <style>
   button {

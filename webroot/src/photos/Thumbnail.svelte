@@ -9,7 +9,7 @@
   import { whenVisible } from './visible'
 
   interface Props {
-    photo: Photo
+    photo?: Photo
     /** The ID to load if the photo's file is not known, as for a search result. */
     fileId?: string
     /** Reports the size of the picture when it has loaded. */
@@ -19,7 +19,7 @@
   let { photo, fileId, onsize }: Props = $props()
 
   let isWanted = $state(false)
-  const picture: Picture = new Picture(() => (isWanted ? (fileId ?? photo.file?.id ?? null) : undefined), 256)
+  const picture: Picture = new Picture(() => (isWanted ? (fileId ?? photo?.file?.id ?? null) : undefined), 256)
   const Icon = $derived(['media-pending', 'media-not-copied'].includes(picture.code) ? Hourglass : ImageOff)
   // An image can finish loading after its page has been left.
   const measure = (image: HTMLImageElement) => image.isConnected && onsize?.(image.naturalWidth, image.naturalHeight)
@@ -31,8 +31,8 @@
   {:else if picture.reason}
     <Icon size={20} strokeWidth={1.75} aria-hidden="true" /><span class="reason small">{picture.reason}</span>
   {/if}
-  {#if isVideo(photo)}<span class="video small num"><Play size={12} fill="currentColor" aria-hidden="true" />{photo.file?.seconds ? playTime(photo.file.seconds) : ''}</span>{/if}
-  {#if photo.favourite}<span class="favourite"><Star size={16} fill="currentColor" aria-hidden="true" /></span>{/if}
+  {#if photo && isVideo(photo)}<span class="video small num"><Play size={12} fill="currentColor" aria-hidden="true" />{photo.file?.seconds ? playTime(photo.file.seconds) : ''}</span>{/if}
+  {#if photo?.favourite}<span class="favourite"><Star size={16} fill="currentColor" aria-hidden="true" /></span>{/if}
 </span>
 
 <style>
