@@ -11,6 +11,7 @@
   import Hatch from './parts/Hatch.svelte'
   import KeysDialog from './parts/KeysDialog.svelte'
   import Toasts from './parts/Toasts.svelte'
+  import { shareDialog } from './sharing/dialog.svelte'
   import { invitation } from './state/invitation.svelte'
   import { lake } from './state/lake.svelte'
   import { look } from './state/look.svelte'
@@ -30,6 +31,8 @@
     place: () => import('./pages/PlacePage.svelte'),
     geofences: () => import('./pages/GeofencesPage.svelte'),
     family: () => import('./pages/FamilyPage.svelte'),
+    sharing: () => import('./pages/SharingPage.svelte'),
+    zones: () => import('./pages/ZonesPage.svelte'),
     trips: () => import('./pages/TripsPage.svelte'),
     trip: () => import('./pages/TripPage.svelte'),
     years: () => import('./pages/YearPage.svelte'),
@@ -64,7 +67,7 @@
   onMount(() => void (invitation.code || lake.connect()))
 
   $effect(() => {
-    document.title = `${[w.pages[page], page === 'mail' || page === 'people' || isWorkout ? '' : router.route.id].filter(Boolean).join(' ')} · Datapunk Lake`
+    document.title = `${[w.pages[page], page === 'mail' || page === 'people' || page === 'zones' || isWorkout ? '' : router.route.id].filter(Boolean).join(' ')} · Datapunk Lake`
   })
 
   /** Moves the focus to the content of a new page, so that screen readers continue there. */
@@ -138,6 +141,7 @@
     </main>
   </div>
   {#if router.route.photo && !lake.entering}{#await import('./photos/Viewer.svelte') then { default: Viewer }}<Viewer />{/await}{/if}
+  {#if shareDialog.subject}{#await import('./sharing/ShareDialog.svelte') then { default: ShareDialog }}<ShareDialog subject={shareDialog.subject} />{/await}{/if}
   <DropOverlay />
 {/if}
 <Toasts />

@@ -31,6 +31,7 @@
 
   function onkeydown(e: KeyboardEvent) {
     if (!hasKeys || isTyping(e.target) || e.ctrlKey || e.metaKey || e.altKey || (e.target as HTMLElement).closest('[role=application], .maplibregl-canvas, .calendar, .grip')) return
+    if (document.querySelector('dialog[open]')) return
     const to = { ArrowLeft: before, ArrowRight: next }[e.key]
     if (to === undefined) return
     e.preventDefault()

@@ -6,6 +6,7 @@
   import ConfirmDialog from '../parts/ConfirmDialog.svelte'
   import Switch from '../parts/Switch.svelte'
   import Section from '../settings/Section.svelte'
+  import ShareButton from '../sharing/ShareButton.svelte'
   import { devices } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'
   import { router } from '../state/router.svelte'
@@ -56,6 +57,7 @@
 
 <h1 class="large"><b>{d.name}</b></h1>
 <p class="lead dim">{d.lastMessage ? s.lastMessage(ago(d.lastMessage, devices.now), d.position?.town ?? '') : behind.length ? s.sendsFor(w.list(behind)) : s.noMessage}</p>
+{#if d.own}<div class="actions"><ShareButton subject={{ live: true, device: d.id }} label={w.sharing.share.live} /></div>{/if}
 {#if d.otherShard}<div class="actions"><OtherShardNotice shard={d.otherShard} /></div>{/if}
 {#if trouble}<div class="actions"><Trouble>{trouble}</Trouble></div>{/if}
 <div class="columns">

@@ -13,7 +13,7 @@ export interface View {
 }
 
 /** Pages without more in their address than a name and an id. */
-const PAGES = ['life', 'map', 'day', 'places', 'place', 'geofences', 'family', 'trips', 'trip', 'years', 'memories', 'photos', 'mail', 'people', 'vitals', 'search', 'add', 'devices', 'settings', 'status', 'cache', 'cluster', 'pipeline', 'traces', 'alerts', 'indexes', 'accounts', 'sessions', 'audit', 'about', 'parts'] as const
+const PAGES = ['life', 'map', 'day', 'places', 'place', 'geofences', 'family', 'sharing', 'zones', 'trips', 'trip', 'years', 'memories', 'photos', 'mail', 'people', 'vitals', 'search', 'add', 'devices', 'settings', 'status', 'cache', 'cluster', 'pipeline', 'traces', 'alerts', 'indexes', 'accounts', 'sessions', 'audit', 'about', 'parts'] as const
 export type Page = (typeof PAGES)[number]
 
 /** The pages that only the administrator may open, besides the status page that links to them. */
@@ -41,7 +41,7 @@ export interface SearchOptions {
 /** Everything that a URL says about the page. */
 export interface Route {
   page: Page
-  /** The day, place, trip (its first day), year, import, device or geofence that is shown. */
+  /** The day, place, trip (its first day), year, import, device, geofence or privacy zone that is shown. */
   id?: string
   view?: View
   range?: Range

@@ -33,6 +33,7 @@
   import { EMPTY_SCENE, nearestFor, ownDot, type Scene } from '../map/scene'
   import Sheet from '../parts/Sheet.svelte'
   import DayMarkers from '../photos/DayMarkers.svelte'
+  import ShareButton from '../sharing/ShareButton.svelte'
   import { devices } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'
   import { look } from '../state/look.svelte'
@@ -193,6 +194,7 @@
 <div class="with-map" class:wide={!hasMap && life === null} bind:clientWidth={width} bind:clientHeight={height} data-idle={!isLoading && data.isComplete && (hasMap ? idle : !bounds)}>
   <Sheet label={fullDay(day)} alone={!hasMap && (life === null || (data.isComplete && !isLoading))}>
     <DayPager {day} hasKeys={!editor.panel} onopen={go} />
+    {#if hasMap && !editor.panel}<ShareButton subject={{ from: isoOf(day), to: isoOf(day) }} label={w.sharing.share.day} look="icon" />{/if}
     <h1 class:dim={isLoading} data-day={shown && isoOf(shown.day)}>{title}</h1>
     {#if hours !== 24 && parts.length && !isLoading}<p class="lead">{w.day.hours(hours)}</p>{/if}
     {#if trip && life}<p class="dim trip"><a class="link" href={href('trip', isoOf(trip.from))}>{w.day.partOf(tripTitle(life, trip))}</a></p>{/if}

@@ -25,6 +25,7 @@
   import LifeRibbon from '../parts/LifeRibbon.svelte'
   import { hasPhotos } from '../photos/loaded.svelte'
   import PhotoLayer from '../photos/PhotoLayer.svelte'
+  import { shareDialog } from '../sharing/dialog.svelte'
   import { devices } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'
   import { look } from '../state/look.svelte'
@@ -119,6 +120,7 @@
       {#if here}<button class="chip now" title={w.live.showNow} onclick={() => map?.fit(including(undefined, lonLat(here)), padding, Math.max(TOWN_VIEW, view?.zoom ?? 0))}><LocateFixed size={18} strokeWidth={1.75} aria-hidden="true" />{w.live.now}</button>{/if}
       <a class="chip" href="#/geofences">{w.pages.geofences}</a>
       <a class="chip" href="#/family">{w.pages.family}</a>
+      {#if here}<button class="chip action" aria-haspopup="dialog" onclick={() => (shareDialog.subject = { live: true })}>{w.sharing.share.live}</button>{/if}
     </div>
     <div class="zoom card">
       <button class="button plain icon tool" aria-label={w.map.nearer} onclick={() => map?.zoomBy(1)}><Plus size={20} strokeWidth={1.75} /></button>
@@ -178,7 +180,8 @@
     gap: var(--s8);
   }
 
-  a.chip {
+  a.chip,
+  .chip.action {
     color: var(--accent);
     font-weight: 560;
   }

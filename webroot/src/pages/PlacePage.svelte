@@ -16,6 +16,7 @@
   import Highlights from '../photos/Highlights.svelte'
   import { placeDiscs } from '../places/discs'
   import { placeSummary } from '../places/summary'
+  import HidePlaceButton from '../sharing/HidePlaceButton.svelte'
   import { correct } from '../state/corrections.svelte'
   import { lake } from '../state/lake.svelte'
   import { look } from '../state/look.svelte'
@@ -111,7 +112,7 @@
       {/if}
       <p class="lead">{shown && placeSummary(shown)}</p>
       {#if place.address}<p class="dim">{place.address}</p>{/if}
-      <p class="geofence"><button class="link" onclick={addGeofence}>{w.geofences.fromPlace}</button></p>
+      <p class="areas"><button class="link" onclick={addGeofence}>{w.geofences.fromPlace}</button><HidePlaceButton {place} /></p>
       <Notes anchor={{ subject: 'place', lon: place.lon, lat: place.lat }} placeId={place.id} />
       <Highlights filter={{ place: place.id }} columns={4} rows={2} />
       <h2>{w.place.every}</h2>
@@ -158,7 +159,10 @@
     letter-spacing: -0.028em;
   }
 
-  .geofence {
+  .areas {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s4) var(--s16);
     margin-top: var(--s8);
   }
 

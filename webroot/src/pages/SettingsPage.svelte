@@ -108,6 +108,11 @@
         {#snippet row(h)}<span><Town name={h.town.name} hue={h.town.hue} /> <span class="dim num">{h.years}</span></span>{/snippet}
       </Section>
       <Devices devices={loaded?.devices} carried={loaded?.carried ?? []} />
+      <Section title={w.pages.sharing}>
+        {#each [['sharing', w.sharing.links, w.sharing.teaser], ['zones', w.pages.zones, w.sharing.zones.teaser]] as [page, name, teaser] (page)}
+          <div class="line"><span>{name} <span class="dim">{teaser}</span></span><a class="link" href="#/{page}" aria-label="{s.show}: {name}">{s.show}</a></div>
+        {/each}
+      </Section>
       <Modes corrections={loaded?.corrections} />
       <Corrections corrections={loaded?.corrections} places={places.all ?? []} devices={loaded?.devices ?? []} />
       <RemovedItems />

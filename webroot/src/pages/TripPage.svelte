@@ -16,6 +16,7 @@
   import { Loaded } from '../photos/loaded.svelte'
   import PhotoLayer from '../photos/PhotoLayer.svelte'
   import TripDayPhotos from '../photos/TripDayPhotos.svelte'
+  import ShareButton from '../sharing/ShareButton.svelte'
   import { lake } from '../state/lake.svelte'
   import { look } from '../state/look.svelte'
   import { href, router } from '../state/router.svelte'
@@ -90,6 +91,7 @@
   {#if life && trip}
     <Sheet label={tripTitle(life, trip)}>
       <p class="above"><span>{dayRange(trip.from, trip.to)}</span><Pager before={w.trip.before} next={w.trip.next} beforeHref={linkTo(index - 1)} nextHref={linkTo(index + 1)} /></p>
+      <ShareButton subject={{ from: isoOf(trip.from), to: isoOf(trip.to), title: tripTitle(life, trip) }} label={w.sharing.share.trip} look="icon" />
       <h1>{tripTitle(life, trip)}</h1>
       <p class="lead">{w.trip.summary(trip.nights, new Set(towns.map((s) => s.town)).size, ways)}</p>
       {#if period && photos.value?.total}<p><a class="link" href={galleryHref(period)}>{w.entries.many.photo(photos.value.total)}</a></p>{/if}

@@ -23,7 +23,7 @@
   const HOME: Record<Page, Page> = {
     life: 'life', day: 'life', map: 'map', geofences: 'map', family: 'map', places: 'places', place: 'places', trips: 'trips', trip: 'trips', years: 'years',
     photos: 'photos', mail: 'mail', people: 'people', vitals: 'vitals',
-    memories: 'memories', search: 'memories', add: 'add', devices: 'settings', settings: 'settings', status: 'settings', cache: 'settings', cluster: 'settings', pipeline: 'settings', traces: 'settings', alerts: 'settings', indexes: 'settings', accounts: 'settings', sessions: 'settings', audit: 'settings', about: 'settings', parts: 'settings',
+    memories: 'memories', search: 'memories', add: 'add', devices: 'settings', sharing: 'settings', zones: 'settings', settings: 'settings', status: 'settings', cache: 'settings', cluster: 'settings', pipeline: 'settings', traces: 'settings', alerts: 'settings', indexes: 'settings', accounts: 'settings', sessions: 'settings', audit: 'settings', about: 'settings', parts: 'settings',
   }
   const ICONS: Partial<Record<Page, typeof MapIcon>> = { map: MapIcon, photos: Camera, mail: Mail, people: Users, vitals: HeartPulse }
 

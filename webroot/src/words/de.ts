@@ -20,6 +20,7 @@ import { search } from './de-search'
 import { settings } from './de-settings'
 import { shards } from './de-shards'
 import { shared } from './de-shared'
+import { sharing } from './de-sharing'
 import { add } from './de-add'
 import type { Words } from './en'
 
@@ -66,6 +67,7 @@ export const de: Words = {
   geofences,
   family,
   shared,
+  sharing,
 
   bar: {
     more: 'Mehr',
@@ -81,7 +83,7 @@ export const de: Words = {
   },
   pages: {
     life: 'Leben', day: 'Tag', map: 'Karte', places: 'Orte', place: 'Ort', trips: 'Reisen', trip: 'Reise', years: 'Jahre', memories: 'Rückblick',
-    geofences: 'Geofences', family: 'Familie', photos: 'Fotos', mail: 'E-Mail', people: 'Personen', vitals: 'Gesundheit',
+    geofences: 'Geofences', family: 'Familie', sharing: 'Teilen', zones: 'Privatzonen', photos: 'Fotos', mail: 'E-Mail', people: 'Personen', vitals: 'Gesundheit',
     search: 'Suche', add: 'Daten hinzufügen', settings: 'Einstellungen', devices: 'Geräte', status: 'Status', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Warnungen', indexes: 'Indizes', accounts: 'Konten', sessions: 'Angemeldete Browser', audit: 'Audit-Protokoll', about: 'Info', parts: 'Komponenten',
   } satisfies Record<Page, string>,
   failed: { title: 'Diese Seite konnte nicht geladen werden', text: 'Prüfe deine Verbindung.', broken: 'Ein Fehler ist aufgetreten', brokenText: 'Diese Seite kann wegen eines Programmfehlers nicht angezeigt werden. Deine Daten sind nicht betroffen.' },

@@ -20,6 +20,7 @@ import { search } from './en-search'
 import { settings } from './en-settings'
 import { shards } from './en-shards'
 import { shared } from './en-shared'
+import { sharing } from './en-sharing'
 import { add } from './en-add'
 
 const many = (n: number, one: string, more = `${one}s`): string => `${count(n)} ${n === 1 ? one : more}`
@@ -58,6 +59,7 @@ export const en = {
   geofences,
   family,
   shared,
+  sharing,
 
   bar: {
     main: 'Main',
@@ -74,7 +76,7 @@ export const en = {
 
   pages: {
     life: 'Life', day: 'Day', map: 'Map', places: 'Places', place: 'Place', trips: 'Trips', trip: 'Trip', years: 'Years', memories: 'Memories',
-    geofences: 'Geofences', family: 'Family', photos: 'Photos', mail: 'Email', people: 'People', vitals: 'Health',
+    geofences: 'Geofences', family: 'Family', sharing: 'Sharing', zones: 'Privacy zones', photos: 'Photos', mail: 'Email', people: 'People', vitals: 'Health',
     search: 'Search', add: 'Add data', settings: 'Settings', devices: 'Devices', status: 'Status', cache: 'Cache', cluster: 'Cluster', pipeline: 'Pipeline', traces: 'Traces', alerts: 'Alerts', indexes: 'Indexes', accounts: 'Accounts', sessions: 'Signed-in browsers', audit: 'Audit log', about: 'About', parts: 'Components',
   } satisfies Record<Page, string>,
   failed: { title: 'This page could not be loaded', text: 'Check your connection.', broken: 'Something went wrong', brokenText: 'This page could not be displayed because of a bug. Your data is not affected.' },

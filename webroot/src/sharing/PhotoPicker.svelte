@@ -1,0 +1,90 @@
+<script lang="ts">
+  import { clock, dayOf, longDay } from '../logic/format'
+  import SelectMark from '../photos/SelectMark.svelte'
+  import Thumbnail from '../photos/Thumbnail.svelte'
+  import type { SharedDay } from '../shared/view'
+  import { w } from '../words'
+  import { LIMITS } from './links'
+
+  /** Chooses among the photos of these days. The arrow keys go from one to the next. */
+  let { days, chosen, onchoose }: { days: SharedDay[]; chosen: string[]; onchoose: (ids: string[]) => void } = $props()
+  const s = w.sharing.picker
+  let focused = $state(0)
+  let grid = $state<HTMLElement>()
+
+  const photos = $derived(days.flatMap(({ date, photos }) => photos.map(({ id, time, zone }) => ({ id, label: s.photo(`${longDay(dayOf(date))}, ${clock(time, zone)}`) }))))
+  const isChosen = $derived(new Set(chosen))
+  const isFull = $derived(chosen.length >= Math.min(photos.length, LIMITS.photos))
+
+  function toggle(id: string, index: number) {
+    focused = index
+    if (isChosen.has(id)) onchoose(chosen.filter((other) => other !== id))
+    else if (!isFull) onchoose([...chosen, id])
+  }
+
+  function onkeydown(e: KeyboardEvent) {
+    if (!grid) return
+    const columns = getComputedStyle(grid).gridTemplateColumns.split(' ').length
+    const step = { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -columns, ArrowDown: columns }[e.key]
+    if (!step) return
+    e.preventDefault()
+    focused = Math.max(0, Math.min(photos.length - 1, focused + step))
+    grid.querySelectorAll('button')[focused]?.focus()
+  }
+</script>
+
+{#if photos.length}
+  <p class="count">
+    <span role="status">{s.chosen(chosen.length, photos.length)}</span>
+    <button type="button" class="link" onclick={() => onchoose(isFull ? [] : photos.slice(0, LIMITS.photos).map(({ id }) => id))}>{isFull ? s.none : s.all}</button>
+  </p>
+  <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
+  <div class="grid" role="group" aria-label={s.label} bind:this={grid} {onkeydown} data-testid="photo-picker">
+    {#each photos as { id, label }, i (id)}
+      <div class="photo" class:chosen={isChosen.has(id)} title={label}>
+        <Thumbnail fileId={id} />
+        <SelectMark {label} checked={isChosen.has(id)} isTabStop={i === Math.min(focused, photos.length - 1)} onclick={() => toggle(id, i)} />
+      </div>
+    {/each}
+  </div>
+  <p class="small dim">{s.copies} {photos.length > LIMITS.photos ? s.most(LIMITS.photos) : ''}</p>
+{:else}
+  <p class="dim">{s.empty}</p>
+{/if}
+
+<style>
+  .count {
+    display: flex;
+    justify-content: space-between;
+  }
+
+  .grid {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(76px, 1fr));
+    grid-auto-rows: 80px;
+    gap: var(--s4);
+    max-height: 212px;
+    overflow: auto;
+  }
+
+  .photo {
+    position: relative;
+  }
+
+  .chosen {
+    padding: var(--s4);
+    border-radius: var(--r);
+    background: var(--accent);
+  }
+
+  /* The whole picture is the checkbox. */
+  .photo > :global(button) {
+    position: absolute;
+    inset: 0;
+    place-items: start;
+    width: auto;
+    height: auto;
+    padding: var(--s8);
+    outline-offset: -2px;
+  }
+</style>

@@ -1,0 +1,120 @@
+<script lang="ts">
+  import { type CreatedShare, createShare, previewRequest } from '../api/shares'
+  import Switch from '../parts/Switch.svelte'
+  import { hasPhotos } from '../photos/loaded.svelte'
+  import { devices } from '../state/devices.svelte'
+  import { w } from '../words'
+  import { sharingError } from './errors'
+  import type { LinkDraft } from './link-draft.svelte'
+  import { lifetimeText, LIMITS } from './links'
+  import PhotoPicker from './PhotoPicker.svelte'
+  import PreviewDialog from './PreviewDialog.svelte'
+  import ShareSummary from './ShareSummary.svelte'
+
+  /** The fields of a new link. A refusal of the server leaves them as they are. */
+  let { draft, oncreated }: { draft: LinkDraft; oncreated: (share: CreatedShare) => void } = $props()
+  const s = w.sharing.form
+  const id = $props.id()
+  let problem = $state('')
+  let busy = $state(false)
+  let isPreviewing = $state(false)
+
+  /** The chosen photos are only known once the days have been checked. */
+  const isReady = $derived(draft.hasValidScope && (!draft.hasPhotos || !!draft.checked))
+
+  $effect(() => draft.check())
+
+  async function create(e: SubmitEvent) {
+    e.preventDefault()
+    if (busy || !isReady) return
+    ;[busy, problem] = [true, '']
+    try {
+      oncreated(await createShare({ ...draft.request(), ...(draft.password && { password: draft.password }) }))
+    } catch (error) {
+      problem = sharingError(error)
+      draft.checkAgain()
+    }
+    busy = false
+  }
+</script>
+
+<form onsubmit={create} aria-busy={busy}>
+  {#if draft.isLive}
+    <label>
+      <span class="small dim">{w.family.device}</span>
+      <select class="input" bind:value={draft.device}>
+        <option value="">{w.family.newest}</option>
+        {#each devices.all?.filter((d) => d.own) ?? [] as d (d.id)}<option value={d.id}>{d.name}</option>{/each}
+      </select>
+    </label>
+  {:else}
+    <div class="pair">
+      <label><span class="small dim">{s.from}</span><input class="input" type="date" max="9999-12-31" bind:value={draft.from} required /></label>
+      <label><span class="small dim">{s.to}</span><input class="input" type="date" max="9999-12-31" bind:value={draft.to} aria-invalid={!!draft.daysProblem} required /></label>
+    </div>
+    {#if draft.daysProblem}<p class="wrong" role="alert">{draft.daysProblem}</p>{/if}
+  {/if}
+  <label><span class="small dim">{s.title}</span><input class="input" bind:value={draft.title} maxlength={LIMITS.title} /></label>
+  <div class="pair">
+    <label>
+      <span class="small dim">{s.expires}</span>
+      <select class="input" bind:value={draft.lifetime}>{#each draft.lifetimes as minutes (minutes)}<option value={minutes}>{lifetimeText(minutes)}</option>{/each}</select>
+    </label>
+    <!-- Not a password field: its owner has to pass it on, and a browser must not take it for the password of the account. -->
+    <label>
+      <span class="small dim">{s.password}</span>
+      <input class="input" bind:value={draft.password} minlength={LIMITS.shortestPassword} maxlength={LIMITS.longestPassword} autocomplete="off" autocapitalize="off" spellcheck="false" aria-describedby={id} />
+    </label>
+  </div>
+  <p class="small dim" {id} hidden={!draft.password}>{s.passwordHint(LIMITS.shortestPassword)}</p>
+  {#if !draft.isLive && hasPhotos()}
+    <Switch name={s.photos} on={draft.hasPhotos} onswitch={(on) => (draft.hasPhotos = on)} />
+    {#if draft.hasPhotos && draft.checked}
+      <PhotoPicker days={draft.checked.days} chosen={draft.photos} onchoose={(ids) => (draft.photos = ids)} />
+    {:else if draft.hasPhotos && draft.hasValidScope && !draft.checkError}
+      <div class="skeleton"></div>
+    {/if}
+  {/if}
+  <ShareSummary {draft} />
+  <div class="foot">
+    {#if problem}<p class="wrong" role="alert">{problem}</p>{/if}
+    <button type="button" class="button" disabled={!isReady} onclick={() => (isPreviewing = true)}>{w.sharing.preview}</button>
+    <button class="button primary" disabled={!isReady}>{busy ? s.creating : s.create}</button>
+  </div>
+</form>
+{#if isPreviewing}<PreviewDialog load={() => previewRequest(draft.request())} onclose={() => (isPreviewing = false)} />{/if}
+
+<style>
+  form,
+  .pair {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s8);
+  }
+
+  .pair {
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    align-items: end;
+  }
+
+  .skeleton {
+    height: 136px;
+  }
+
+  /* The buttons stay in view while the dialog scrolls. */
+  .foot {
+    position: sticky;
+    bottom: calc(-1 * var(--s16));
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: flex-end;
+    gap: var(--s8);
+    margin-bottom: calc(-1 * var(--s16));
+    padding: var(--s8) 0 var(--s16);
+    background: var(--sheet);
+  }
+
+  .foot p {
+    width: 100%;
+  }
+</style>

@@ -1,0 +1,93 @@
+<script lang="ts">
+  import type { Circle } from '../api/geofences'
+  import { addZone, changeZone, type Zone } from '../api/privacy-zones'
+  import CircleFields from '../geofences/CircleFields.svelte'
+  import type { Draft } from '../geofences/draft.svelte'
+  import { lake } from '../state/lake.svelte'
+  import { w } from '../words'
+  import { sharingError } from './errors'
+  import { allowedRadius, changeOf, ZONE_RADIUS, zoneName } from './zones'
+
+  interface Props {
+    /** Undefined for a new zone. */
+    zone: Zone | undefined
+    draft: Draft
+    circle: Circle
+    onchange: (circle: Circle) => void
+    onsaved: (zone: Zone) => void
+    onclose: () => void
+    onswitch: (zone: Zone) => void
+    ondelete: (zone: Zone) => void
+  }
+  /** The name, centre and radius of a zone. A refusal of the server leaves them as they are. */
+  let { zone, draft, circle, onchange, onsaved, onclose, onswitch, ondelete }: Props = $props()
+  const s = w.sharing.zones
+  let problem = $state('')
+  let busy = $state(false)
+
+  const hint = $derived(zone?.home ? `${s.fixed} ${zone.removable ? '' : s.kept}` : draft.tools === 'ready' ? s.drag : s.move)
+
+  async function save(e: SubmitEvent) {
+    e.preventDefault()
+    const change = changeOf(zone, draft.name.trim(), { ...circle, radius: allowedRadius(circle.radius) })
+    if (busy) return
+    if (!Object.keys(change).length) return onclose()
+    ;[busy, problem] = [true, '']
+    try {
+      onsaved(await (zone ? changeZone(zone.id, change) : addZone(change)))
+    } catch (error) {
+      problem = sharingError(error)
+    }
+    busy = false
+  }
+</script>
+
+<p class="above">
+  <button class="link" onclick={onclose}>{s.all}</button>
+  {#if zone}
+    <span class="tools">
+      <button class="link" onclick={() => onswitch(zone)}>{zone.enabled ? s.turnOff : s.turnOn}</button>
+      {#if zone.removable}<button class="link" onclick={() => ondelete(zone)}>{w.geofences.delete}</button>{/if}
+    </span>
+  {/if}
+</p>
+<h1>{zone ? s.editTitle : s.newTitle}</h1>
+<form onsubmit={save} aria-busy={busy} data-tools={draft.tools} data-testid="zone-form">
+  {#if zone && !zone.enabled}<p><b>{s.isOff}</b></p>{/if}
+  <p class="dim" role="status">{hint}</p>
+  <label>
+    <span class="small dim">{w.geofences.form.name}</span>
+    <input class="input" bind:value={draft.name} maxlength="100" pattern=".*\S.*" required={!zone || !!zone.name} placeholder={zone?.home ? zoneName(zone, lake.life) : undefined} />
+  </label>
+  <CircleFields {circle} limits={ZONE_RADIUS} isFixed={!!zone?.home} {onchange} />
+  <input type="range" {...ZONE_RADIUS} step="10" value={circle.radius} aria-label={s.size} oninput={(e) => onchange({ ...circle, radius: e.currentTarget.valueAsNumber })} />
+  {#if problem}<p class="wrong" role="alert">{problem}</p>{/if}
+  <div class="actions"><button class="button primary">{w.save}</button><button type="button" class="button plain" onclick={onclose}>{w.cancel}</button></div>
+</form>
+
+<style>
+  .above {
+    flex-wrap: wrap;
+  }
+
+  .tools {
+    display: flex;
+    gap: var(--s16);
+  }
+
+  form > * {
+    margin-top: var(--s8);
+  }
+
+  label {
+    display: block;
+    margin-bottom: var(--s8);
+  }
+
+  [type='range'] {
+    width: 100%;
+    height: 24px;
+    margin-inline: 0;
+    accent-color: var(--accent);
+  }
+</style>

@@ -1,0 +1,86 @@
+import { type Preview, previewRequest, type ShareRequest } from '../api/shares'
+import type { ShareSubject } from './dialog.svelte'
+import { sharingError } from './errors'
+import { daysProblem, LIFETIMES } from './links'
+
+/** Typing a date passes through other dates. In milliseconds. */
+const TYPING_PAUSE = 300
+
+/** The fields of the share dialog, and what a link with them would show. */
+export class LinkDraft {
+  readonly isLive: boolean
+  readonly lifetimes: number[]
+  from = $state('')
+  to = $state('')
+  /** The empty text stands for the newest position of all devices. */
+  device = $state('')
+  title = $state('')
+  password = $state('')
+  /** In minutes. */
+  lifetime = $state(0)
+  hasPhotos = $state(false)
+  /** What the link would show with all of its photos. Undefined while it is being checked. */
+  checked = $state.raw<Preview | undefined>()
+  checkError = $state('')
+  #picked = $state.raw<string[]>([])
+  #attempt = $state(0)
+  /** The first check starts at once. */
+  #pause = 0
+
+  constructor(subject: ShareSubject) {
+    this.isLive = 'live' in subject
+    const { all, usual } = LIFETIMES[this.isLive ? 'live' : 'days']
+    this.lifetimes = all
+    this.lifetime = usual
+    if ('live' in subject) this.device = subject.device ?? ''
+    else ({ from: this.from, to: this.to, title: this.title = '' } = subject)
+  }
+
+  /** Why the days cannot be shared, or the empty text. */
+  get daysProblem(): string {
+    return this.from && this.to ? daysProblem(this) : ''
+  }
+
+  get hasValidScope(): boolean {
+    return this.isLive || (!!this.from && !!this.to && !this.daysProblem)
+  }
+
+  /** The chosen photos, without those that other days have taken out of the picker. */
+  get photos(): string[] {
+    const offered = this.hasPhotos ? (this.checked?.days ?? []).flatMap((day) => day.photos) : []
+    return offered.map(({ id }) => id).filter((id) => this.#picked.includes(id))
+  }
+
+  set photos(ids: string[]) {
+    this.#picked = ids
+  }
+
+  /** The request without its password, which a preview does not need. */
+  request(): ShareRequest {
+    const title = this.title.trim()
+    return { ...this.#scope(this.photos), ...(title && { title }), expires: new Date(Date.now() + this.lifetime * 60_000).toISOString() }
+  }
+
+  checkAgain(): void {
+    this.#attempt++
+  }
+
+  /** Keeps `checked` up to date when it runs in an effect. Returns a function that drops the result. */
+  check(): () => void {
+    void this.#attempt
+    const request = this.hasValidScope && this.#scope(this.hasPhotos || [])
+    let isWanted = true
+    ;[this.checked, this.checkError] = [undefined, '']
+    const load = () => request && previewRequest(request).then((preview) => isWanted && (this.checked = preview), (e: unknown) => isWanted && (this.checkError = sharingError(e)))
+    const timer = setTimeout(load, this.#pause)
+    this.#pause = TYPING_PAUSE
+    return () => {
+      isWanted = false
+      clearTimeout(timer)
+    }
+  }
+
+  #scope(photos: string[] | true): ShareRequest {
+    return this.isLive ? { live: true, ...(this.device && { device: this.device }) } : { from: this.from, to: this.to, photos }
+  }
+}

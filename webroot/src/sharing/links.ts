@@ -1,0 +1,40 @@
+import type { Preview, Share, SharedDays } from '../api/shares'
+import { dayOf, dayRange } from '../logic/format'
+import { locale } from '../logic/locale'
+import { w } from '../words'
+
+/** The limits of a link, as on the server. */
+export const LIMITS = { days: 366, photos: 1000, title: 100, shortestPassword: 8, longestPassword: 200 }
+
+const HOUR = 60
+const DAY = 24 * HOUR
+
+/** For how long a link can be valid, in minutes. */
+export const LIFETIMES = {
+  days: { usual: 30 * DAY, all: [DAY, 7 * DAY, 30 * DAY, 90 * DAY, 365 * DAY] },
+  live: { usual: HOUR, all: [15, HOUR, 3 * HOUR, 8 * HOUR, DAY, 7 * DAY, 30 * DAY] },
+}
+
+/** 15 minutes, 1 hour, 30 days */
+export function lifetimeText(minutes: number): string {
+  const [unit, size] = minutes >= DAY ? ['day', DAY] : minutes >= HOUR ? ['hour', HOUR] : ['minute', 1]
+  return new Intl.NumberFormat(locale.tag, { style: 'unit', unit, unitDisplay: 'long' }).format(minutes / size)
+}
+
+/** Why these days cannot be shared, or the empty text. */
+export function daysProblem({ from, to }: SharedDays): string {
+  const length = dayOf(to) - dayOf(from) + 1
+  return length < 1 ? w.sharing.form.backwards : length > LIMITS.days ? w.sharing.form.tooLong(LIMITS.days) : ''
+}
+
+export const daysText = ({ from, to }: Pick<Share, 'from' | 'to'>): string => (from ? dayRange(dayOf(from), dayOf(to ?? from)) : '')
+
+/** A link without a title is named after what it shows. */
+export const linkName = (share: Share): string => share.title || daysText(share) || w.sharing.kinds.live
+
+/** What the privacy zones remove from the stays and routes, or the empty text. */
+export function withheldText({ stays, routes }: Preview['withheld']): string {
+  const s = w.sharing.summary
+  const parts = [...(stays ? [s.stays(stays)] : []), ...(routes ? [s.routes(routes)] : [])]
+  return parts.length ? s.withheld(w.list(parts)) : ''
+}
