@@ -1,4 +1,4 @@
-import { count, plural } from '../logic/format'
+import { plural } from '../logic/format'
 
 /** The page that visitors of a share link see. */
 export const shared = {

@@ -13,14 +13,17 @@ final class PmtilesHeader {
     /** Length of the header. */
     static final int BYTES = 127;
 
+    /** Below this zoom the page draws its own map of the world. */
+    static final int FIRST_STREET_ZOOM = 8;
+
     private static final int SECTIONS = 4;
+    private static final int ROOT = 0;
     private static final int METADATA = 1;
+    private static final int LEAVES = 2;
+    private static final int TILES = 3;
     private static final int VECTOR_TILES = 1;
     private static final int GZIP = 2;
     private static final int MAX_ZOOM = 24;
-    /** Below this zoom the page draws its own map of the world. */
-    private static final int FIRST_STREET_ZOOM = 8;
-
     private static final double DEGREE = 1e7;
     private static final List<Double> WORLD = List.of(-180.0, -85.0511, 180.0, 85.0511);
     private static final Map<Integer, String> PICTURES = Map.of(2, "PNG", 3, "JPEG", 4, "WebP", 5, "AVIF");
@@ -114,6 +117,22 @@ final class PmtilesHeader {
         return end;
     }
 
+    long rootOffset() {
+        return offset(ROOT);
+    }
+
+    long rootBytes() {
+        return length(ROOT);
+    }
+
+    long leavesOffset() {
+        return offset(LEAVES);
+    }
+
+    long tilesOffset() {
+        return offset(TILES);
+    }
+
     long metadataOffset() {
         return offset(METADATA);
     }
@@ -122,6 +141,7 @@ final class PmtilesHeader {
         return length(METADATA);
     }
 
+    /** Whether the metadata and the directories are compressed with gzip. */
     boolean isMetadataZipped() {
         return bytes.get(97) == GZIP;
     }

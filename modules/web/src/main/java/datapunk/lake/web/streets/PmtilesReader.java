@@ -46,7 +46,7 @@ final class PmtilesReader {
         }
     }
 
-    private static byte[] part(FileChannel channel, long offset, int bytes) throws IOException {
+    static byte[] part(FileChannel channel, long offset, int bytes) throws IOException {
         return Channels.newInputStream(channel.position(offset)).readNBytes(bytes);
     }
 

@@ -1,5 +1,6 @@
 package datapunk.lake.web.streets;
 
+import datapunk.lake.bus.store.Area;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -25,7 +26,11 @@ record StreetMap(String name, long bytes, Optional<String> problem, Optional<Con
      * @param maxZoom highest zoom with tiles
      * @param attribution plain text that must be shown with the map
      */
-    record Content(Schema schema, List<Double> bounds, int minZoom, int maxZoom, String attribution) {}
+    record Content(Schema schema, List<Double> bounds, int minZoom, int maxZoom, String attribution) {
+        Area.Box box() {
+            return new Area.Box(bounds.get(0), bounds.get(1), bounds.get(2), bounds.get(3));
+        }
+    }
 
     /** A convention for the names of layers and properties. */
     enum Schema {

@@ -16,11 +16,14 @@ import java.util.regex.Pattern;
  * @param attribution plain text that must be shown with the map
  */
 record TileServer(String url, String attribution) {
+    /** The media type of vector tiles. */
+    static final String VECTOR = "application/vnd.mapbox-vector-tile";
+
     private static final int MAX_LENGTH = 2000;
     private static final Pattern FILE = Pattern.compile("[^?#]*\\.(\\w+)(\\?[^#]*)?");
     private static final Map<String, String> TYPES = Map.of(
-            "mvt", "application/vnd.mapbox-vector-tile",
-            "pbf", "application/vnd.mapbox-vector-tile",
+            "mvt", VECTOR,
+            "pbf", VECTOR,
             "png", "image/png",
             "jpg", "image/jpeg",
             "jpeg", "image/jpeg",
@@ -76,13 +79,17 @@ record TileServer(String url, String attribution) {
         return TYPES.getOrDefault(ending(url), "");
     }
 
+    boolean isRaster() {
+        return !type().equals(VECTOR);
+    }
+
     /** As {@code GET /api/maps} shows it. @param whole whether to show the address, which may hold a secret key */
     JsonObject json(boolean whole) {
         // Browsers keep tiles for a day, but not those of the server before.
         String version = Integer.toHexString(url.hashCode());
         var json = new JsonObject()
                 .put("host", host())
-                .put("kind", type().startsWith("image/") ? "raster" : "vector")
+                .put("kind", isRaster() ? "raster" : "vector")
                 .put("tiles", "/api/tile-server/{z}/{x}/{y}?v=" + version)
                 .put("attribution", attribution);
         return whole ? json.put("url", url) : json;

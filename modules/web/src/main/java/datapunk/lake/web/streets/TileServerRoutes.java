@@ -3,14 +3,13 @@ package datapunk.lake.web.streets;
 import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.FaultException;
 import datapunk.lake.model.Owner;
-import datapunk.lake.web.api.Params;
 import datapunk.lake.web.auth.OwnerOnly;
 import datapunk.lake.web.problem.JsonBody;
 import io.vertx.core.Future;
-import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
@@ -24,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 /** Sets a tile server and passes its tiles on. The lake asks it for nothing until the owner has set one. */
 public final class TileServerRoutes {
     private static final int BODY_LIMIT = 8192;
-    private static final int MAX_ZOOM = 24;
     private final Vertx vertx;
     private final TileServerFile file;
     private final TileClient client;
@@ -67,7 +65,7 @@ public final class TileServerRoutes {
                 .onFailure(ctx::fail);
     }
 
-    private static boolean isMissing(Throwable error) {
+    static boolean isMissing(Throwable error) {
         return error instanceof FaultException known && known.fault().category() == Fault.Category.MISSING;
     }
 
@@ -101,14 +99,15 @@ public final class TileServerRoutes {
     }
 
     private void tile(RoutingContext ctx) {
-        var params = new Params(MultiMap.caseInsensitiveMultiMap().addAll(ctx.pathParams()));
-        int z = params.integer("z", 0, 0, MAX_ZOOM);
-        int x = params.integer("x", 0, 0, (1 << z) - 1);
-        int y = params.integer("y", 0, 0, (1 << z) - 1);
+        TileAddress at = TileAddress.of(ctx);
         vertx.executeBlocking(file::read, false)
                 .map(Objects::requireNonNull)
                 .map(TileServerRoutes::required)
-                .compose(server -> client.get(server, z, x, y).compose(tile -> send(ctx, server, tile)))
+                .compose(server -> client.get(server, at.z(), at.x(), at.y())
+                        .compose(tile -> send(
+                                ctx.response().putHeader(HttpHeaders.CACHE_CONTROL, "private, max-age=86400"),
+                                server.type(),
+                                tile)))
                 .onFailure(ctx::fail);
     }
 
@@ -119,12 +118,10 @@ public final class TileServerRoutes {
     }
 
     /** The type is that of the address, whatever the tile server says, so that it cannot send a page or a script. */
-    private static Future<Void> send(RoutingContext ctx, TileServer server, Buffer tile) {
+    static Future<Void> send(HttpServerResponse response, String type, Buffer tile) {
         boolean zipped = tile.length() > 2 && tile.getUnsignedByte(0) == 0x1f && tile.getUnsignedByte(1) == 0x8b;
-        return ctx.response()
-                .putHeader(HttpHeaders.CONTENT_TYPE, server.type())
+        return response.putHeader(HttpHeaders.CONTENT_TYPE, type)
                 .putHeader(HttpHeaders.CONTENT_ENCODING, zipped ? "gzip" : "identity")
-                .putHeader(HttpHeaders.CACHE_CONTROL, "private, max-age=86400")
                 .end(tile);
     }
 }
