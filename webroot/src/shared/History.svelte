@@ -1,5 +1,6 @@
 <script lang="ts">
   import ChevronDown from '@lucide/svelte/icons/chevron-down'
+  import Maximize from '@lucide/svelte/icons/maximize'
   import type { Snippet } from 'svelte'
   import { dayMonth, dayOf, dayRange, distanceText, fullDay, weekdayName } from '../logic/format'
   import { boundsOf, viewOf } from '../logic/geo'
@@ -47,7 +48,7 @@
   const start = $derived.by(() => {
     const bounds = step ? boundsOf(pointsOf(step)) : day ? boundsOfDay(day) : view.bounds && unwrapped(view.bounds)
     const side = Math.min(80, width / 7)
-    return bounds ? viewOf(bounds, width, height, { top: photos.length ? 84 : side, right: side, bottom: side, left: side }, nearestFor(ways.length + discs.length)) : undefined
+    return bounds ? viewOf(bounds, width, height, { top: photos.length ? 84 : side, right: 88, bottom: side, left: side }, nearestFor(ways.length + discs.length)) : undefined
   })
   const dates = $derived(!view.from ? '' : view.to && view.to !== view.from ? dayRange(dayOf(view.from), dayOf(view.to)) : fullDay(dayOf(view.from)))
 
@@ -76,9 +77,10 @@
 <Layout bind:this={layout} bind:width bind:height {view} {streets} {scene} {start} {notice} subject={choice.clicks} events={{ picked }}>
   {#snippet above()}
     <span>{dates}</span>
+    {#if day && view.days.length > 1}<button class="link" onclick={() => choose()}>{s.allDays}</button>{/if}
   {/snippet}
   {#snippet tools()}
-    {#if view.days.length}<button class="button" onclick={() => choose()}>{day && view.days.length > 1 ? s.allDays : s.showAll}</button>{/if}
+    {#if view.days.length}<button class="button icon" aria-label={s.showAll} title={s.showAll} onclick={() => choose()}><Maximize size={20} strokeWidth={1.75} /></button>{/if}
   {/snippet}
   {#snippet overlay(drawn)}
     <PhotoPins {photos} {source} view={drawn} {width} {height} onopen={open} />

@@ -21,7 +21,7 @@
     sheet?: 'title' | 'half' | 'full'
     above?: Snippet
     notice: Snippet | undefined
-    /** Buttons on the map. */
+    /** Icon buttons on the map. */
     tools: Snippet
     children: Snippet
   }
@@ -48,9 +48,9 @@
   <div class="map-side" class:tall={sheet === 'title'} bind:clientWidth={width} bind:clientHeight={height}>
     {#if width && height}<MapFrame {...rest} bind:map start={start ?? WORLD} label={w.shared.map} events={{ ...events, idle: (is) => (idle = is) }} />{/if}
     <div class="tools">
+      <button class="button icon" aria-label={w.map.nearer} title={w.map.nearer} onclick={() => map?.zoomBy(1)}><Plus size={20} strokeWidth={1.75} /></button>
+      <button class="button icon" aria-label={w.map.farther} title={w.map.farther} onclick={() => map?.zoomBy(-1)}><Minus size={20} strokeWidth={1.75} /></button>
       {@render tools()}
-      <button class="button icon zoom" aria-label={w.map.nearer} title={w.map.nearer} onclick={() => map?.zoomBy(1)}><Plus size={20} strokeWidth={1.75} /></button>
-      <button class="button icon zoom" aria-label={w.map.farther} title={w.map.farther} onclick={() => map?.zoomBy(-1)}><Minus size={20} strokeWidth={1.75} /></button>
     </div>
   </div>
 </div>
@@ -67,7 +67,7 @@
   .tools {
     position: absolute;
     inset: var(--s12) var(--s12) auto auto;
-    display: flex;
+    display: grid;
     gap: var(--s8);
   }
 

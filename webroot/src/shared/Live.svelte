@@ -23,15 +23,19 @@
   const AWAY = 40
   let map = $state.raw<LakeMap | undefined>()
   let isFollowing = $state(true)
+  /** The canvas map has no streets. */
+  let isSimple = $state(false)
   let now = $state(Date.now())
-  /** The zoom since there has been a position. */
+  /** The zoom that the visitor has chosen since there has been a position. */
   let zoom: number | undefined
+  /** Set while the page itself moves the map, which may end an animation anywhere. */
+  let isCentring = false
 
   const position = $derived(view.position)
   const age = $derived(position ? (now - Date.parse(position.time)) / 1000 : 0)
   const dots = $derived<Dot[]>(position ? [{ id: '', position, description: s.position, ...(isStale(age) && { staleAge: ageText(age) }) }] : [])
   const scene = $derived<Scene>({ ...EMPTY_SCENE, theme: look.theme, names: true })
-  const start = $derived(position ? { lon: position.lon, lat: position.lat, zoom: hasStreets(streets, positionOf(position)) ? STREET_ZOOM : TOWN_ZOOM } : undefined)
+  const start = $derived(position ? { lon: position.lon, lat: position.lat, zoom: !isSimple && hasStreets(streets, positionOf(position)) ? STREET_ZOOM : TOWN_ZOOM } : undefined)
 
   $effect(() => {
     const timer = setInterval(() => (now = Date.now()), 5000)
@@ -39,28 +43,37 @@
   })
   $effect(() => {
     const [shown, to] = [map, start]
-    if (shown && to && isFollowing) untrack(() => shown.show({ ...to, zoom: zoom ?? to.zoom }))
+    if (!shown || !to || !isFollowing) return
+    isCentring = true
+    untrack(() => shown.show({ ...to, zoom: zoom ?? to.zoom }))
+    isCentring = false
   })
 
   function moved(to: MapView) {
-    if (!position) return
+    if (!position || isCentring) return
     zoom = to.zoom
     if (Math.hypot(...offsetIn(to, positionOf(position))) > AWAY) isFollowing = false
   }
 </script>
 
-<Layout bind:map {view} {streets} {scene} {start} {dots} {notice} events={{ moved }} sheet="title">
+<Layout bind:map {view} {streets} {scene} {start} {dots} {notice} events={{ moved, simple: () => (isSimple = true) }} sheet="title">
   {#snippet tools()}
-    {#if position}<button class="chip" aria-pressed={isFollowing} onclick={() => (isFollowing = !isFollowing)}><LocateFixed size={20} strokeWidth={1.75} aria-hidden="true" />{s.follow}</button>{/if}
+    {#if position}<button class="button icon" class:primary={isFollowing} aria-label={s.follow} title={s.follow} aria-pressed={isFollowing} onclick={() => (isFollowing = !isFollowing)}><LocateFixed size={20} strokeWidth={1.75} /></button>{/if}
   {/snippet}
   <div role="status" data-testid="shared-position">
     <p class:lead={position} class:dim={!position}>{position ? s.updated(ageText(age)) : s.noPosition}</p>
   </div>
-  {#if position?.accuracy}<p class="dim">{s.accuracy(distanceText(position.accuracy))}</p>{/if}
+  {#if position}
+    <p class="dim small"><span class="num">{position.lat.toFixed(5)}, {position.lon.toFixed(5)}</span>{position.accuracy ? ` · ${s.accuracy(distanceText(position.accuracy))}` : ''}</p>
+  {/if}
 </Layout>
 
 <style>
   div {
     margin-top: var(--s4);
+  }
+
+  .num {
+    user-select: all;
   }
 </style>

@@ -5,7 +5,7 @@ import type { PhotoLoader, View } from './view'
 export type Problem = 'missing' | 'unknown' | 'expired' | 'password' | 'wrong-password' | 'limited' | 'unavailable'
 
 const PROBLEMS: Record<string, Problem> = {
-  'share-unknown': 'unknown', 'share-expired': 'expired', 'share-password-needed': 'password', 'password-wrong': 'wrong-password',
+  'token-missing': 'unknown', 'share-unknown': 'unknown', 'share-expired': 'expired', 'share-password-needed': 'password', 'password-wrong': 'wrong-password',
 }
 const TIMEOUT = 30_000
 const PHOTO_ATTEMPTS = 4

@@ -1,13 +1,11 @@
-import { clock, dayOf, longDay } from '../logic/format'
+import { clock, longDay } from '../logic/format'
+import { dayAt } from '../logic/live'
 import type { PhotoLoader, PhotoSize, SharedPhoto } from './view'
 
 const AT_ONCE = 3
 
 /** The local day and time of a photo. */
-export function takenText({ time, zone }: SharedPhoto): string {
-  const day = new Date(time).toLocaleDateString('sv', { timeZone: zone })
-  return `${longDay(dayOf(day))}, ${clock(time, zone)}`
-}
+export const takenText = ({ time, zone }: SharedPhoto): string => `${longDay(dayAt({ time, timeZone: zone }))}, ${clock(time, zone)}`
 
 /** Loads the photos of one view. Thumbnails are loaded a few at a time and kept; large sizes never wait for them. */
 export class PhotoSource {

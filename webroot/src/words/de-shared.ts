@@ -18,7 +18,7 @@ export const shared: typeof en = {
   updated: (age) => `Aktualisiert ${age}`,
   accuracy: (distance) => `Auf ${distance} genau`,
   position: 'Letzter Standort',
-  follow: 'Folgen',
+  follow: 'Dem Standort folgen',
   noPosition: 'Zurzeit ist kein Standort verfügbar. Diese Seite aktualisiert sich automatisch.',
   offline: 'Der Server ist nicht erreichbar. Die Anzeige ist möglicherweise veraltet.',
   retry: 'Erneut versuchen',

@@ -18,7 +18,7 @@ export const shared = {
   updated: (age: string) => `Updated ${age}`,
   accuracy: (distance: string) => `Accurate to ${distance}`,
   position: 'Latest position',
-  follow: 'Follow',
+  follow: 'Follow the position',
   noPosition: 'No position is available right now. This page updates automatically.',
   offline: 'The server is unavailable. What you see may be out of date.',
   retry: 'Try again',
