@@ -110,6 +110,8 @@ export const purposes = {
   shard_account_pkey: 'Findet den Shard eines Kontos.',
   shard_move_open: 'Stellt sicher, dass ein Konto höchstens einen offenen Umzug hat.',
   shard_move_pkey: 'Findet einen Umzug zwischen Shards.',
+  share_link_pkey: 'Listet und widerruft geteilte Links.',
+  share_link_token_hash_key: 'Findet den geteilten Link zu einem Aufruf.',
   sign_in_code_pkey: 'Findet den Code eines Anmeldelinks.',
   stated_pkey: 'Findet die von Quellen gemeldeten Aufenthalte und Wege.',
   stay_pkey: 'Findet die Aufenthalte eines Zeitraums.',

@@ -38,13 +38,15 @@ public record EdgeConfig(
      * @param wrong wrong keys from one address
      * @param passwordAddress wrong passwords from one address
      * @param passwordName wrong passwords for one account name
+     * @param share requests of the visitors of share links from one address
      */
     public record Limits(
             Optional<Rate> key,
             Optional<Rate> address,
             Optional<Rate> wrong,
             Optional<Rate> passwordAddress,
-            Optional<Rate> passwordName) {
+            Optional<Rate> passwordName,
+            Optional<Rate> share) {
         /** Lets a phone send a week of one point a second at any speed. */
         public static final String KEY = "1000000/10m";
 
@@ -58,15 +60,20 @@ public record EdgeConfig(
         public static final String PASSWORD_ADDRESS = "30/10m";
         /** Fewer than a thousand guesses a day. */
         public static final String PASSWORD_NAME = "10/15m";
+        /** Enough for a few visitors who move the map and page through photos. */
+        public static final String SHARE = "1000/1m";
         /** The defaults. */
-        public static final Limits USUAL = parse(KEY, ADDRESS, WRONG).withPasswords(PASSWORD_ADDRESS, PASSWORD_NAME);
+        public static final Limits USUAL = parse(KEY, ADDRESS, WRONG)
+                .withPasswords(PASSWORD_ADDRESS, PASSWORD_NAME)
+                .withShare(SHARE);
 
-        /** Reads the settings {@code lake.limit.*} for keys, without limits for passwords; see {@link Rate#parse}. */
+        /** Reads the settings {@code lake.limit.*} for keys, without any other limits; see {@link Rate#parse}. */
         public static Limits parse(String key, String address, String wrong) {
             return new Limits(
                     Rate.parse("lake.limit.key", key),
                     Rate.parse("lake.limit.address", address),
                     Rate.parse("lake.limit.wrong", wrong),
+                    Optional.empty(),
                     Optional.empty(),
                     Optional.empty());
         }
@@ -78,7 +85,13 @@ public record EdgeConfig(
                     address,
                     wrong,
                     Rate.parse("lake.limit.password.address", byAddress),
-                    Rate.parse("lake.limit.password.name", byName));
+                    Rate.parse("lake.limit.password.name", byName),
+                    share);
+        }
+
+        /** Adds the setting {@code lake.limit.share}. */
+        public Limits withShare(String rate) {
+            return new Limits(key, address, wrong, passwordAddress, passwordName, Rate.parse("lake.limit.share", rate));
         }
     }
 

@@ -22,8 +22,9 @@ public final class LimitException extends RuntimeException {
     public Fault fault() {
         String cause = switch (allowance.limit()) {
             case RateLimits.WRONG -> "Too many invalid keys from this address. Check your key. Nothing was stored.";
+            case RateLimits.SHARE -> "Too many requests for share links from this address.";
             case PasswordLimits.ADDRESS -> "Too many wrong passwords from this address.";
-            case PasswordLimits.NAME -> "Too many wrong passwords for this name.";
+            case PasswordLimits.NAME -> "Too many wrong passwords for this name or link.";
             default -> "Too many requests from this " + allowance.limit() + ". Nothing was stored.";
         };
         return new Fault(

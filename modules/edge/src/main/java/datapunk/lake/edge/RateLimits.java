@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 /** Limits what senders may ask. It decides in memory and never blocks. Thread-safe. */
 public final class RateLimits {
     static final String WRONG = "wrong";
+    static final String SHARE = "share";
 
     private static final Set<String> WRONG_KEYS = Set.of(DeviceApi.KEY_UNKNOWN, DeviceApi.KEY_EXPIRED, "token-unknown");
     /** How fast new keys are looked up for an address that has sent too many wrong ones. */
@@ -36,6 +37,7 @@ public final class RateLimits {
     private final Optional<Buckets> keys;
     private final Optional<Buckets> addresses;
     private final Optional<Buckets> wrong;
+    private final Optional<Buckets> visitors;
     private final Buckets line;
     private final Buckets lookups;
     private final PasswordLimits passwords;
@@ -49,6 +51,7 @@ public final class RateLimits {
         this.keys = limits.key().map(rate -> new Buckets("key", rate, time));
         this.addresses = limits.address().map(rate -> new Buckets("address", rate, time));
         this.wrong = limits.wrong().map(rate -> new Buckets(WRONG, rate, time));
+        this.visitors = limits.share().map(rate -> new Buckets(SHARE, rate, time));
         this.line = new Buckets("line", SLOWLY, time);
         this.lookups = new Buckets("lookups", SLOWLY, time);
         this.passwords = new PasswordLimits(limits, time);
@@ -134,8 +137,15 @@ public final class RateLimits {
                 ofKey.filter(own -> own.remaining() < ofAddress.remaining()).orElse(ofAddress));
     }
 
+    /** Counts the request of a visitor, whether or not its share link exists. Empty if the limit is off. */
+    public Optional<Allowance> takeVisit(String address) {
+        return visitors.map(all -> all.of(network(address)).take());
+    }
+
     List<Buckets> buckets() {
-        return Stream.concat(Stream.of(keys, addresses, wrong).flatMap(Optional::stream), passwords.buckets().stream())
+        return Stream.concat(
+                        Stream.of(keys, addresses, wrong, visitors).flatMap(Optional::stream),
+                        passwords.buckets().stream())
                 .toList();
     }
 

@@ -29,7 +29,8 @@ class EdgeConfigTest {
                         Optional.of(new Rate(600, Duration.ofMinutes(10))),
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.of(new Rate(3, Duration.ofHours(1)))),
+                        Optional.of(new Rate(3, Duration.ofHours(1))),
+                        Optional.empty()),
                 EdgeConfig.Limits.parse("5/s", "600/10m", "off").withPasswords("off", "3/h"));
         for (String wrong : List.of("", "5", "0/s", "5/0s", "5/week", "99999999999999999999/s")) {
             var refused = assertThrows(IllegalArgumentException.class, () -> Rate.parse("lake.limit.key", wrong));

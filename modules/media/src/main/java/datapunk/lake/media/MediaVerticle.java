@@ -299,13 +299,14 @@ final class MediaVerticle extends VerticleBase {
         Future<Optional<Body>> stored =
                 isSmall ? thumbnails.stored(item.owner(), item.id().item()) : Future.succeededFuture(Optional.empty());
         return stored.compose(found -> found.map(image -> Future.succeededFuture(new MediaApi.Thumbnail(image)))
-                .orElseGet(() -> either(item, asset -> proxy(asset, !isSmall), () -> render(request))));
+                .orElseGet(
+                        () -> either(item, asset -> proxy(asset, !isSmall, request.shared()), () -> render(request))));
     }
 
-    private Future<MediaApi.Thumbnail> proxy(ImmichApi.Asset asset, boolean preview) {
+    private Future<MediaApi.Thumbnail> proxy(ImmichApi.Asset asset, boolean preview, boolean isShared) {
         return bus.ask(ImmichApi.IMAGE, new ImmichApi.ReadImage(asset, preview))
                 .map(image -> new MediaApi.Thumbnail(image.bytes(), image.type()))
-                .compose(image -> asset.positionDeleted()
+                .compose(image -> isShared || asset.positionDeleted()
                         ? run(readers, () -> immich.erased(image))
                         : Future.succeededFuture(image));
     }

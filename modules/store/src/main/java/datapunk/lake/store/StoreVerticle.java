@@ -29,6 +29,7 @@ import datapunk.lake.store.query.DatabaseLoadMeter;
 import datapunk.lake.store.query.FixTables;
 import datapunk.lake.store.query.QuestionHandler;
 import datapunk.lake.store.shard.ShardTables;
+import datapunk.lake.store.share.ShareTable;
 import datapunk.lake.store.share.ZoneTable;
 import datapunk.lake.store.throttle.BackgroundThrottle;
 import io.vertx.core.AsyncResult;
@@ -114,6 +115,7 @@ final class StoreVerticle extends VerticleBase {
         bus.answer(KeyApi.USE, keys::use);
         bus.answer(KeyApi.REVOKE, keys::revoke);
         new ZoneTable(queryHandler, writes).answer(bus);
+        new ShareTable(queryHandler, pool, writes).answer(bus);
         audit = new AuditLog(vertx, pool);
         audit.answer(bus);
         IdleBackoff backoff = IdleBackoff.on(bus);

@@ -69,7 +69,12 @@ import datapunk.lake.web.shards.MoveRoutes;
 import datapunk.lake.web.shards.PeerRoutes;
 import datapunk.lake.web.shards.ShardGate;
 import datapunk.lake.web.shards.ShardRoutes;
+import datapunk.lake.web.share.ShareGuard;
+import datapunk.lake.web.share.ShareRoutes;
+import datapunk.lake.web.share.ShareViews;
+import datapunk.lake.web.share.VisitorRoutes;
 import datapunk.lake.web.share.ZoneRoutes;
+import datapunk.lake.web.streets.SharedMapRoutes;
 import datapunk.lake.web.streets.StreetMapRoutes;
 import datapunk.lake.web.streets.TileServerRoutes;
 import datapunk.lake.web.upload.UploadRoutes;
@@ -105,6 +110,9 @@ final class WebRoutes {
     private final HomeShards homes;
     private final OidcRoutes oidc;
     private final PasswordHasher hasher;
+    private final ShareViews sharedViews;
+    private final VisitorRoutes visitors;
+    private final SharedMapRoutes sharedMap;
     private final BodyMemory bodies = new BodyMemory();
     private final RecentExports recentExports = new RecentExports();
     /** New at every start. */
@@ -123,6 +131,9 @@ final class WebRoutes {
         this.shards = new KnownShards(bus);
         this.homes = new HomeShards(bus, shards, connections.edge().limits());
         this.hasher = new PasswordHasher(vertx, connections.edge().limits().passwords());
+        this.sharedViews = new ShareViews(bus);
+        this.visitors = new VisitorRoutes(bus, sharedViews, hasher);
+        this.sharedMap = new SharedMapRoutes(vertx, config.maps(), TILE_PATIENCE, sharedViews::describeForMap);
         this.oidc = new OidcRoutes(
                 vertx, bus, config.oidc(), shards, connections.edge().limits());
         this.mcp = new McpEndpoint(bus, config.version());
@@ -172,6 +183,7 @@ final class WebRoutes {
         var accounts = new AccountRoutes(bus, WebConfig.OWNER, config.open(), shards, members);
         new PeerRoutes(bus).add(router);
         accounts.addForCoordinator(router);
+        addForVisitors(router, shardRouter);
         forward(router, shardRouter);
         var media = new MediaRoutes(bus, authenticator, InstantSource.system());
         media.addPublic(router);
@@ -205,6 +217,13 @@ final class WebRoutes {
         router.route().handler(new ShardGate(shards, connections::known));
         router.route().handler(connections::asked);
         router.route().handler(new UrlLimit());
+    }
+
+    /** No request of a visitor goes on to the routes that follow. */
+    private void addForVisitors(Router router, ShardRouter shardRouter) {
+        visitors.add(router, new ShareGuard(bus, connections.edge().limits(), shardRouter));
+        sharedMap.add(router);
+        router.route("/api/shared/*").handler(ctx -> ctx.fail(404));
     }
 
     /** Health checks and metrics are not forwarded, because they are about the lake at this address. */
@@ -255,6 +274,7 @@ final class WebRoutes {
         new GeofenceRoutes(bus).add(router);
         new FamilyRoutes(bus).add(router);
         new ZoneRoutes(bus).add(router);
+        new ShareRoutes(bus, sharedViews, hasher, () -> phoneAddress.get()).add(router);
         new WebhookRoutes(bus, new WebhookClient(vertx, WebConfig.OWNER)).add(router);
         new StreetMapRoutes(vertx, config.maps(), uploads, WebConfig.OWNER).add(router);
         tileServer.add(router);

@@ -11,6 +11,7 @@ info:
     `x-access` says who may call an operation:
 
     - `public`: anyone.
+    - `visitor`: anyone with the token of a share link, which opens no other operation.
     - `device`: a device with its key.
     - `key`: any account, also with a read-only API key.
     - `member`: any account. The operation sees only that account's data.
@@ -3937,6 +3938,180 @@ paths:
         '204':
           description: The zone is deleted.
         default: {$ref: '#/components/responses/Problem'}
+  /api/shares:
+    get:
+      tags: [sharing]
+      operationId: listShares
+      x-access: member
+      summary: List the share links, newest first.
+      responses:
+        '200':
+          description: The links, without their tokens.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Shares'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      tags: [sharing]
+      operationId: createShare
+      x-access: member
+      summary: Create a link to some days or to the live position.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ShareRequest'}
+      responses:
+        '201':
+          description: The link. Only this response contains `url`, `token`, `reach` and `qr`.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Share'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/shares/preview:
+    post:
+      tags: [sharing]
+      operationId: previewNewShare
+      x-access: member
+      summary: Get what a link would show, without creating it.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ShareRequest'}
+      responses:
+        '200':
+          description: The view, with `withheld`.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SharedView'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/shares/{id}:
+    delete:
+      tags: [sharing]
+      operationId: revokeShare
+      x-access: member
+      summary: Revoke a link.
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+      responses:
+        '204':
+          description: The link is revoked.
+        default: {$ref: '#/components/responses/Problem'}
+  /api/shares/{id}/preview:
+    get:
+      tags: [sharing]
+      operationId: previewShare
+      x-access: member
+      summary: Get what a link shows. This does not count as a use.
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+      responses:
+        '200':
+          description: The view, with `withheld`.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SharedView'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/shared:
+    get:
+      tags: [sharing]
+      operationId: readShared
+      x-access: visitor
+      summary: Get what a link shows. The bearer token is the part of its URL after the `#`.
+      parameters:
+        - {$ref: '#/components/parameters/ShareGrant'}
+      responses:
+        '200':
+          description: The view. An unknown or revoked link gets 404, and an expired one 410.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SharedView'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/shared/unlock:
+    post:
+      tags: [sharing]
+      operationId: unlockShared
+      x-access: visitor
+      summary: Exchange the password of a link for a grant.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SharePassword'}
+      responses:
+        '200':
+          description: The grant, which is valid as long as the link.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ShareGrant'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/shared/photos/{id}:
+    get:
+      tags: [sharing]
+      operationId: readSharedPhoto
+      x-access: visitor
+      summary: Get a resized copy of a shared photo, without metadata.
+      parameters:
+        - {$ref: '#/components/parameters/ShareGrant'}
+        - {name: id, in: path, required: true, schema: {type: string}}
+        - {name: size, in: query, schema: {type: integer, enum: [256, 1024, 2048], default: 256}}
+      responses:
+        '200':
+          description: A JPEG, or a WebP for a photo in Immich.
+          content:
+            image/*: {}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/shared/map:
+    get:
+      tags: [sharing]
+      operationId: sharedMap
+      x-access: visitor
+      summary: Describe the street map of a share link.
+      description: |
+        Only street maps that intersect the link's bounds are used. Their names and areas, and the tile server's
+        address, are never shown.
+      parameters:
+        - {$ref: '#/components/parameters/ShareGrant'}
+      responses:
+        '200':
+          description: The street map. With the kind `none`, the other fields are absent.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [kind]
+                additionalProperties: false
+                properties:
+                  kind: {type: string, enum: [none, vector, raster]}
+                  max_zoom: {type: integer, description: The greatest zoom with tiles.}
+                  attribution: {type: string, description: Plain text that must be shown with the map.}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/shared/map/{z}/{x}/{y}:
+    get:
+      tags: [sharing]
+      operationId: sharedMapTile
+      x-access: visitor
+      summary: Get a street map tile of a share link.
+      description: |
+        Tiles come from the installed street maps or the tile server, from zoom 8 on. Only tiles within 2 tiles of the
+        link's bounds are served (4 for raster tiles). Fails with `tile-server-failed` if the tile server does.
+      parameters:
+        - {$ref: '#/components/parameters/ShareGrant'}
+        - {name: z, in: path, required: true, description: Zoom level., schema: {type: integer, minimum: 0, maximum: 24}}
+        - {name: x, in: path, required: true, description: 'Column, 0 to 2^z - 1.', schema: {type: integer, minimum: 0}}
+        - {name: y, in: path, required: true, description: 'Row from the north, 0 to 2^z - 1.', schema: {type: integer, minimum: 0}}
+      responses:
+        '200':
+          description: The tile.
+          content:
+            application/vnd.mapbox-vector-tile:
+              schema: {type: string, contentEncoding: binary}
+            image/*:
+              schema: {type: string, contentEncoding: binary}
+        '204':
+          description: There is no such tile, or it is too far from the link's bounds.
+        default: {$ref: '#/components/responses/Problem'}
   /api/family:
     get:
       tags: [geofences]
@@ -4855,6 +5030,11 @@ components:
             properties:
               seconds: {$ref: '#/components/schemas/InvitationSeconds'}
   parameters:
+    ShareGrant:
+      name: Lake-Share-Grant
+      in: header
+      description: From `POST /api/shared/unlock`, if the link has a password.
+      schema: {type: string}
     AccountId: {name: id, in: path, required: true, description: The ID of a member., schema: {type: integer, minimum: 2}}
     After:
       name: after
@@ -5017,6 +5197,133 @@ components:
       headers: {Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}}
       description: The client's cached response is still valid.
   schemas:
+    ShareRequest:
+      type: object
+      description: Give either `from` or `live`.
+      properties:
+        from: {type: string, format: date, description: The first local day.}
+        to: {type: string, format: date, description: 'The last local day, by default the first. At most 366 days.'}
+        photos:
+          type: [boolean, array]
+          items: {type: string}
+          maxItems: 1000
+          description: IDs from `/api/photos`, or true for all that may be shared now. By default there are none.
+        live: {type: boolean, description: Shares the current position.}
+        device: {type: string, description: 'The device of a live link. By default, the own one that reported last.'}
+        title: {type: string, maxLength: 100, description: Visitors see it.}
+        expires:
+          type: string
+          format: date-time
+          description: By default in 30 days, and at most in 366. For a live link, in 1 hour and at most in 30 days.
+        password: {type: string, minLength: 8, maxLength: 200}
+    Share:
+      type: object
+      required: [id, kind, title, from, to, device, photos, password, created, expires, expired, last_used]
+      properties:
+        id: {type: string, format: uuid}
+        kind: {type: string, enum: [day, trip, live]}
+        title: {type: string}
+        from: {type: [string, 'null'], format: date}
+        to: {type: [string, 'null'], format: date}
+        device: {type: [string, 'null']}
+        photos: {type: integer, description: The number of chosen photos.}
+        password: {type: boolean}
+        created: {type: string, format: date-time}
+        expires: {type: string, format: date-time}
+        expired: {type: boolean}
+        last_used: {type: [string, 'null'], format: date-time, description: Exact to a minute.}
+        url: {type: string}
+        token: {type: string}
+        reach: {type: string, enum: [configured, network, machine], description: From where the URL works.}
+        qr: {type: array, items: {type: string}, description: The rows of a QR code of the URL.}
+    Shares:
+      type: object
+      required: [shares]
+      properties:
+        shares: {type: array, items: {$ref: '#/components/schemas/Share'}}
+    SharePassword:
+      type: object
+      required: [password]
+      properties:
+        password: {type: string}
+    ShareGrant:
+      type: object
+      required: [grant]
+      properties:
+        grant: {type: string}
+    SharedView:
+      type: object
+      description: What a link shows, without its owner's privacy zones. Each `zone` is an IANA time zone.
+      required: [kind, title, from, to, expires, bounds, distance_m, position, days]
+      properties:
+        kind: {type: string, enum: [day, trip, live]}
+        title: {type: string}
+        from: {type: [string, 'null'], format: date}
+        to: {type: [string, 'null'], format: date}
+        expires: {type: string, format: date-time}
+        bounds:
+          type: [array, 'null']
+          items: {type: number}
+          description: West, south, east and north. Across the antimeridian, west is the greater.
+        distance_m: {type: integer, description: Of the visible routes.}
+        position:
+          type: [object, 'null']
+          description: Of a live link. Null while it is unknown or in a privacy zone.
+          properties:
+            lon: {type: number}
+            lat: {type: number}
+            time: {type: string, format: date-time}
+            accuracy: {type: [number, 'null'], description: Metres.}
+        days: {type: array, items: {$ref: '#/components/schemas/SharedDay'}}
+        withheld:
+          type: object
+          description: Only in a preview. How many were left out or shortened.
+          properties:
+            stays: {type: integer}
+            routes: {type: integer}
+            photos: {type: integer}
+    SharedDay:
+      type: object
+      required: [date, distance_m, stays, routes, photos]
+      properties:
+        date: {type: string, format: date}
+        distance_m: {type: integer}
+        stays:
+          type: array
+          items:
+            type: object
+            properties:
+              start: {type: string, format: date-time}
+              end: {type: string, format: date-time}
+              zone: {type: string}
+              lon: {type: number}
+              lat: {type: number}
+              name: {type: string, description: 'The name of the place, or else its district or town.'}
+              town: {type: string}
+              country: {type: string}
+        routes:
+          type: array
+          items:
+            type: object
+            properties:
+              start: {type: string, format: date-time}
+              end: {type: string, format: date-time}
+              zone: {type: string}
+              mode: {type: string}
+              distance_m: {type: integer}
+              path: {type: array, items: {type: array, items: {type: number}}, description: Longitudes and latitudes.}
+        photos:
+          type: array
+          items:
+            type: object
+            properties:
+              id: {type: string}
+              time: {type: string, format: date-time}
+              zone: {type: string}
+              lon: {type: number}
+              lat: {type: number}
+              width: {type: integer}
+              height: {type: integer}
     PrivacyZoneFields:
       type: object
       properties:

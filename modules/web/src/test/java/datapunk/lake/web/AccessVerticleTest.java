@@ -22,7 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The router enforces the {@code x-access} value of every operation in the OpenAPI document. */
 class AccessVerticleTest {
-    private static final Set<String> VALUES = Set.of("public", "device", "key", "member", "owner", "local", "shard");
+    private static final Set<String> VALUES =
+            Set.of("public", "visitor", "device", "key", "member", "owner", "local", "shard");
     private static final Map<String, String> MEMBER =
             Map.of("Authorization", "Bearer " + WebRig.TOKEN, "Content-Type", "application/json");
     private static final Buffer FOLDER = Buffer.buffer("{\"paths\": [\"/photos\"]}");

@@ -26,6 +26,7 @@ import datapunk.lake.app.cli.search.KeysCommand;
 import datapunk.lake.app.cli.search.SearchCommand;
 import datapunk.lake.app.cli.service.ServiceCommand;
 import datapunk.lake.app.cli.shard.ShardCommand;
+import datapunk.lake.app.cli.share.ShareCommand;
 import datapunk.lake.app.run.Version;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ScopeType;
@@ -53,6 +54,7 @@ import picocli.CommandLine.ScopeType;
             DevicesCommand.class,
             GeofencesCommand.class,
             FamilyCommand.class,
+            ShareCommand.class,
             PauseCommands.Pause.class,
             PauseCommands.Resume.class,
             RereadCommand.class,

@@ -142,7 +142,8 @@ public record LakeConfig(
                                     s.text(Setting.LIMIT_WRONG).orElse(""))
                             .withPasswords(
                                     s.text(Setting.LIMIT_PASSWORD_ADDRESS).orElse(""),
-                                    s.text(Setting.LIMIT_PASSWORD_NAME).orElse("")),
+                                    s.text(Setting.LIMIT_PASSWORD_NAME).orElse(""))
+                            .withShare(s.text(Setting.LIMIT_SHARE).orElse("")),
                     s.path(Setting.SHARDS_CA, data).map(file -> Authorities.withFile("lake.shards.ca", file)));
         } catch (IllegalArgumentException e) {
             throw new ConfigException(String.valueOf(e.getMessage()));

@@ -34,6 +34,7 @@ public enum Setting {
     LIMIT_PASSWORD_ADDRESS("lake.limit.password.address", Limits.PASSWORD_ADDRESS),
     /** Wrong passwords for one account name. */
     LIMIT_PASSWORD_NAME("lake.limit.password.name", Limits.PASSWORD_NAME),
+    LIMIT_SHARE("lake.limit.share", Limits.SHARE),
     /** Issuer URL of the OpenID Connect provider; empty for none. */
     OIDC_ISSUER("lake.oidc.issuer", ""),
     /** The lake's client ID at that provider. */

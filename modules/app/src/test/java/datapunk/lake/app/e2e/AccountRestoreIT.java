@@ -119,6 +119,10 @@ class AccountRestoreIT {
                 .statusCode();
     }
 
+    private int useLink(JsonObject link) {
+        return members.send(link.getString("token"), "GET", "/api/shared", "").statusCode();
+    }
+
     private int usePhone(JsonObject phone) {
         return members.send(phone.getString("key"), "POST", "/in", POINT).statusCode();
     }
@@ -139,6 +143,7 @@ class AccountRestoreIT {
         var ben = new RestorableMember(lake, "Ben", folder);
         String oldToken = anna.member.token();
         JsonObject oldKey = addKey(oldToken, "Old");
+        JsonObject oldLink = add(oldToken, "/api/shares", "{\"live\": true}");
         json(200, members.setPassword(oldToken, "a stolen password"));
         JsonObject stolenPhone = addPhone(oldToken, "Stolen");
         JsonObject keptPhone = addPhone(oldToken, "Kept");
@@ -151,6 +156,8 @@ class AccountRestoreIT {
         String token = json(200, members.signIn(MemberLake.code(json(200, members.post("/api/accounts/2/reset", "")))))
                 .getString("token");
         JsonObject newKey = addKey(token, "New");
+        JsonObject newLink = add(token, "/api/shares", "{\"live\": true}");
+        add(token, "/api/privacy-zones", "{\"name\": \"New\", \"lon\": 1, \"lat\": 2}");
         JsonObject newPhone = addPhone(token, "New");
         lake.switchTo(token);
         lake.client.undo(anna.importId);
@@ -196,6 +203,8 @@ class AccountRestoreIT {
                         "select string_agg(action, ' ' order by at) from audit_entry where shard_key = 1 and action like 'backup-%'"));
         assertEquals("token-unknown", members.identify(anna.member.session()));
         assertEquals(List.of(401, 200), List.of(useKey(oldKey), useKey(newKey)));
+        assertEquals(List.of(404, 200), List.of(useLink(oldLink), useLink(newLink)));
+        assertTrue(members.send(token, "GET", "/api/privacy-zones", "").body().contains("New"));
         assertEquals(List.of(401, 200, 200), List.of(usePhone(stolenPhone), usePhone(keptPhone), usePhone(newPhone)));
         lake.switchTo(ben.member.session());
         ben.assertIntact(lake);

@@ -86,13 +86,16 @@ class BackupIT {
         List<String> before;
         List<String> after;
         String id;
+        ShareLink link;
         try (var program = LakeProgram.withOwnServers(data())) {
             try (var lake = LakeUnderTest.withOwnServers(data())) {
+                link = ShareLink.create(new GeofenceAccount(lake, 1, lake.localKey()), "{'live':true}");
                 id = upload(lake, records);
                 lake.load(semantic);
                 before = DatabaseContent.of(database(data()));
                 assertTrue(
                         done(program.runProcess("backup", usb.toString())).out().contains("./lake restore " + usb));
+                link.revoke();
                 lake.client.undo(id);
                 after = DatabaseContent.of(database(data()));
                 assertNotEquals(before, after);
@@ -106,6 +109,11 @@ class BackupIT {
             try (var lake = LakeUnderTest.withOwnServers(data())) {
                 assertEquals(before, DatabaseContent.of(database(data())));
                 assertEquals(1, originals(data()).size());
+                assertEquals(
+                        404,
+                        new MemberLake(lake)
+                                .send(link.token(), "GET", "/api/shared", "")
+                                .statusCode());
                 JsonObject again = lake.awaitEnd(lake.client.reread(id, false, List.of()));
                 assertEquals("done", again.getString("status"), again::encodePrettily);
             }

@@ -4,6 +4,7 @@ import static datapunk.lake.app.e2e.MemberLake.json;
 import static datapunk.lake.app.e2e.MemberLake.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.testkit.TestDatabase;
@@ -143,6 +144,12 @@ class ShardMoveIT {
         assertEquals("Anna", new MemberLake(lakes.get("us")).identify(token), "which us now remembers");
         json(201, send("main", token, "POST", "/api/geofences", "{'name':'Home','lon':13.4,'lat':52.5}"));
         json(200, send("main", token, "PUT", "/api/family", "{'sharing':true}"));
+        JsonObject zone = json(201, send("main", token, "POST", "/api/privacy-zones", "{'name':'A','lon':1,'lat':2}"));
+        JsonObject link =
+                json(201, send("main", token, "POST", "/api/shares", "{'from':'2015-01-01','to':'2015-01-03'}"));
+        JsonObject locked =
+                json(201, send("main", token, "POST", "/api/shares", "{'live':true,'password':'open sesame'}"));
+        JsonObject view = json(200, send("main", link.getString("token"), "GET", "/api/shared", ""));
 
         annasMove = lakes.move(anna.member.id(), "eu");
 
@@ -161,6 +168,14 @@ class ShardMoveIT {
                 json(200, send("eu", token, "GET", "/api/family", "")).getBoolean("sharing"),
                 "with other people");
         json(200, send("main", key, "GET", "/api/search/status", ""));
+        assertEquals(view, json(200, send("main", link.getString("token"), "GET", "/api/shared", "")));
+        assertEquals(zone, json(200, send("eu", token, "PATCH", "/api/privacy-zones/" + zone.getString("id"), "{}")));
+        json(200, send("main", locked.getString("token"), "POST", "/api/shared/unlock", "{'password':'open sesame'}"));
+        send("eu", token, "DELETE", "/api/shares/" + link.getString("id"), "");
+        assertEquals("share-unknown", problem(404, send("eu", link.getString("token"), "GET", "/api/shared", "")));
+        assertNotEquals(
+                200,
+                send("main", link.getString("token"), "GET", "/api/shared", "").statusCode());
         assertEquals("account-moving", problem(503, send("us", token, "GET", "/api/session", "")));
         assertEquals("Anna", new MemberLake(lakes.get("us")).identify(token));
     }

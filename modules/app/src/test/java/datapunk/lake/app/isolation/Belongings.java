@@ -37,8 +37,19 @@ record Belongings(Account member, TestDatabase database) {
                                 "{'name':'Assistant','kinds':['places','health','photos','mail','calendar',"
                                         + "'contacts','web','documents','devices']}")
                         .at("/key"));
+        addShareLinks(account, "{'live':true}", "{'live':true}");
         account.put("phoneKey", addDevice(account, "Phone").at("/key"));
         account.put("tabletKey", addDevice(account, "Tablet").at("/key"));
+    }
+
+    private static void addShareLinks(Account account, String days, String photos) {
+        Reply link = account.own("POST /api/shares", days);
+        account.put("share", link.at("/id"));
+        account.put("shareToken", link.at("/token"));
+        account.put("photoToken", account.own("POST /api/shares", photos).at("/token"));
+        Request unlock =
+                Request.of("POST /api/shared/unlock", "{'password':''}").using("shareToken");
+        account.put("grant", account.send(unlock.about(account)).at("/grant"));
     }
 
     private static String signIn(Account account) {
@@ -79,7 +90,7 @@ record Belongings(Account member, TestDatabase database) {
         addCorrections();
         addGeofences();
         member.put(
-                "zone",
+                "privacyZone",
                 member.own("POST /api/privacy-zones", "{'name':'{word}','lon':0,'lat':0}")
                         .at("/id"));
         addLiveData();
@@ -217,6 +228,12 @@ record Belongings(Account member, TestDatabase database) {
         member.put(
                 "tabletJournal",
                 member.own("GET /api/live/devices/tablet/journals").at("/journals/0/day"));
+        // The photo was taken at home.
+        member.own(
+                "PATCH /api/privacy-zones/"
+                        + member.own("GET /api/privacy-zones").at("/zones/0/id"),
+                "{'enabled':false}");
+        addShareLinks(member, "{'from':'2019-04-09','to':'2019-04-10'}", "{'from':'{year}-05-05','photos':true}");
         member.put("result", member.own("GET /api/search?q=soup").at("/results/0/id"));
     }
 }

@@ -26,6 +26,7 @@ record FenceCheck(Household household, Account member, Consumer<Read> checkRead)
         household.database().execute("""
             update session set used = now() - interval '2 hours' where shard_key = %1$d;
             update api_key set last_used = null where shard_key = %1$d;
+            update share_link set last_used = null where shard_key = %1$d;
             delete from thumbnail where shard_key = %1$d;
             create function fence_now() returns trigger language plpgsql as
                 'begin update account set fence = ''leaving'' where shard_key = %1$d; return null; end';

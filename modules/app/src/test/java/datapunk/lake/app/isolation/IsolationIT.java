@@ -142,6 +142,12 @@ class IsolationIT {
         }
     }
 
+    @Test
+    @Order(4)
+    void theTokenOfAShareLinkOpensNothingElseAndNoOtherDay() {
+        new VisitorCheck(household, household.anna).run();
+    }
+
     /** Only the administrator may name a file by its hash. */
     @Test
     @Order(4)

@@ -16,6 +16,8 @@ final class ReadCases {
             GET /api/sessions | {sessionId}
             GET /api/keys | {word}
             GET /api/privacy-zones | {word}
+            GET /api/shares | {share}
+            GET /api/shares/{share}/preview | {awayTown}
             GET /api/audit?category=access | {word}
             GET /api/summary | 'fixes':{points},
             GET /api/tiles/{z=0}/{x=0}/{y=0}.mvt | points={points};
@@ -139,6 +141,11 @@ final class ReadCases {
                 Request.of("GET /api/media/{video}/motion?link={credential}").using("videoLink"), "free{word}"));
         all.add(new Read(
                 Request.of("GET /api/media/{photo}/converted?link={credential}").using("photoLink"), "video/mp4"));
+        all.add(new Read(Request.of("POST /api/shares/preview", "{'from':'2019-04-09'}"), "{awayTown}"));
+        all.add(new Read(Request.of("GET /api/shared").using("shareToken"), "{awayTown}"));
+        all.add(new Read(
+                Request.of("POST /api/shared/unlock", "{'password':''}").using("shareToken"), "{grant}"));
+        all.add(new Read(Request.of("GET /api/shared/photos/{photo}").using("photoToken"), "image/jpeg"));
         impersonal().forEach(all::add);
         return all;
     }
@@ -147,6 +154,9 @@ final class ReadCases {
         String maps = "All accounts share the street maps and the tile server, which the administrator sets.";
         String oidc = "It needs a provider; see OidcPageIT.";
         return Stream.of(
+                new Impersonal(Request.of("GET /api/shared/map").using("shareToken"), 200, maps),
+                new Impersonal(
+                        Request.of("GET /api/shared/map/{z=9}/{x=0}/{y=0}").using("shareToken"), 204, maps),
                 impersonal("GET /health/live", 200, "It says only that the process runs."),
                 impersonal("GET /health/ready", 200, "It says only whether the server can answer."),
                 impersonal("GET /api/health", 200, "It describes the server."),

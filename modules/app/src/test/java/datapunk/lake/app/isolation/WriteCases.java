@@ -121,9 +121,12 @@ final class WriteCases {
     }
 
     private void addSharing() {
+        add(OWN, "POST /api/shares", "{'from':'2019-04-09'}", "share_link");
+        add(BY_ID, "POST /api/shares", "{'from':'{year}-05-05','photos':['{photo}']}", "share_link");
+        add(BY_ID, "DELETE /api/shares/{share}", "", "share_link");
         add(OWN, "POST /api/privacy-zones", "{'name':'Work','lon':{lon},'lat':{lat}}", "privacy_zone");
-        add(BY_ID, "PATCH /api/privacy-zones/{zone}", "{'radius':300}", "privacy_zone");
-        add(BY_ID, "DELETE /api/privacy-zones/{zone}", "", "privacy_zone");
+        add(BY_ID, "PATCH /api/privacy-zones/{privacyZone}", "{'radius':300}", "privacy_zone");
+        add(BY_ID, "DELETE /api/privacy-zones/{privacyZone}", "", "privacy_zone");
     }
 
     private void addEdits() {

@@ -86,8 +86,12 @@ public final class MediaApi {
     /** A key. */
     public record LinkKey(Body bytes) implements BusMessage {}
 
-    /** Requests one of the {@link #SIZES}. It is not made if the request is abandoned while it waits for its turn. */
-    public record ReadThumbnail(Item item, int size, BooleanSupplier abandoned) implements BusMessage {}
+    /**
+     * Requests one of the {@link #SIZES}. It is not made if the request is abandoned while it waits for its turn.
+     *
+     * @param shared whether it is for a visitor, so that even an image from Immich must lose its metadata
+     */
+    public record ReadThumbnail(Item item, int size, boolean shared, BooleanSupplier abandoned) implements BusMessage {}
 
     /** Requests a video, with the value of a {@code Range} header. */
     public record Play(Item item, Optional<String> range) implements BusMessage {}

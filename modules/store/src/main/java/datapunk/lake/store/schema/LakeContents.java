@@ -35,6 +35,7 @@ public record LakeContents(List<String> migrations, List<Long> generations, long
             "oidc_identity",
             "session",
             "shard_state",
+            "share_link",
             "sign_in_code");
 
     /** Tables whose rows are made again when they are missing, so that backups leave them out. */

@@ -66,7 +66,8 @@ public final class Schema {
             "V051_oidc_identities",
             "V052_key_expiry",
             "V053_audit_log",
-            "V054_privacy_zones");
+            "V054_privacy_zones",
+            "V055_share_links");
 
     private Schema() {}
 

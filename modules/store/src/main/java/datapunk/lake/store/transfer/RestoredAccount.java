@@ -23,6 +23,7 @@ public final class RestoredAccount {
             "oidc_identity",
             "privacy_zone",
             "session",
+            "share_link",
             "sign_in_code",
             "webhook",
             LOCKS);

@@ -5,5 +5,6 @@ with marked as (
      ended as (delete from session where shard_key in (table marked)),
      spent as (delete from sign_in_code where shard_key in (table marked)),
      cleared as (delete from account_password where shard_key in (table marked)),
+     unshared as (delete from share_link where shard_key in (table marked)),
      unlinked as (delete from oidc_identity where shard_key in (table marked))
 delete from api_key where shard_key in (table marked)

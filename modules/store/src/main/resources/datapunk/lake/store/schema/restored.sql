@@ -9,8 +9,9 @@ update embedding_state set removals = greatest(removals + 1, extract(epoch from 
 -- Whoever was signed out since the backup stays out.
 delete from session;
 delete from sign_in_code;
--- The backup may hold keys that were revoked since.
+-- The backup may hold keys and share links that were revoked since.
 delete from api_key;
+delete from share_link;
 -- Members may have left the family map since.
 delete from family_member;
 -- Ids of events that were given since the backup are not given again, and nothing old is posted once more.

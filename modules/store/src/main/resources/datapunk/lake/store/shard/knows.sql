@@ -8,5 +8,6 @@ where shard_key = any (array(
     union all select shard_key from account_password where lookup_hash = $1
     union all select shard_key from oidc_identity where lookup_hash = $1
     union all select shard_key from api_key where key_hash = $1
+    union all select shard_key from share_link where token_hash = $1
     union all select shard_key from live_device where key_hash = $1
     union all select shard_key from account where shard_key = $2 and name is not null))

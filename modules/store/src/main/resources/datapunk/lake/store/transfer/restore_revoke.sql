@@ -1,4 +1,4 @@
--- Sessions, invitations and API keys are already gone: see restored.sql.
+-- Sessions, invitations, API keys and share links are already gone: see restored.sql.
 with asked (shard_key, name) as (
     values (?::int, ?::text)
 ), webhooks as (

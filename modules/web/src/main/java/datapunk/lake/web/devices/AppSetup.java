@@ -3,7 +3,6 @@ package datapunk.lake.web.devices;
 import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.model.live.App;
 import datapunk.lake.web.api.LedgerJson;
-import io.nayuki.qrcodegen.QrCode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
@@ -200,24 +199,11 @@ final class AppSetup {
     }
 
     private static JsonObject code(String scan, String text, JsonObject values) {
-        return typed(values).put("code", JsonObject.of("scan", scan, "text", text, "rows", rows(text)));
+        return typed(values).put("code", JsonObject.of("scan", scan, "text", text, "rows", QrCodes.encodeRows(text)));
     }
 
     private static JsonObject typed(JsonObject values) {
         return new JsonObject().put("values", values);
-    }
-
-    private static JsonArray rows(String text) {
-        QrCode code = QrCode.encodeText(text, QrCode.Ecc.LOW);
-        var rows = new JsonArray();
-        for (int y = 0; y < code.size; y++) {
-            var row = new StringBuilder();
-            for (int x = 0; x < code.size; x++) {
-                row.append(code.getModule(x, y) ? '1' : '0');
-            }
-            rows.add(row.toString());
-        }
-        return rows;
     }
 
     private static String packed(JsonObject json) {

@@ -157,16 +157,21 @@ public final class MediaRoutes {
         return error instanceof FaultException known && known.fault().category() == Fault.Category.MISSING;
     }
 
-    private void thumbnail(RoutingContext ctx) {
+    /** The size of the thumbnail that a request asks for; fault {@code size-unknown}. */
+    public static int readSize(RoutingContext ctx) {
         String asked = Objects.requireNonNullElse(ctx.queryParams().get("size"), "256");
-        int size = MediaApi.SIZES.stream()
+        return MediaApi.SIZES.stream()
                 .filter(known -> known.toString().equals(asked))
                 .findFirst()
                 .orElseThrow(() -> Fault.user("size-unknown", "size must be 256, 1024 or 2048.")
                         .exception());
+    }
+
+    private void thumbnail(RoutingContext ctx) {
+        int size = readSize(ctx);
         var closed = new AtomicBoolean();
         ctx.addEndHandler(_ -> closed.set(true));
-        bus.ask(MediaApi.THUMBNAIL, new MediaApi.ReadThumbnail(item(ctx), size, closed::get))
+        bus.ask(MediaApi.THUMBNAIL, new MediaApi.ReadThumbnail(item(ctx), size, false, closed::get))
                 .onSuccess(thumbnail -> sendImage(ctx, thumbnail.image(), thumbnail.type()))
                 .onFailure(ctx::fail);
     }

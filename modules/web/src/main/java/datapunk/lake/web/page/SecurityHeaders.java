@@ -26,6 +26,7 @@ public final class SecurityHeaders implements Handler<RoutingContext> {
                 .set("X-Content-Type-Options", "nosniff")
                 .set("X-Frame-Options", "DENY")
                 .set("Referrer-Policy", "no-referrer")
+                .set("X-Robots-Tag", "noindex, nofollow")
                 .set("Cross-Origin-Opener-Policy", "same-origin")
                 .set("Cross-Origin-Resource-Policy", "same-origin")
                 .set("Permissions-Policy", "camera=(), microphone=(), geolocation=(), payment=(), usb=()");

@@ -5,6 +5,7 @@ import datapunk.lake.edge.PasswordLimits;
 import datapunk.lake.edge.PasswordLimits.Outcome;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.account.AccountName;
+import datapunk.lake.web.auth.Token;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -54,11 +55,21 @@ public final class PasswordHasher {
     }
 
     /** Hashes a new password; fault {@code sign-in-busy}. An account gets one place, so that it cannot fill the queue. */
-    Future<String> hashNew(Owner account, String password) {
+    public Future<String> hashNew(Owner account, String password) {
         if (!changing.add(account)) {
             return Future.failedFuture(BUSY.exception());
         }
         return enqueue(() -> hash(password, Argon2id.createSettings())).andThen(_ -> changing.remove(account));
+    }
+
+    /** Whether a password has this hash. A wrong one counts against the limits of the address and of the name. */
+    public Future<Boolean> verify(String address, String name, String password, String stored) {
+        return attempt(
+                address,
+                name,
+                () -> hash(password, stored.substring(0, stored.lastIndexOf('$')))
+                        .map(hash -> Token.of(hash).same(Token.of(stored))),
+                isRight -> isRight ? Outcome.RIGHT : Outcome.WRONG);
     }
 
     /** Hashes a password within an {@link #attempt}. */

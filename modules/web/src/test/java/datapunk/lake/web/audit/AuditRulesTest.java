@@ -30,6 +30,8 @@ class AuditRulesTest {
             DELETE /api/oidc/identities/{id}
             POST /api/keys
             DELETE /api/keys/{id}
+            POST /api/shares
+            DELETE /api/shares/{id}
             POST /api/accounts
             POST /api/corrections
             """;
@@ -38,6 +40,8 @@ class AuditRulesTest {
             # These only read, or test.
             POST /api/search
             POST /mcp
+            POST /api/shares/preview
+            POST /api/shared/unlock
             POST /api/live/mappings/preview
             POST /api/webhooks/{id}/test
             POST /api/alerts/check

@@ -46,7 +46,8 @@ public final class PasswordCommand implements Runnable {
         request(options, AccountClient::removePassword);
     }
 
-    private static String readPassword(GlobalOptions options) {
+    /** Reads a new password; on a terminal, twice. */
+    public static String readPassword(GlobalOptions options) {
         String password = options.readSecret("New password: ");
         if (password.indexOf(UNDECODABLE) >= 0) {
             throw new UsageException("Some characters cannot be read in this locale. Set LANG=C.UTF-8 and try again.");

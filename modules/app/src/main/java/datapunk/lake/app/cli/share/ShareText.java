@@ -1,0 +1,140 @@
+package datapunk.lake.app.cli.share;
+
+import static datapunk.lake.app.client.EditClient.objects;
+
+import datapunk.lake.app.output.Terminal;
+import datapunk.lake.app.output.TextFormat;
+import datapunk.lake.model.program.CommandName;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Describes share links and privacy zones for people. */
+final class ShareText {
+    /** So many characters of an ID are shown, and are enough as an argument. */
+    static final int SHORT_ID = 8;
+
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT);
+
+    private ShareText() {}
+
+    static void printLinks(JsonObject response, Terminal out) {
+        List<List<String>> rows = objects(response.getJsonArray("shares"))
+                .map(link -> List.of(
+                        shortenId(link),
+                        describeContent(link),
+                        (link.getBoolean("expired") ? "expired " : "expires ") + formatTime(link.getString("expires")),
+                        link.getValue("last_used") instanceof String time
+                                ? "last used " + formatTime(time)
+                                : "never used",
+                        link.getString("title")))
+                .toList();
+        TextFormat.table(rows).forEach(out::say);
+        if (rows.isEmpty()) {
+            out.say("No share links yet. Create one with: " + CommandName.with("share day yesterday"));
+        }
+    }
+
+    static String describeContent(JsonObject link) {
+        String shown = switch (link.getString("kind")) {
+            case "day" -> link.getString("from");
+            case "trip" -> link.getString("from") + " to " + link.getString("to");
+            default -> "live position" + (link.getValue("device") instanceof String device ? " of " + device : "");
+        };
+        int photos = link.getInteger("photos", 0);
+        return shown
+                + (photos == 0 ? "" : ", " + TextFormat.number(photos, "photo"))
+                + (link.getBoolean("password", false) ? ", password" : "");
+    }
+
+    /** Says what a visitor would see now. */
+    static void printPreview(JsonObject view, Terminal out) {
+        if (view.getString("kind").equals("live")) {
+            out.say(
+                    view.getValue("position") == null
+                            ? "No position is visible yet. Visitors see one when your device reports from outside your privacy zones."
+                            : "Visitors see your current position, except in your privacy zones.");
+            return;
+        }
+        out.say(
+                view.getJsonArray("days").isEmpty()
+                        ? "These days have nothing to show."
+                        : "Visitors see " + count(key -> sumSizes(view, key)) + ".");
+        JsonObject withheld = view.getJsonObject("withheld");
+        if (withheld.stream().anyMatch(entry -> !entry.getValue().equals(0))) {
+            out.say("Left out or shortened for privacy: " + count(withheld::getInteger) + ".");
+        }
+    }
+
+    private static int sumSizes(JsonObject view, String field) {
+        return objects(view.getJsonArray("days"))
+                .mapToInt(day -> day.getJsonArray(field).size())
+                .sum();
+    }
+
+    private static String count(ToIntFunction<String> numbers) {
+        return Stream.of("stay", "route", "photo")
+                .filter(noun -> numbers.applyAsInt(noun + "s") > 0)
+                .map(noun -> TextFormat.number(numbers.applyAsInt(noun + "s"), noun))
+                .collect(Collectors.joining(", "));
+    }
+
+    static void printCreated(JsonObject link, Terminal out) {
+        out.say("This link shows " + describeContent(link) + " until " + formatTime(link.getString("expires"))
+                + ". Copy it now; it is not shown again:");
+        out.say(link.getString("url"));
+        switch (link.getString("reach")) {
+            case "machine" ->
+                out.say("It works only on this computer. To let others open it, see docs/remote-access.md.");
+            case "network" ->
+                out.say("It works only in your local network. To change that, see docs/remote-access.md.");
+            default -> {}
+        }
+        out.say("Revoke it with: " + CommandName.with("share revoke " + shortenId(link)));
+    }
+
+    static void printZones(JsonObject response, Terminal out) {
+        List<List<String>> rows =
+                objects(response.getJsonArray("zones")).map(ShareText::toRow).toList();
+        TextFormat.table(rows).forEach(out::say);
+        if (rows.isEmpty()) {
+            out.say("No home is known yet, so nothing is hidden. " + suggestZone());
+        }
+    }
+
+    static String suggestZone() {
+        return "Add a zone with: " + CommandName.with("share zones add Home --at 52.52,13.40");
+    }
+
+    static String describeZone(JsonObject zone) {
+        return String.join("  ", toRow(zone)).strip();
+    }
+
+    private static List<String> toRow(JsonObject zone) {
+        String name = zone.getString("name");
+        return List.of(
+                shortenId(zone),
+                zone.getBoolean("home") ? (name + " (home)").strip() : name,
+                String.format(
+                        Locale.ROOT,
+                        "%s m around %.5f,%.5f",
+                        TextFormat.number(zone.getInteger("radius")),
+                        zone.getDouble("lat"),
+                        zone.getDouble("lon")),
+                zone.getBoolean("enabled") ? "on" : "off");
+    }
+
+    private static String shortenId(JsonObject object) {
+        return object.getString("id").substring(0, SHORT_ID);
+    }
+
+    private static String formatTime(String instant) {
+        return TIME.format(Instant.parse(instant).atZone(ZoneId.systemDefault()));
+    }
+}

@@ -1,0 +1,208 @@
+package datapunk.lake.store.share;
+
+import datapunk.lake.bus.store.ItemId;
+import datapunk.lake.bus.store.Period;
+import datapunk.lake.bus.store.share.ShareContent;
+import datapunk.lake.bus.store.share.SharedView;
+import datapunk.lake.bus.store.share.SharedView.SharedDay;
+import datapunk.lake.bus.store.share.SharedView.SharedPhoto;
+import datapunk.lake.bus.store.share.SharedView.SharedRoute;
+import datapunk.lake.bus.store.share.SharedView.SharedStay;
+import datapunk.lake.geo.Gazetteer;
+import datapunk.lake.geo.privacy.RouteClipper;
+import datapunk.lake.geo.privacy.RoutePoint;
+import datapunk.lake.model.Locality;
+import datapunk.lake.store.query.scan.LakeSnapshot;
+import datapunk.lake.store.query.scan.LifeScan;
+import datapunk.lake.timeline.life.LocalDay;
+import datapunk.lake.timeline.life.LocalDays;
+import datapunk.lake.timeline.life.Localities;
+import io.vertx.sqlclient.Row;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/**
+ * Builds the view of some days. Names, distances, time zones and bounds are all taken from what remains after clipping,
+ * so none of them tells of a hidden part. For one use.
+ */
+final class DaysView {
+    /** Stays of so many days before and after decide when a day begins and ends. */
+    private static final int CONTEXT = 3;
+
+    /** The lake's own label of a place tells of other days, as in "mostly Saturdays", so only a real name is read. */
+    private static final String STAY_COLUMNS = "s.lon, s.lat, (select p.name from place p"
+            + " where p.shard_key = s.shard_key and p.lon = s.lon and p.lat = s.lat and p.named)";
+
+    private static final String MOVE_COLUMNS = "s.mode, s.metres, s.path, s.seconds";
+
+    private final LakeSnapshot snapshot;
+    private final RouteClipper clipper;
+    private final ShareContent.Days content;
+    private final Localities localities = new Localities(Gazetteer.load());
+    private final Map<LocalDate, DayParts> shown = new TreeMap<>();
+    private final ViewBounds bounds = new ViewBounds();
+    /** The start and the end of each stay in a zone. */
+    private final NavigableMap<Long, Long> hiddenTimes = new TreeMap<>();
+    /** The same for each stay and each part of a move outside the zones. */
+    private final NavigableMap<Long, Long> visibleTimes = new TreeMap<>();
+
+    private int withheldRoutes;
+    private int withheldPhotos;
+
+    private record DayParts(List<SharedStay> stays, List<SharedRoute> routes, List<SharedPhoto> photos) {}
+
+    DaysView(LakeSnapshot snapshot, RouteClipper clipper, ShareContent.Days content) {
+        this.snapshot = snapshot;
+        this.clipper = clipper;
+        this.content = content;
+    }
+
+    SharedView build() {
+        int first = (int) content.first().toEpochDay();
+        int last = (int) content.last().toEpochDay();
+        Period around = Period.days(first - CONTEXT, last + 1 + CONTEXT);
+        List<LocalDay> days =
+                LocalDays.of(LifeScan.stays(snapshot, around), LifeScan.moves(snapshot, around), localities).stream()
+                        .filter(day -> !day.date().isBefore(content.first())
+                                && !day.date().isAfter(content.last()))
+                        .toList();
+        if (!days.isEmpty()) {
+            readRows("stay", STAY_COLUMNS, days).forEach(row -> addStay(row, days));
+            readRows("move", MOVE_COLUMNS, days).forEach(row -> addMove(row, days));
+        }
+        if (content.photos().filter(List::isEmpty).isEmpty()) {
+            UUID[] items =
+                    content.photos().map(some -> some.toArray(UUID[]::new)).orElse(null);
+            snapshot.rows(DaysView.class, "photos", first, last, items).forEach(this::addPhoto);
+        }
+        List<SharedDay> result = new ArrayList<>();
+        shown.forEach((date, day) -> result.add(new SharedDay(date, day.stays(), day.routes(), day.photos())));
+        var withheld = new SharedView.Withheld(hiddenTimes.size(), withheldRoutes, withheldPhotos);
+        return new SharedView(result, Optional.empty(), bounds.toBox(), withheld);
+    }
+
+    private List<Row> readRows(String table, String columns, List<LocalDay> days) {
+        var period = new Period(days.getFirst().start(), days.getLast().end());
+        return LifeScan.rows(snapshot, table, columns, period, Integer.MAX_VALUE - 1, Optional.empty());
+    }
+
+    private void addStay(Row row, List<LocalDay> days) {
+        long start = readMillis(row, LifeScan.START);
+        long end = readMillis(row, LifeScan.END);
+        int lon = row.getInteger(LifeScan.OWN);
+        int lat = row.getInteger(LifeScan.OWN + 1);
+        if (clipper.hides(lon / 1e7, lat / 1e7)) {
+            hiddenTimes.put(start, end);
+            return;
+        }
+        visibleTimes.merge(start, end, Math::max);
+        Locality locality = localities.at(lon, lat);
+        String name = Objects.requireNonNullElseGet(row.getString(LifeScan.OWN + 2), () -> localities.area(lon, lat));
+        for (LocalDay day : selectOverlapping(days, start, end)) {
+            bounds.add(lon / 1e7, lat / 1e7);
+            partsOf(day.date())
+                    .stays()
+                    .add(new SharedStay(
+                            Math.max(start, day.start()),
+                            Math.min(end, day.end()),
+                            locality.timeZone(),
+                            lon / 1e7,
+                            lat / 1e7,
+                            name,
+                            locality.town(),
+                            locality.country()));
+        }
+    }
+
+    /** The zones are removed first: a point interpolated at midnight could otherwise lie on a line to a hidden one. */
+    private void addMove(Row row, List<LocalDay> days) {
+        long start = readMillis(row, LifeScan.START);
+        long end = readMillis(row, LifeScan.END);
+        List<RoutePoint> path = TimedPaths.read(
+                row.getArrayOfIntegers(LifeScan.OWN + 2), row.getArrayOfIntegers(LifeScan.OWN + 3), start, end);
+        List<List<RoutePoint>> parts = clipper.clip(path);
+        boolean isWhole = parts.equals(List.of(path));
+        if (!isWhole && path.size() > 1) {
+            withheldRoutes++;
+        }
+        // The stored distance includes the bends between points, but also whatever lies in a zone.
+        double detour = isWhole ? row.getInteger(LifeScan.OWN + 1) / Math.max(1, TimedPaths.measure(path)) : 1;
+        for (List<RoutePoint> part : parts) {
+            visibleTimes.merge(part.getFirst().time(), part.getLast().time(), Math::max);
+            for (LocalDay day : selectOverlapping(days, start, end)) {
+                List<RoutePoint> points = TimedPaths.cut(part, day.start(), day.end());
+                if (!points.isEmpty()) {
+                    points.forEach(point -> bounds.add(point.lon(), point.lat()));
+                    String zone = findTimeZone(
+                            points.getFirst().lon(), points.getFirst().lat());
+                    long metres = Math.round(detour * TimedPaths.measure(points));
+                    partsOf(day.date())
+                            .routes()
+                            .add(new SharedRoute(zone, row.getString(LifeScan.OWN), metres, points));
+                }
+            }
+        }
+    }
+
+    /**
+     * A camera can record the position of an earlier photo, so one from the time of a hidden stay is withheld. A
+     * position that was inferred from the timeline is shown only if that part of the timeline is.
+     */
+    private void addPhoto(Row row) {
+        long time = row.getLong("t");
+        if (row.getInteger("lon") == null
+                || clipper.hides(row.getInteger("lon") / 1e7, row.getInteger("lat") / 1e7)
+                || covers(hiddenTimes, time)
+                || (row.getBoolean("inferred") && !covers(visibleTimes, time))) {
+            withheldPhotos++;
+            return;
+        }
+        double lon = row.getInteger("lon") / 1e7;
+        double lat = row.getInteger("lat") / 1e7;
+        boolean isRotated = row.getBoolean("rotated");
+        bounds.add(lon, lat);
+        partsOf(LocalDate.ofEpochDay(row.getInteger("day")))
+                .photos()
+                .add(new SharedPhoto(
+                        new ItemId(time, row.getUUID("id")),
+                        new ItemId(row.getLong("file_stored"), row.getUUID("file_id")),
+                        List.of(row.getArrayOfUUIDs("items")),
+                        findTimeZone(lon, lat),
+                        lon,
+                        lat,
+                        row.getInteger(isRotated ? "height" : "width"),
+                        row.getInteger(isRotated ? "width" : "height")));
+    }
+
+    private static boolean covers(NavigableMap<Long, Long> periods, long time) {
+        Map.Entry<Long, Long> before = periods.floorEntry(time);
+        return before != null && time <= before.getValue();
+    }
+
+    private static List<LocalDay> selectOverlapping(List<LocalDay> days, long start, long end) {
+        return days.stream()
+                .filter(day -> day.start() < end && day.end() > start)
+                .toList();
+    }
+
+    private String findTimeZone(double lon, double lat) {
+        return localities
+                .at((int) Math.round(lon * 1e7), (int) Math.round(lat * 1e7))
+                .timeZone();
+    }
+
+    private DayParts partsOf(LocalDate date) {
+        return shown.computeIfAbsent(date, _ -> new DayParts(new ArrayList<>(), new ArrayList<>(), new ArrayList<>()));
+    }
+
+    private static long readMillis(Row row, int column) {
+        return row.getOffsetDateTime(column).toInstant().toEpochMilli();
+    }
+}

@@ -1,0 +1,57 @@
+package datapunk.lake.store.share;
+
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.store.share.ShareContent;
+import datapunk.lake.bus.store.share.SharedView;
+import datapunk.lake.bus.store.share.SharedView.SharedPosition;
+import datapunk.lake.geo.privacy.RouteClipper;
+import datapunk.lake.model.Fix;
+import datapunk.lake.model.live.Position;
+import datapunk.lake.store.query.scan.LakeSnapshot;
+import io.vertx.sqlclient.Row;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Builds the view of a live link. A position in a privacy zone looks the same as none. */
+final class LiveView {
+    /** A phone that lies still reports rarely, so a position from this long before the link counts too. */
+    private static final Duration LEAD = Duration.ofMinutes(15);
+
+    private LiveView() {}
+
+    static SharedView build(LakeSnapshot snapshot, RouteClipper clipper, ShareContent.Live live) {
+        long latest = System.currentTimeMillis() + Position.MAX_CLOCK_LEAD;
+        Optional<SharedPosition> position = snapshot
+                .rows(
+                        LiveView.class,
+                        "live_position",
+                        live.device().orElse(null),
+                        live.created().minus(LEAD).toEpochMilli(),
+                        (int) (latest / Fix.DAY),
+                        (int) (latest % Fix.DAY))
+                .stream()
+                .findAny()
+                .map(row -> new SharedPosition(
+                        row.getInteger("lon") / 1e7,
+                        row.getInteger("lat") / 1e7,
+                        row.getLong("time"),
+                        Optional.ofNullable(row.getDouble("accuracy")).map(millimetres -> millimetres / 1e3)))
+                .filter(found -> !clipper.hides(found.lon(), found.lat()));
+        var bounds = new ViewBounds();
+        position.ifPresent(shown -> bounds.add(shown.lon(), shown.lat()));
+        return new SharedView(List.of(), position, bounds.toBox(), new SharedView.Withheld(0, 0, 0));
+    }
+
+    /** Fails with {@code device-unknown} or {@code device-not-own}. */
+    static void requireOwn(LakeSnapshot snapshot, String device) {
+        Row found = snapshot.rows(LiveView.class, "live_device", device).stream()
+                .findAny()
+                .orElseThrow(() -> Fault.missing("device-unknown", "Device not found. Check the ID in the device list.")
+                        .exception());
+        if (!found.getBoolean(0)) {
+            throw Fault.user("device-not-own", "This device is someone else's. Choose one of your own.")
+                    .exception();
+        }
+    }
+}

@@ -1,0 +1,179 @@
+package datapunk.lake.store.share;
+
+import datapunk.lake.bus.Bus;
+import datapunk.lake.bus.Done;
+import datapunk.lake.bus.Fault;
+import datapunk.lake.bus.store.share.PrivacyZone;
+import datapunk.lake.bus.store.share.Share;
+import datapunk.lake.bus.store.share.ShareApi;
+import datapunk.lake.bus.store.share.ShareContent;
+import datapunk.lake.bus.store.share.SharedView;
+import datapunk.lake.geo.privacy.RouteClipper;
+import datapunk.lake.model.Owner;
+import datapunk.lake.pg.Queries;
+import datapunk.lake.pg.Writes;
+import datapunk.lake.store.query.QuestionHandler;
+import datapunk.lake.store.query.scan.LakeSnapshot;
+import io.vertx.core.Future;
+import io.vertx.sqlclient.Pool;
+import io.vertx.sqlclient.Row;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/** Answers the calls of {@link ShareApi}. */
+public final class ShareTable {
+    private static final int MAX_SHARES = 200;
+    private static final Fault TOO_MANY =
+            Fault.user("too-many-shares", "An account can have " + MAX_SHARES + " valid links. Revoke one first.");
+    private static final Fault EXPIRED = Fault.missing("share-expired", "This link has expired. Ask for a new one.");
+
+    private final QuestionHandler snapshots;
+    private final Queries queries;
+    private final Queries writes;
+
+    /** What a new link is stored with. */
+    private record Checked(ShareContent content, List<PrivacyZone> homes) {}
+
+    /** Builds views from these snapshots, finds links in this pool, and writes through these connections. */
+    public ShareTable(QuestionHandler snapshots, Pool pool, Writes writes) {
+        this.snapshots = snapshots;
+        this.queries = new Queries(pool, ShareTable.class);
+        this.writes = new Queries(writes::run, ShareTable.class);
+    }
+
+    /** Starts to answer. */
+    public void answer(Bus bus) {
+        bus.answer(
+                ShareApi.CREATE,
+                asked -> snapshots
+                        .read(asked.owner(), snapshot -> check(snapshot, asked.content()))
+                        .compose(checked -> insert(asked, checked)));
+        bus.answer(
+                ShareApi.LIST,
+                asked -> queries.list("shares", ShareTable::read, asked.owner().shard())
+                        .map(ShareApi.Shares::new));
+        bus.answer(
+                ShareApi.REVOKE,
+                asked -> writes.list(
+                                "share_revoke", ShareTable::read, asked.owner().shard(), asked.id())
+                        .map(ShareTable::requireOne));
+        bus.answer(
+                ShareApi.FIND,
+                asked -> queries.list("share_find", ShareTable::readUnexpired, asked.tokenHash())
+                        .map(ShareTable::requireOne));
+        bus.answer(
+                ShareApi.MARK_USED,
+                asked -> queries.list("share_used", row -> row, asked.owner().shard(), asked.id())
+                        .map(Done.DONE));
+        bus.answer(ShareApi.VIEW, asked -> snapshots.read(asked.owner(), snapshot -> view(snapshot, asked.content())));
+    }
+
+    private static SharedView view(LakeSnapshot snapshot, ShareContent content) {
+        var clipper = new RouteClipper(ZoneReader.read(snapshot).stream()
+                .filter(PrivacyZone::enabled)
+                .map(PrivacyZone::hiddenArea)
+                .toList());
+        return switch (content) {
+            case ShareContent.Days days -> new DaysView(snapshot, clipper, days).build();
+            case ShareContent.Live live -> LiveView.build(snapshot, clipper, live);
+        };
+    }
+
+    private static Checked check(LakeSnapshot snapshot, ShareContent content) {
+        List<PrivacyZone> homes =
+                ZoneReader.read(snapshot).stream().filter(PrivacyZone::home).toList();
+        return switch (content) {
+            case ShareContent.Days days -> new Checked(choosePhotos(snapshot, days), homes);
+            case ShareContent.Live live -> {
+                live.device().ifPresent(device -> LiveView.requireOwn(snapshot, device));
+                yield new Checked(live, homes);
+            }
+        };
+    }
+
+    /** Lists the photos one by one, so that a later import adds none to the link. */
+    private static ShareContent choosePhotos(LakeSnapshot snapshot, ShareContent.Days days) {
+        if (days.photos().filter(List::isEmpty).isPresent()) {
+            return days;
+        }
+        List<SharedView.SharedPhoto> shown = view(snapshot, days).photos().toList();
+        if (shown.size() > ShareApi.MAX_PHOTOS) {
+            throw ShareApi.TOO_MANY_PHOTOS.exception();
+        }
+        Set<UUID> refused = new HashSet<>(days.photos().orElse(List.of()));
+        shown.forEach(photo -> photo.items().forEach(refused::remove));
+        if (!refused.isEmpty()) {
+            throw Fault.user(
+                            "photo-not-shareable",
+                            refused.size() + " of the chosen photos cannot be shared. A photo must be from these"
+                                    + " days, and have a position outside your privacy zones.")
+                    .exception();
+        }
+        List<UUID> items = shown.stream().map(photo -> photo.id().item()).toList();
+        return new ShareContent.Days(days.first(), days.last(), Optional.of(items));
+    }
+
+    private Future<Share> insert(ShareApi.CreateShare asked, Checked checked) {
+        Optional<ShareContent.Days> days =
+                checked.content() instanceof ShareContent.Days some ? Optional.of(some) : Optional.empty();
+        List<PrivacyZone> homes = checked.homes();
+        return writes.list(
+                        "share_create",
+                        ShareTable::read,
+                        asked.owner().shard(),
+                        asked.tokenHash(),
+                        asked.passwordHash().orElse(null),
+                        asked.title(),
+                        days.map(ShareContent.Days::first).orElse(null),
+                        days.map(ShareContent.Days::last).orElse(null),
+                        days.flatMap(ShareContent.Days::photos)
+                                .orElse(List.of())
+                                .toArray(UUID[]::new),
+                        checked.content() instanceof ShareContent.Live live
+                                ? live.device().orElse(null)
+                                : null,
+                        asked.expires().atOffset(ZoneOffset.UTC),
+                        MAX_SHARES,
+                        homes.stream().map(PrivacyZone::id).toArray(UUID[]::new),
+                        homes.stream().map(PrivacyZone::lon).toArray(Double[]::new),
+                        homes.stream().map(PrivacyZone::lat).toArray(Double[]::new),
+                        homes.stream().map(PrivacyZone::radius).toArray(Integer[]::new))
+                .map(created -> created.stream().findAny().orElseThrow(TOO_MANY::exception));
+    }
+
+    private static Share requireOne(List<Share> found) {
+        return found.stream().findAny().orElseThrow(ShareApi.UNKNOWN::exception);
+    }
+
+    private static Share readUnexpired(Row row) {
+        if (row.getBoolean("expired")) {
+            throw EXPIRED.exception();
+        }
+        return read(row);
+    }
+
+    private static Share read(Row row) {
+        Instant created = row.getOffsetDateTime("created").toInstant();
+        LocalDate first = row.getLocalDate("first_day");
+        ShareContent content = first == null
+                ? new ShareContent.Live(Optional.ofNullable(row.getString("device")), created)
+                : new ShareContent.Days(
+                        first, row.getLocalDate("last_day"), Optional.of(List.of(row.getArrayOfUUIDs("photos"))));
+        return new Share(
+                new Owner(row.getInteger("shard_key")),
+                row.getUUID("id"),
+                row.getString("title"),
+                content,
+                Optional.ofNullable(row.getString("password_hash")),
+                created,
+                row.getOffsetDateTime("expires").toInstant(),
+                Optional.ofNullable(row.getOffsetDateTime("last_used")).map(OffsetDateTime::toInstant));
+    }
+}
