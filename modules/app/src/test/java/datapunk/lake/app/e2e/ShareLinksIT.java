@@ -15,12 +15,15 @@ import datapunk.lake.app.client.EditClient;
 import datapunk.lake.app.e2e.LakeProgram.CommandResult;
 import datapunk.lake.geo.Geodesy;
 import io.vertx.core.json.JsonObject;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -215,6 +218,26 @@ class ShareLinksIT {
         assertTrue(run("share", "zones").out().contains("900 m around -33.90000,151.30000"));
         assertEquals(0, run("share", "zones", "remove", "Beach").code());
         assertEquals(1, run("share", "zones", "off", "Beach").code());
+    }
+
+    @Test
+    void anExportHasTheZonesButNoLink() throws Exception {
+        var ben = GeofenceAccount.join(lake, "Ben");
+        json(201, ben.send("POST", "/api/privacy-zones", "{'name':'Gym','lon':1.5,'lat':2.5,'radius':300}"));
+        ShareLink.create(ben, "{'live':true,'title':'Unexported'}");
+        var request = new MemberLake(lake).request(ben.token(), "GET", "/api/export?format=zip", "");
+
+        var text = new StringBuilder();
+        try (var zip = new ZipInputStream(
+                new ByteArrayInputStream(new MediaLake(lake).send(request).body()))) {
+            while (zip.getNextEntry() != null) {
+                text.append(new String(zip.readAllBytes(), StandardCharsets.UTF_8));
+            }
+        }
+
+        assertTrue(
+                text.toString().contains("{\"name\":\"Gym\",\"lon\":1.5,\"lat\":2.5,\"radius\":300,\"enabled\":true}"));
+        assertFalse(text.toString().contains("Unexported"));
     }
 
     @Test

@@ -6,6 +6,8 @@ import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.export.ExportApi;
 import datapunk.lake.bus.store.geofence.GeofenceApi;
+import datapunk.lake.bus.store.share.PrivacyZone;
+import datapunk.lake.bus.store.share.ZoneApi;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.objects.originals.OriginalStore;
@@ -55,6 +57,7 @@ final class AccountArchive {
             zip.add("timeline-" + part.code() + ".ndjson", "derived", out -> writeList(part, out));
         }
         writeGeofences();
+        writePrivacyZones();
         if (originals.isPresent()) {
             originals.get().write();
         }
@@ -83,6 +86,26 @@ final class AccountArchive {
                     "geofences.ndjson",
                     "derived",
                     List.of(GeofenceJson.encodeGeoJson(all.geofences()).toString()));
+        }
+    }
+
+    /** The unchanged zone of a home is left out, because any lake derives it again. */
+    private void writePrivacyZones() throws IOException {
+        List<String> lines = bus.ask(ZoneApi.LIST, new ZoneApi.ListZones(owner)).await().zones().stream()
+                .filter(zone -> !zone.name().isEmpty()
+                        || zone.radius() != PrivacyZone.MIN_RADIUS
+                        || !zone.enabled()
+                        || !zone.home())
+                .map(zone -> JsonObject.of(
+                                "name", zone.name(),
+                                "lon", zone.lon(),
+                                "lat", zone.lat(),
+                                "radius", zone.radius(),
+                                "enabled", zone.enabled())
+                        .encode())
+                .toList();
+        if (!lines.isEmpty()) {
+            zip.add("privacy-zones.ndjson", "derived", lines);
         }
     }
 
