@@ -132,9 +132,9 @@ final class DaysView {
         if (!isWhole && path.size() > 1) {
             withheldRoutes++;
         }
-        // The stored distance includes the bends between points, but also whatever lies in a zone.
-        double detour = isWhole ? row.getInteger(LifeScan.OWN + 1) / Math.max(1, TimedPaths.measure(path)) : 1;
         for (List<RoutePoint> part : parts) {
+            // The stored distance includes the bends between points, but also whatever lies in a zone.
+            double length = isWhole ? row.getInteger(LifeScan.OWN + 1) : TimedPaths.measure(part);
             visibleTimes.merge(part.getFirst().time(), part.getLast().time(), Math::max);
             for (LocalDay day : selectOverlapping(days, start, end)) {
                 List<RoutePoint> points = TimedPaths.cut(part, day.start(), day.end());
@@ -142,7 +142,7 @@ final class DaysView {
                     points.forEach(point -> bounds.add(point.lon(), point.lat()));
                     String zone = findTimeZone(
                             points.getFirst().lon(), points.getFirst().lat());
-                    long metres = Math.round(detour * TimedPaths.measure(points));
+                    long metres = Math.round(length * TimedPaths.measureShare(points, part));
                     partsOf(day.date())
                             .routes()
                             .add(new SharedRoute(zone, row.getString(LifeScan.OWN), metres, points));

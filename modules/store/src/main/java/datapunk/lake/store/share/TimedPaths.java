@@ -55,6 +55,14 @@ final class TimedPaths {
         return part;
     }
 
+    /** The share of a path that a part of it has. It goes by time, as the distance of a day in the diary does. */
+    static double measureShare(List<RoutePoint> part, List<RoutePoint> path) {
+        long millis = path.getLast().time() - path.getFirst().time();
+        return millis <= 0
+                ? 1
+                : (double) (part.getLast().time() - part.getFirst().time()) / millis;
+    }
+
     /** The length of a path, metres. */
     static double measure(List<RoutePoint> path) {
         return IntStream.range(1, path.size())
