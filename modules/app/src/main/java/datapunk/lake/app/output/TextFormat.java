@@ -89,9 +89,9 @@ public final class TextFormat {
         return lines;
     }
 
-    /** The rows as indented lines with aligned columns. There must be at least one row. */
+    /** The rows as indented lines with aligned columns. */
     public static List<String> table(List<List<String>> rows) {
-        int[] widths = IntStream.range(0, rows.getFirst().size())
+        int[] widths = IntStream.range(0, rows.isEmpty() ? 0 : rows.getFirst().size())
                 .map(column -> rows.stream()
                         .mapToInt(row -> row.get(column).length())
                         .max()

@@ -262,6 +262,8 @@ class ShareLinksIT {
     @Test
     void disablingAnAccountSuspendsItsLinksAndAResetRevokesThem() {
         var anna = GeofenceAccount.join(lake, "Anna");
+        assertTrue(run("share", "--account", "Anna").out().startsWith("No share links yet."));
+        assertTrue(run("share", "zones", "--account", "Anna").out().startsWith("No home is known yet"));
         ShareLink link = ShareLink.create(anna, "{'from':'2021-05-04'}");
         assertEquals(List.of(), link.list("stays"));
 

@@ -56,7 +56,7 @@ final class AccountDeletion {
                 + TextFormat.number(contents.getLong("imports"), "import") + " and "
                 + TextFormat.number(contents.getLong("devices"), "device"));
         out.say("  " + TextFormat.bytes(contents.getLong("uploadedBytes")) + " of uploaded files");
-        out.say("  the timeline, the search index, all sign-ins, API keys and webhooks");
+        out.say("  the timeline, the search index, all sign-ins, API keys, share links and webhooks");
         out.say(
                 "Existing backups keep the account. Files imported by path or from a watched folder stay where they are.");
         if (preview.getJsonObject("account").getString("state").equals("disabled")) {

@@ -102,7 +102,7 @@ final class AccountPrinter {
     }
 
     void printReset(JsonObject response) {
-        out.say("Revoked the password, linked identities, access token, browser sessions and API keys of "
+        out.say("Revoked the password, linked identities, access token, browser sessions, share links and API keys of "
                 + name(response) + ". Data and devices are kept.");
         printInvitation(response);
     }

@@ -102,7 +102,8 @@ public final class AccountsCommand implements Runnable {
     @Command(
             name = "disable",
             description =
-                    "Stop a member's sign-ins, access token, browsers, API keys, devices, watched folders and webhooks."
+                    "Stop a member's sign-ins, access token, browsers, API keys, share links, devices, watched folders"
+                            + " and webhooks."
                             + " Nothing is deleted.")
     void disable(@Mixin GlobalOptions options, @Parameters(paramLabel = "NAME", description = MEMBER) String member) {
         request(options, client -> client.setDisabled(member, true), AccountPrinter::printDisabled);
@@ -115,7 +116,8 @@ public final class AccountsCommand implements Runnable {
 
     @Command(
             name = "reset",
-            description = "Revoke a member's password, linked identities, access token, browser sessions and API keys,"
+            description = "Revoke a member's password, linked identities, access token, browser sessions, share links"
+                    + " and API keys,"
                     + " and print a new invitation link. Data and devices are kept.")
     void reset(
             @Mixin GlobalOptions options,
