@@ -30,7 +30,7 @@ export function townColours(days: SharedDay[]): (stay: SharedStay) => Colour {
 export const waysOf = (days: SharedDay[]): Way[] =>
   days.flatMap((day) => day.routes).filter(({ path }) => path.length > 1).map(({ path, mode }) => ({ path: unbroken(path), mode, thin: false }))
 
-export const discId = (stay: SharedStay): string => `${nameOf(stay)} ${stay.lon.toFixed(2)} ${stay.lat.toFixed(2)}`
+export const discId = (stay: SharedStay): string => `${nameOf(stay)} ${stay.lon.toFixed(3)} ${stay.lat.toFixed(3)}`
 
 const MAX_RADIUS = 14
 

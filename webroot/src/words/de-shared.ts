@@ -8,7 +8,6 @@ export const shared: typeof en = {
   showAll: 'Alles zeigen',
   allDays: 'Alle Tage',
   stay: 'Aufenthalt',
-  days: (n) => plural(n, 'Tag', 'Tage'),
   photoCount: (n) => plural(n, 'Foto'),
   photos: 'Fotos',
   photo: (when) => `Foto vom ${when}`,

@@ -8,7 +8,6 @@ export const shared = {
   showAll: 'Show everything',
   allDays: 'All days',
   stay: 'Stay',
-  days: (n: number) => plural(n, 'day'),
   photoCount: (n: number) => plural(n, 'photo'),
   photos: 'Photos',
   photo: (when: string) => `Photo from ${when}`,
