@@ -13,6 +13,7 @@
   import ShareButton from '../sharing/ShareButton.svelte'
   import { zoneName } from '../sharing/zones'
   import { lake } from '../state/lake.svelte'
+  import { places } from '../state/places.svelte'
   import { Polled } from '../state/polled.svelte'
   import { href } from '../state/router.svelte'
   import { toasts } from '../state/toasts.svelte'
@@ -31,6 +32,7 @@
   const lastDay = $derived(isoOf(lake.life?.lastLocated ?? today()))
 
   $effect(() => links.poll())
+  $effect(() => void places.load())
   $effect(() => zones.poll())
   /** The dialog may have created a link. */
   $effect(() => (shareDialog.subject ? () => void links.load() : undefined))
@@ -77,7 +79,7 @@
       <table class="facts">
         <tbody>
           {#each zones.latest ?? [] as zone (zone.id)}
-            <tr><th><a class="link" href={href('zones', zone.id)}><bdi>{zoneName(zone, lake.life)}</bdi></a></th><td class="dim">{zone.enabled ? distanceText(zone.radius) : s.zones.off}</td></tr>
+            <tr><th><a class="link" href={href('zones', zone.id)}><bdi>{zoneName(zone, places.all)}</bdi></a></th><td class="dim">{zone.enabled ? distanceText(zone.radius) : s.zones.off}</td></tr>
           {/each}
         </tbody>
       </table>

@@ -21,6 +21,7 @@
   import { devices } from '../state/devices.svelte'
   import { lake } from '../state/lake.svelte'
   import { look } from '../state/look.svelte'
+  import { places } from '../state/places.svelte'
   import { router } from '../state/router.svelte'
   import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'
@@ -51,6 +52,7 @@
   }
 
   $effect(() => editor.list.poll())
+  $effect(() => void places.load())
   $effect(() => {
     void selectedId
     draft = untrack(() => selected && draftOf(selected, selected.name))
@@ -74,7 +76,7 @@
   const enabled = $derived(editor.all.filter((zone) => zone.enabled))
   const areas = $derived(enabled.flatMap((zone) => [[outlineOf(zone.hidden_area)], [outlineOf(zone)]]))
   const lines = $derived(editor.all.flatMap((zone): Line[] => (zone.enabled ? [] : [{ path: outlineOf(zone), colour: '--dim', width: 1, opacity: 1 }])))
-  const discs = $derived(editor.all.map((zone): Disc => ({ id: zone.id, at: centreOf(zone), radius: 4, colour: zone.enabled ? AREA.colour : '--dim', name: zoneName(zone, lake.life), rank: zone.id === id ? 0 : 1 })))
+  const discs = $derived(editor.all.map((zone): Disc => ({ id: zone.id, at: centreOf(zone), radius: 4, colour: zone.enabled ? AREA.colour : '--dim', name: zoneName(zone, places.all), rank: zone.id === id ? 0 : 1 })))
   const marks = $derived({ rings: [], lines: circle ? [outlineOf(circle)] : [] })
   const tiles = { show: 'ways', url: `${location.origin}/api/ways/{z}/{x}/{y}.mvt`, faint: true } as const
   const scene = $derived<Scene>({ ...EMPTY_SCENE, theme: look.theme, areas, lines, discs, marks, tiles, names: true })
@@ -125,7 +127,7 @@
   }
 
   function saved(zone: Zone) {
-    toasts.info((selected ? s.saved : s.added)(zoneName(zone, lake.life)))
+    toasts.info((selected ? s.saved : s.added)(zoneName(zone, places.all)))
     editor.put(zone)
     close()
   }
@@ -161,7 +163,7 @@
 
 {#if editor.question}
   {@const { zone, action, links } = editor.question}
-  <ConfirmDialog bind:open={isAsking} title={(action === 'delete' ? s.deleteTitle : s.turnOffTitle)(zoneName(zone, lake.life))} confirm={action === 'delete' ? w.geofences.delete : s.turnOff} onconfirm={confirm}>
+  <ConfirmDialog bind:open={isAsking} title={(action === 'delete' ? s.deleteTitle : s.turnOffTitle)(zoneName(zone, places.all))} confirm={action === 'delete' ? w.geofences.delete : s.turnOff} onconfirm={confirm}>
     {links ? s.reveals(links) : s.revealsLater}
   </ConfirmDialog>
 {/if}

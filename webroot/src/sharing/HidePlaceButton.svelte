@@ -1,11 +1,11 @@
 <script lang="ts">
   import { addZone, listZones } from '../api/privacy-zones'
-  import { lake } from '../state/lake.svelte'
+  import { places } from '../state/places.svelte'
   import { router } from '../state/router.svelte'
   import { toasts } from '../state/toasts.svelte'
   import { w } from '../words'
   import { sharingError } from './errors'
-  import { centreOf, zoneAt, zoneName } from './zones'
+  import { zoneAt, zoneName } from './zones'
 
   /** Opens the privacy zone around a place, and adds it first if there is none. */
   let { place }: { place: { name: string; lon: number; lat: number } } = $props()
@@ -17,9 +17,9 @@
     busy = true
     try {
       const { name, lon, lat } = place
-      const existing = zoneAt((await listZones()).filter((zone) => zone.enabled), centreOf({ lon, lat }))
-      const zone = existing ?? (await addZone({ name: name.slice(0, 100).replace(/\p{Surrogate}$/u, ''), lon, lat }))
-      toasts.info((existing ? s.covered : s.added)(zoneName(zone, lake.life)))
+      const existing = zoneAt((await listZones()).filter((zone) => zone.enabled), [lon, lat])
+      const zone = existing ?? (await addZone({ name: [...name].slice(0, 100).join(''), lon, lat }))
+      toasts.info((existing ? s.covered : s.added)(zoneName(zone, places.all)))
       router.navigate({ page: 'zones', id: zone.id })
     } catch (e) {
       toasts.error(sharingError(e))

@@ -1,5 +1,7 @@
 <script lang="ts">
+  import { listZones } from '../api/privacy-zones'
   import { type CreatedShare, createShare, previewRequest } from '../api/shares'
+  import Trouble from '../devices/Trouble.svelte'
   import Switch from '../parts/Switch.svelte'
   import { hasPhotos } from '../photos/loaded.svelte'
   import { devices } from '../state/devices.svelte'
@@ -18,6 +20,9 @@
   let problem = $state('')
   let busy = $state(false)
   let isPreviewing = $state(false)
+  /** Undefined while it is unknown. */
+  let hasZone = $state<boolean | undefined>()
+  listZones().then((all) => (hasZone = all.some((zone) => zone.enabled)), (e: unknown) => (problem = sharingError(e)))
 
   /** The chosen photos are only known once the days have been checked. */
   const isReady = $derived(draft.hasValidScope && (!draft.hasPhotos || !!draft.checked))
@@ -39,6 +44,7 @@
 </script>
 
 <form onsubmit={create} aria-busy={busy}>
+  {#if hasZone === false}<Trouble>{w.sharing.summary.noZone} <a class="link" href="#/zones">{w.sharing.summary.editZones}</a></Trouble>{/if}
   {#if draft.isLive}
     <label>
       <span class="small dim">{w.family.device}</span>
@@ -75,7 +81,7 @@
       <div class="skeleton"></div>
     {/if}
   {/if}
-  <ShareSummary {draft} />
+  <ShareSummary {draft} hasZone={!!hasZone} />
   <div class="foot">
     {#if problem}<p class="wrong" role="alert">{problem}</p>{/if}
     <button type="button" class="button" disabled={!isReady} onclick={() => (isPreviewing = true)}>{w.sharing.preview}</button>

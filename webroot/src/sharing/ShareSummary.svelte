@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { listZones } from '../api/privacy-zones'
   import Trouble from '../devices/Trouble.svelte'
   import { dayOf, today } from '../logic/format'
   import { devices } from '../state/devices.svelte'
@@ -9,11 +8,8 @@
   import ReachWarning from './ReachWarning.svelte'
 
   /** Says what a link would show and withhold, and warns of anything that its owner may not expect. */
-  let { draft }: { draft: LinkDraft } = $props()
+  let { draft, hasZone }: { draft: LinkDraft; hasZone: boolean } = $props()
   const s = w.sharing.summary
-  /** Undefined while it is unknown. */
-  let hasZone = $state<boolean | undefined>()
-  listZones().then((all) => (hasZone = all.some((zone) => zone.enabled)), () => {})
 
   const { checked } = $derived(draft)
   const total = (part: 'stays' | 'routes') => checked?.days.reduce((sum, day) => sum + day[part].length, 0) ?? 0
@@ -37,8 +33,7 @@
       {#if dayOf(draft.to) >= today()}<p>{s.ongoing}</p>{/if}
     {/if}
   </div>
-  {#if hasZone === false}<Trouble>{s.noZone} <a class="link" href="#/zones">{s.editZones}</a></Trouble>
-  {:else}<p><a class="link" href="#/zones">{s.editZones}</a></p>{/if}
+  {#if hasZone}<p><a class="link" href="#/zones">{s.editZones}</a></p>{/if}
   <ReachWarning reach={devices.address?.reach} />
 </div>
 

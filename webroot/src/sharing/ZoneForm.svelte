@@ -3,7 +3,7 @@
   import { addZone, changeZone, type Zone } from '../api/privacy-zones'
   import CircleFields from '../geofences/CircleFields.svelte'
   import type { Draft } from '../geofences/draft.svelte'
-  import { lake } from '../state/lake.svelte'
+  import { places } from '../state/places.svelte'
   import { w } from '../words'
   import { sharingError } from './errors'
   import { allowedRadius, changeOf, ZONE_RADIUS, zoneName } from './zones'
@@ -57,7 +57,7 @@
   <p class="dim" role="status">{hint}</p>
   <label>
     <span class="small dim">{w.geofences.form.name}</span>
-    <input class="input" bind:value={draft.name} maxlength="100" pattern=".*\S.*" required={!zone || !!zone.name} placeholder={zone?.home ? zoneName(zone, lake.life) : undefined} />
+    <input class="input" bind:value={draft.name} maxlength="100" pattern=".*\S.*" required={!zone || !!zone.name} placeholder={zone?.home ? zoneName(zone, places.all) : undefined} />
   </label>
   <CircleFields {circle} limits={ZONE_RADIUS} isFixed={!!zone?.home} {onchange} />
   <input type="range" {...ZONE_RADIUS} step="10" value={circle.radius} aria-label={s.size} oninput={(e) => onchange({ ...circle, radius: e.currentTarget.valueAsNumber })} />

@@ -3,7 +3,7 @@
   import type { Zone } from '../api/privacy-zones'
   import { distanceText } from '../logic/format'
   import Switch from '../parts/Switch.svelte'
-  import { lake } from '../state/lake.svelte'
+  import { places } from '../state/places.svelte'
   import { href } from '../state/router.svelte'
   import { w } from '../words'
   import { zoneName } from './zones'
@@ -20,9 +20,9 @@
 {#if all.length}
   <ul class="rows">
     {#each all as zone (zone.id)}
-      {@const name = zoneName(zone, lake.life)}
+      {@const name = zoneName(zone, places.all)}
       <li data-testid="zone">
-        <a href={href('zones', zone.id)}><bdi>{name}</bdi><span class="small dim">{zone.enabled ? s.radius(distanceText(zone.radius)) : s.off}</span></a>
+        <a href={href('zones', zone.id)}><bdi>{name}</bdi><span class="small dim">{zone.home ? `${s.home} · ` : ''}{zone.enabled ? s.radius(distanceText(zone.radius)) : s.off}</span></a>
         <Switch name={s.hide(name)} hideName on={zone.enabled} onswitch={() => onswitch(zone)} />
       </li>
     {/each}

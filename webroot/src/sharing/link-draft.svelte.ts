@@ -1,7 +1,7 @@
 import { type Preview, previewRequest, type ShareRequest } from '../api/shares'
 import type { ShareSubject } from './dialog.svelte'
 import { sharingError } from './errors'
-import { daysProblem, LIFETIMES } from './links'
+import { daysProblem, expiryAfter, LIFETIMES } from './links'
 
 /** Typing a date passes through other dates. In milliseconds. */
 const TYPING_PAUSE = 300
@@ -58,7 +58,7 @@ export class LinkDraft {
   /** The request without its password, which a preview does not need. */
   request(): ShareRequest {
     const title = this.title.trim()
-    return { ...this.#scope(this.photos), ...(title && { title }), expires: new Date(Date.now() + this.lifetime * 60_000).toISOString() }
+    return { ...this.#scope(this.photos), ...(title && { title }), expires: expiryAfter(this.lifetime) }
   }
 
   checkAgain(): void {

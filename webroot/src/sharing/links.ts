@@ -15,6 +15,8 @@ export const LIFETIMES = {
   live: { usual: HOUR, all: [15, HOUR, 3 * HOUR, 8 * HOUR, DAY, 7 * DAY, 30 * DAY] },
 }
 
+export const expiryAfter = (minutes: number): string => new Date(Date.now() + minutes * 60_000).toISOString()
+
 /** 15 minutes, 1 hour, 30 days */
 export function lifetimeText(minutes: number): string {
   const [unit, size] = minutes >= DAY ? ['day', DAY] : minutes >= HOUR ? ['hour', HOUR] : ['minute', 1]

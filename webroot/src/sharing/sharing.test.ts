@@ -34,4 +34,7 @@ test('a click finds the smallest zone around it', () => {
   expect([52.09, 52.1, 53].map((lat) => zoneAt([large, home], [5.12, lat])?.id)).toEqual(['a', 'b', undefined])
 })
 
-test('a home has a name without a timeline', () => expect([home, { ...home, name: 'Flat' }].map((zone) => zoneName(zone, null))).toEqual(['Home', 'Flat']))
+test('a home is named after its place until it is renamed', () => {
+  const [near, far] = [{ ...area, name: 'Flat' }, { ...area, lat: 52.1, name: 'Bakery' }]
+  expect([zoneName(home, [far, near]), zoneName(home, [far]), zoneName({ ...home, name: 'Mine' }, [near])]).toEqual(['Flat', 'Home', 'Mine'])
+})

@@ -1,6 +1,6 @@
 import { changeZone, deleteZone, listZones, type Zone } from '../api/privacy-zones'
 import { listShares } from '../api/shares'
-import { lake } from '../state/lake.svelte'
+import { places } from '../state/places.svelte'
 import { Polled } from '../state/polled.svelte'
 import { toasts } from '../state/toasts.svelte'
 import { w } from '../words'
@@ -54,7 +54,7 @@ export class ZoneEditor {
       return false
     }
     this.list.set(this.all.filter((other) => other.id !== zone.id))
-    toasts.info(w.sharing.zones.deleted(zoneName(zone, lake.life)))
+    toasts.info(w.sharing.zones.deleted(zoneName(zone, places.all)))
     return true
   }
 

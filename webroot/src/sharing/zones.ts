@@ -1,14 +1,14 @@
 import type { Circle, Ring } from '../api/geofences'
 import type { Area, Zone, ZoneChange } from '../api/privacy-zones'
+import type { Place } from '../api/types'
 import { distance, type LonLat } from '../logic/geo'
 import { partsOf, rounded, wrapped } from '../logic/geofences'
-import type { Life } from '../logic/life'
 import { w } from '../words'
 
 /** In metres, as on the server. */
 export const ZONE_RADIUS = { min: 200, max: 5000 }
-/** A home is named after a town within so many metres. */
-const TOWN_REACH = 30_000
+/** A home is named after a place within so many metres. */
+const PLACE_REACH = 50
 
 export const centreOf = ({ lon, lat }: Pick<Area, 'lon' | 'lat'>): LonLat => [lon, lat]
 
@@ -25,12 +25,12 @@ export const allowedRadius = (radius: number): number => Math.round(Math.min(ZON
 export const zoneAt = (all: Zone[], at: LonLat): Zone | undefined =>
   all.filter((zone) => distance(centreOf(zone), at) <= zone.radius).sort((a, b) => a.radius - b.radius)[0]
 
-/** The name of a zone. A home without one is named after the nearest town in which the person has lived. */
-export function zoneName(zone: Zone, life: Pick<Life, 'homes' | 'towns'> | null | undefined): string {
+/** The name of a zone. A home without one is named after its place. */
+export function zoneName(zone: Zone, places: Pick<Place, 'name' | 'lon' | 'lat'>[] = []): string {
   if (zone.name) return zone.name
-  const away = (town: Pick<Area, 'lon' | 'lat'>) => distance(centreOf(zone), centreOf(town))
-  const [nearest] = (life?.homes ?? []).flatMap(({ town }) => life?.towns[town] ?? []).sort((a, b) => away(a) - away(b))
-  return nearest?.name && away(nearest) < TOWN_REACH ? w.sharing.zones.homeIn(nearest.name) : w.sharing.zones.home
+  const away = (place: Pick<Area, 'lon' | 'lat'>) => distance(centreOf(zone), centreOf(place))
+  const [nearest] = places.filter((place) => away(place) < PLACE_REACH).sort((a, b) => away(a) - away(b))
+  return nearest?.name ?? w.sharing.zones.home
 }
 
 /** The fields that differ from a zone, or all of them for a new one. An empty name is left out. */
