@@ -24,6 +24,7 @@ import picocli.CommandLine.Command;
             PeopleBench.class,
             AccountsBench.class,
             SignInBench.class,
+            ShareBench.class,
             ShardsBench.class,
             ExportBench.class,
             MediaBench.class,

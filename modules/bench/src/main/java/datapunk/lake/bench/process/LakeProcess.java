@@ -272,8 +272,8 @@ public final class LakeProcess implements AutoCloseable {
                 .header("Accept-Encoding", "identity")
                 .header("Content-Type", "application/json")
                 .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
-        if (headers.length > 0) {
-            request.headers(headers);
+        for (int i = 0; i < headers.length; i += 2) {
+            request.setHeader(headers[i], headers[i + 1]);
         }
         return http.sendAsync(request.build(), BodyHandlers.ofByteArray());
     }
