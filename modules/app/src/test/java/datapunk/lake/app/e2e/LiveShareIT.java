@@ -58,7 +58,7 @@ class LiveShareIT {
         assertNull(unknown.getValue("position"), "a position from before the link is history");
         assertEquals(
                 3600,
-                Duration.between(now, Instant.parse(unknown.getString("expires")))
+                (double) Duration.between(now, Instant.parse(unknown.getString("expires")))
                         .toSeconds(),
                 300);
 
@@ -86,8 +86,9 @@ class LiveShareIT {
         assertEquals("device-not-own", problem(400, ben.send("POST", "/api/shares", "{'live':true,'device':'child'}")));
         assertEquals("device-unknown", problem(404, ben.send("POST", "/api/shares", "{'live':true,'device':'car'}")));
 
-        String deletion = "{'corrections':[{'kind':'delete','start':'%s','end':'%s'}]}";
-        json(201, ben.send("POST", "/api/corrections", deletion.formatted(now.minusSeconds(120), now)));
+        String deletion =
+                "{'corrections':[{'kind':'delete','start':'%s','end':'%s'}]}".formatted(now.minusSeconds(120), now);
+        json(201, ben.send("POST", "/api/corrections", deletion));
         assertNull(any.view().getValue("position"));
     }
 

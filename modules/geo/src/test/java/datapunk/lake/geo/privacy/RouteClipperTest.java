@@ -100,7 +100,7 @@ class RouteClipperTest {
         assertEquals(through.getLast(), parts.getLast().getLast());
         assertEquals(
                 1005, parts.getFirst().getLast().measureDistance(parts.getLast().getFirst()), 2);
-        assertEquals(548, parts.getFirst().getLast().time(), 2);
+        assertEquals(548, (double) parts.getFirst().getLast().time(), 2);
     }
 
     @Test

@@ -39,7 +39,7 @@ record TileAddress(int z, int x, int y) {
 
     /** The ID in a PMTiles file: the number of tiles of all lower zooms, plus the position on the Hilbert curve. */
     long pmtilesId() {
-        long id = ((1L << 2 * z) - 1) / 3;
+        long id = ((1L << (2 * z)) - 1) / 3;
         int column = x;
         int row = y;
         for (int half = (1 << z) / 2; half > 0; half /= 2) {

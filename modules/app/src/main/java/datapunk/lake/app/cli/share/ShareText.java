@@ -50,7 +50,7 @@ final class ShareText {
         int photos = link.getInteger("photos", 0);
         return shown
                 + (photos == 0 ? "" : ", " + TextFormat.number(photos, "photo"))
-                + (link.getBoolean("password", false) ? ", password" : "");
+                + (link.getBoolean("password", false) ? ", with a password" : "");
     }
 
     /** Says what a visitor would see now. */
@@ -86,8 +86,8 @@ final class ShareText {
     }
 
     static void printCreated(JsonObject link, Terminal out) {
-        out.say("This link shows " + describeContent(link) + " until " + formatTime(link.getString("expires"))
-                + ". Copy it now; it is not shown again:");
+        out.say("Created a link to " + describeContent(link) + ".");
+        out.say("It works until " + formatTime(link.getString("expires")) + ". Copy it now; it is not shown again:");
         out.say(link.getString("url"));
         switch (link.getString("reach")) {
             case "machine" ->
