@@ -221,6 +221,7 @@ final class WebRoutes {
 
     /** No request of a visitor goes on to the routes that follow. */
     private void addForVisitors(Router router, ShardRouter shardRouter) {
+        router.route("/api/shared/*").handler(new FormatCheck());
         visitors.add(router, new ShareGuard(bus, connections.edge().limits(), shardRouter));
         sharedMap.add(router);
         router.route("/api/shared/*").handler(ctx -> ctx.fail(404));
