@@ -131,7 +131,7 @@ final class WebRoutes {
         this.shards = new KnownShards(bus);
         this.homes = new HomeShards(bus, shards, connections.edge().limits());
         this.hasher = new PasswordHasher(vertx, connections.edge().limits().passwords());
-        this.sharedViews = new ShareViews(bus);
+        this.sharedViews = new ShareViews(vertx, bus);
         this.visitors = new VisitorRoutes(bus, sharedViews, hasher);
         this.sharedMap = new SharedMapRoutes(vertx, config.maps(), TILE_PATIENCE, sharedViews::describeForMap);
         this.oidc = new OidcRoutes(

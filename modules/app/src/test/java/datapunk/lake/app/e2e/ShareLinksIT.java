@@ -221,6 +221,33 @@ class ShareLinksIT {
     }
 
     @Test
+    void theRoutesOfALongLinkAreThinnedAndStayOutOfZones() {
+        var cleo = GeofenceAccount.join(lake, "Cleo");
+        JsonObject area = json(201, cleo.send("POST", "/api/privacy-zones", "{'name':'Pond','lon':9,'lat':0}"))
+                .getJsonObject("hidden_area");
+        // Each of 150 moves has 1,000 points, and makes one tight bend around the hidden area at its second point.
+        lake.database().execute("""
+                insert into move (shard_key, t_start, t_end, mode, metres, fixes, corrected, path)
+                select %d, start, start + interval '1 hour', 'car', 9000, 1000, false,
+                       array(select unnest(array[%s * 1e7 + (i - 1) * 100000, %s * 1e7 + (i = 1)::int * 100000]::int[])
+                             from generate_series(0, 999) i)
+                from generate_series(timestamptz '2021-01-01 12:00Z', '2021-05-30 12:00Z', '24 hours') start
+                """.formatted(cleo.id(), area.getDouble("lon"), area.getDouble("lat")));
+
+        ShareLink day = ShareLink.create(cleo, "{'from':'2021-01-01'}");
+        List<JsonObject> routes = ShareLink.create(cleo, "{'from':'2021-01-01','to':'2021-12-31'}")
+                .list("routes");
+
+        assertEquals(1000, SharedLife.listPositions(day.view()).size());
+        assertEquals(2 * 150, routes.size(), "the shortcut across the area is cut out of each move");
+        assertEquals(
+                150 * 503,
+                routes.stream()
+                        .mapToInt(route -> route.getJsonArray("path").size())
+                        .sum());
+    }
+
+    @Test
     void anExportHasTheZonesButNoLink() throws Exception {
         var ben = GeofenceAccount.join(lake, "Ben");
         json(201, ben.send("POST", "/api/privacy-zones", "{'name':'Gym','lon':1.5,'lat':2.5,'radius':300}"));

@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /**
  * Builds the view of some days. Names, distances, time zones and bounds are all taken from what remains after clipping,
@@ -41,6 +42,12 @@ final class DaysView {
             + " where p.shard_key = s.shard_key and p.lon = s.lon and p.lat = s.lat and p.named)";
 
     private static final String MOVE_COLUMNS = "s.mode, s.metres, s.path, s.seconds";
+
+    /** Routes with more points in all are thinned, so that a view fits into memory and onto a phone. */
+    private static final int MAX_POINTS = 100_000;
+
+    private static final int STAYS_PER_PAGE = 5000;
+    private static final int MOVES_PER_PAGE = 100;
 
     private final LakeSnapshot snapshot;
     private final RouteClipper clipper;
@@ -74,8 +81,10 @@ final class DaysView {
                                 && !day.date().isAfter(content.last()))
                         .toList();
         if (!days.isEmpty()) {
-            readRows("stay", STAY_COLUMNS, days).forEach(row -> addStay(row, days));
-            readRows("move", MOVE_COLUMNS, days).forEach(row -> addMove(row, days));
+            var period = new Period(days.getFirst().start(), days.getLast().end());
+            int step = chooseStep(period);
+            visitRows("stay", STAY_COLUMNS, period, STAYS_PER_PAGE, row -> addStay(row, days));
+            visitRows("move", MOVE_COLUMNS, period, MOVES_PER_PAGE, row -> addMove(row, days, step));
         }
         if (content.photos().filter(List::isEmpty).isEmpty()) {
             UUID[] items =
@@ -88,9 +97,23 @@ final class DaysView {
         return new SharedView(result, Optional.empty(), bounds.toBox(), withheld);
     }
 
-    private List<Row> readRows(String table, String columns, List<LocalDay> days) {
-        var period = new Period(days.getFirst().start(), days.getLast().end());
-        return LifeScan.rows(snapshot, table, columns, period, Integer.MAX_VALUE - 1, Optional.empty());
+    /** One of so many points of each route is shown. */
+    private int chooseStep(Period period) {
+        long points = snapshot.rows(
+                        DaysView.class, "route_points", LifeScan.time(period.from()), LifeScan.time(period.to()))
+                .iterator()
+                .next()
+                .getLong(0);
+        return (int) Math.max(1, Math.ceilDiv(points, MAX_POINTS));
+    }
+
+    private void visitRows(String table, String columns, Period period, int pageSize, Consumer<Row> visitor) {
+        Optional<String> after = Optional.empty();
+        do {
+            List<Row> page = LifeScan.rows(snapshot, table, columns, period, pageSize, after);
+            page.forEach(visitor);
+            after = page.size() > pageSize ? Optional.of(LifeScan.cursor(page.getLast())) : Optional.empty();
+        } while (after.isPresent());
     }
 
     private void addStay(Row row, List<LocalDay> days) {
@@ -122,7 +145,7 @@ final class DaysView {
     }
 
     /** The zones are removed first: a point interpolated at midnight could otherwise lie on a line to a hidden one. */
-    private void addMove(Row row, List<LocalDay> days) {
+    private void addMove(Row row, List<LocalDay> days, int step) {
         long start = readMillis(row, LifeScan.START);
         long end = readMillis(row, LifeScan.END);
         List<RoutePoint> path = TimedPaths.read(
@@ -136,19 +159,26 @@ final class DaysView {
             // The stored distance includes the bends between points, but also whatever lies in a zone.
             double length = isWhole ? row.getInteger(LifeScan.OWN + 1) : TimedPaths.measure(part);
             visibleTimes.merge(part.getFirst().time(), part.getLast().time(), Math::max);
-            for (LocalDay day : selectOverlapping(days, start, end)) {
-                List<RoutePoint> points = TimedPaths.cut(part, day.start(), day.end());
-                if (!points.isEmpty()) {
-                    points.forEach(point -> bounds.add(point.lon(), point.lat()));
-                    String zone = findTimeZone(
-                            points.getFirst().lon(), points.getFirst().lat());
-                    long metres = Math.round(length * TimedPaths.measureShare(points, part));
-                    partsOf(day.date())
-                            .routes()
-                            .add(new SharedRoute(zone, row.getString(LifeScan.OWN), metres, points));
+            // Thinning can draw a line across a zone that the route went around, so it is clipped again.
+            for (List<RoutePoint> thinned : step == 1 ? List.of(part) : clipper.clip(TimedPaths.thin(part, step))) {
+                for (LocalDay day : selectOverlapping(days, start, end)) {
+                    List<RoutePoint> points = TimedPaths.cut(thinned, day.start(), day.end());
+                    if (!points.isEmpty()) {
+                        addRoute(
+                                day,
+                                row.getString(LifeScan.OWN),
+                                length * TimedPaths.measureShare(points, part),
+                                points);
+                    }
                 }
             }
         }
+    }
+
+    private void addRoute(LocalDay day, String mode, double metres, List<RoutePoint> points) {
+        points.forEach(point -> bounds.add(point.lon(), point.lat()));
+        String zone = findTimeZone(points.getFirst().lon(), points.getFirst().lat());
+        partsOf(day.date()).routes().add(new SharedRoute(zone, mode, Math.round(metres), points));
     }
 
     /**

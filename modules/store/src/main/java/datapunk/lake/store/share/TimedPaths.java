@@ -38,6 +38,14 @@ final class TimedPaths {
         return points;
     }
 
+    /** The ends of a path, and one of so many of its points. */
+    static List<RoutePoint> thin(List<RoutePoint> path, int step) {
+        return IntStream.range(0, path.size())
+                .filter(i -> i % step == 0 || i == path.size() - 1)
+                .mapToObj(path::get)
+                .toList();
+    }
+
     /** The part of a path from a time until before another; empty if there is none. */
     static List<RoutePoint> cut(List<RoutePoint> path, long from, long to) {
         List<RoutePoint> part = new ArrayList<>();

@@ -105,7 +105,7 @@ public final class ShareRoutes {
 
     private Future<Void> sendPreview(RoutingContext ctx, ViewJson.Heading heading) {
         return views.read(Caller.of(ctx).owner(), heading.content())
-                .compose(view -> ShareViews.send(ctx, heading, view, true));
+                .compose(view -> views.send(ctx, heading, view, true));
     }
 
     private void revoke(RoutingContext ctx) {

@@ -36,8 +36,6 @@ public final class VisitorRoutes {
     /** Views and photos of one link that are being made or sent. It bounds the memory that slow readers hold. */
     private static final int MAX_OPEN = 12;
 
-    private static final Fault BUSY =
-            new Fault(Fault.Category.CAPACITY, "share-busy", "This link has too many visitors right now. Try again.");
     private static final Fault PHOTO_UNKNOWN = Fault.missing("photo-unknown", "This link has no such photo.");
     private static final Fault PHOTO_BUSY = Fault.outside("photo-unavailable", "This photo is unavailable. Try again.");
     private static final Fault PASSWORD_WRONG = Fault.user("password-wrong", "Wrong password.");
@@ -73,7 +71,7 @@ public final class VisitorRoutes {
         int open = openByLink.merge(link, 1, Integer::sum);
         ctx.addEndHandler(_ -> openByLink.computeIfPresent(link, (_, count) -> count == 1 ? null : count - 1));
         if (open > MAX_OPEN) {
-            throw BUSY.exception();
+            throw ShareViews.BUSY.exception();
         }
         ctx.next();
     }
@@ -83,7 +81,7 @@ public final class VisitorRoutes {
         Share share = Visit.of(ctx).share();
         bus.ask(ShareApi.MARK_USED, new ShareApi.ShareId(share.owner(), share.id()))
                 .transform(_ -> views.read(share))
-                .compose(view -> ShareViews.send(ctx, ViewJson.Heading.of(share), view, false))
+                .compose(view -> views.send(ctx, ViewJson.Heading.of(share), view, false))
                 .onFailure(ctx::fail);
     }
 
