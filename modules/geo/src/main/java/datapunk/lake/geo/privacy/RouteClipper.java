@@ -14,10 +14,8 @@ import org.locationtech.jts.geom.Envelope;
 import org.locationtech.jts.geom.Geometry;
 import org.locationtech.jts.geom.GeometryFactory;
 import org.locationtech.jts.geom.LineSegment;
-import org.locationtech.jts.geom.LineString;
-import org.locationtech.jts.geom.prep.PreparedGeometry;
-import org.locationtech.jts.geom.prep.PreparedGeometryFactory;
 import org.locationtech.jts.geom.util.AffineTransformation;
+import org.locationtech.jts.index.strtree.STRtree;
 import org.locationtech.jts.operation.overlayng.OverlayNG;
 import org.locationtech.jts.operation.overlayng.OverlayNGRobust;
 
@@ -34,20 +32,20 @@ public final class RouteClipper {
     private static final int FAR = 10;
 
     private final List<HiddenArea> areas;
-    private final PreparedGeometry outline;
+    /** The polygon of each area, also one turn further east and west for lines that cross the antimeridian. */
+    private final STRtree polygons = new STRtree();
 
     /** A clipper for these areas. */
     public RouteClipper(List<HiddenArea> areas) {
         this.areas = List.copyOf(areas);
-        List<Geometry> polygons = new ArrayList<>();
         for (HiddenArea area : areas) {
             Geometry polygon = circumscribe(area);
             for (int turn = -360; turn <= 360; turn += 360) {
-                polygons.add(AffineTransformation.translationInstance(turn, 0).transform(polygon));
+                Geometry copy =
+                        AffineTransformation.translationInstance(turn, 0).transform(polygon);
+                polygons.insert(copy.getEnvelopeInternal(), copy);
             }
         }
-        this.outline = PreparedGeometryFactory.prepare(
-                polygons.isEmpty() ? FACTORY.createPolygon() : OverlayNGRobust.union(polygons));
     }
 
     /** Whether a position must not be shown. */
@@ -97,11 +95,13 @@ public final class RouteClipper {
     private List<List<RoutePoint>> cut(RoutePoint from, RoutePoint to) {
         var segment = new LineSegment(
                 from.lon(), from.lat(), from.lon() + Geodesy.normalizeLongitude(to.lon() - from.lon()), to.lat());
-        LineString line = segment.toGeometry(FACTORY);
-        if (segment.getLength() == 0 || !outline.intersects(line)) {
+        List<Geometry> near = new ArrayList<>();
+        polygons.query(new Envelope(segment.p0, segment.p1), polygon -> near.add((Geometry) polygon));
+        if (segment.getLength() == 0 || near.isEmpty()) {
             return List.of(List.of(from, to));
         }
-        Geometry outside = OverlayNGRobust.overlay(line, outline.getGeometry(), OverlayNG.DIFFERENCE);
+        Geometry outside =
+                OverlayNGRobust.overlay(segment.toGeometry(FACTORY), OverlayNGRobust.union(near), OverlayNG.DIFFERENCE);
         return IntStream.range(0, outside.getNumGeometries())
                 .mapToObj(piece -> Stream.of(outside.getGeometryN(piece).getCoordinates())
                         .mapToDouble(segment::projectionFactor)
