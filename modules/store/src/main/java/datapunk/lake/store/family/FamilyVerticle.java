@@ -2,7 +2,6 @@ package datapunk.lake.store.family;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Done;
-import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.family.FamilyApi;
 import datapunk.lake.bus.store.family.FamilyApi.Family;
 import datapunk.lake.bus.store.family.FamilyApi.Member;
@@ -12,6 +11,7 @@ import datapunk.lake.model.Owner;
 import datapunk.lake.model.live.Position;
 import datapunk.lake.pg.Queries;
 import datapunk.lake.pg.Writes;
+import datapunk.lake.store.live.OwnDevices;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.sqlclient.Pool;
@@ -24,11 +24,13 @@ public final class FamilyVerticle extends VerticleBase {
     private final Bus bus;
     private final Queries queries;
     private final Queries writes;
+    private final OwnDevices devices;
 
     /** Reads from this pool, and writes through these connections. */
     public FamilyVerticle(Bus bus, Pool pool, Writes writes) {
         this.bus = bus;
         this.queries = new Queries(pool, FamilyVerticle.class);
+        this.devices = new OwnDevices(pool);
         this.writes = new Queries(writes::run, FamilyVerticle.class);
     }
 
@@ -45,9 +47,7 @@ public final class FamilyVerticle extends VerticleBase {
 
     private Future<Done> join(FamilyApi.SetSharing asked) {
         int shard = asked.owner().shard();
-        return asked.device()
-                .map(device -> checkDevice(shard, device))
-                .orElse(Future.succeededFuture(Done.DONE))
+        return devices.require(asked.owner(), asked.device())
                 .compose(_ -> writes.list(
                         "family_join", row -> row, shard, asked.device().orElse(null)))
                 .map(Done.DONE);
@@ -55,21 +55,6 @@ public final class FamilyVerticle extends VerticleBase {
 
     private Future<Done> leave(Owner owner) {
         return writes.list("family_leave", row -> row, owner.shard()).map(Done.DONE);
-    }
-
-    private Future<Done> checkDevice(int shard, String device) {
-        return queries.list("family_device", row -> row.getBoolean(0), shard, device)
-                .map(own -> {
-                    if (own.isEmpty()) {
-                        throw Fault.missing("device-unknown", "Device not found. Check the ID in the device list.")
-                                .exception();
-                    }
-                    if (!own.getFirst()) {
-                        throw Fault.user("device-not-own", "This device is someone else's. Choose one of your own.")
-                                .exception();
-                    }
-                    return Done.DONE;
-                });
     }
 
     private Future<Family> read(Owner owner) {

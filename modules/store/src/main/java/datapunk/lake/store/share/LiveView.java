@@ -1,6 +1,5 @@
 package datapunk.lake.store.share;
 
-import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.share.ShareContent;
 import datapunk.lake.bus.store.share.SharedView;
 import datapunk.lake.bus.store.share.SharedView.SharedPosition;
@@ -8,7 +7,6 @@ import datapunk.lake.geo.privacy.RouteClipper;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.live.Position;
 import datapunk.lake.store.query.scan.LakeSnapshot;
-import io.vertx.sqlclient.Row;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -41,17 +39,5 @@ final class LiveView {
         var bounds = new ViewBounds();
         position.ifPresent(shown -> bounds.add(shown.lon(), shown.lat()));
         return new SharedView(List.of(), position, bounds.toBox(), new SharedView.Withheld(0, 0, 0));
-    }
-
-    /** Fails with {@code device-unknown} or {@code device-not-own}. */
-    static void requireOwn(LakeSnapshot snapshot, String device) {
-        Row found = snapshot.rows(LiveView.class, "live_device", device).stream()
-                .findAny()
-                .orElseThrow(() -> Fault.missing("device-unknown", "Device not found. Check the ID in the device list.")
-                        .exception());
-        if (!found.getBoolean(0)) {
-            throw Fault.user("device-not-own", "This device is someone else's. Choose one of your own.")
-                    .exception();
-        }
     }
 }

@@ -12,6 +12,7 @@ import datapunk.lake.geo.privacy.RouteClipper;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Queries;
 import datapunk.lake.pg.Writes;
+import datapunk.lake.store.live.OwnDevices;
 import datapunk.lake.store.query.QuestionHandler;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import io.vertx.core.Future;
@@ -37,6 +38,7 @@ public final class ShareTable {
     private final QuestionHandler snapshots;
     private final Queries queries;
     private final Queries writes;
+    private final OwnDevices devices;
 
     /** What a new link is stored with. */
     private record Checked(ShareContent content, List<PrivacyZone> homes) {}
@@ -45,16 +47,13 @@ public final class ShareTable {
     public ShareTable(QuestionHandler snapshots, Pool pool, Writes writes) {
         this.snapshots = snapshots;
         this.queries = new Queries(pool, ShareTable.class);
+        this.devices = new OwnDevices(pool);
         this.writes = new Queries(writes::run, ShareTable.class);
     }
 
     /** Starts to answer. */
     public void answer(Bus bus) {
-        bus.answer(
-                ShareApi.CREATE,
-                asked -> snapshots
-                        .read(asked.owner(), snapshot -> check(snapshot, asked.content()))
-                        .compose(checked -> insert(asked, checked)));
+        bus.answer(ShareApi.CREATE, this::create);
         bus.answer(
                 ShareApi.LIST,
                 asked -> queries.list("shares", ShareTable::read, asked.owner().shard())
@@ -72,11 +71,14 @@ public final class ShareTable {
                 ShareApi.MARK_USED,
                 asked -> queries.list("share_used", row -> row, asked.owner().shard(), asked.id())
                         .map(Done.DONE));
-        bus.answer(ShareApi.VIEW, asked -> snapshots.read(asked.owner(), snapshot -> view(snapshot, asked.content())));
+        bus.answer(
+                ShareApi.VIEW,
+                asked -> snapshots.read(
+                        asked.owner(), snapshot -> view(snapshot, ZoneReader.read(snapshot), asked.content())));
     }
 
-    private static SharedView view(LakeSnapshot snapshot, ShareContent content) {
-        var clipper = new RouteClipper(ZoneReader.read(snapshot).stream()
+    private static SharedView view(LakeSnapshot snapshot, List<PrivacyZone> zones, ShareContent content) {
+        var clipper = new RouteClipper(zones.stream()
                 .filter(PrivacyZone::enabled)
                 .map(PrivacyZone::hiddenArea)
                 .toList());
@@ -86,24 +88,27 @@ public final class ShareTable {
         };
     }
 
+    private Future<Share> create(ShareApi.CreateShare asked) {
+        Optional<String> device = asked.content() instanceof ShareContent.Live live ? live.device() : Optional.empty();
+        return devices.require(asked.owner(), device)
+                .compose(_ -> snapshots.read(asked.owner(), snapshot -> check(snapshot, asked.content())))
+                .compose(checked -> insert(asked, checked));
+    }
+
     private static Checked check(LakeSnapshot snapshot, ShareContent content) {
-        List<PrivacyZone> homes =
-                ZoneReader.read(snapshot).stream().filter(PrivacyZone::home).toList();
-        return switch (content) {
-            case ShareContent.Days days -> new Checked(choosePhotos(snapshot, days), homes);
-            case ShareContent.Live live -> {
-                live.device().ifPresent(device -> LiveView.requireOwn(snapshot, device));
-                yield new Checked(live, homes);
-            }
-        };
+        List<PrivacyZone> zones = ZoneReader.read(snapshot);
+        return new Checked(
+                content instanceof ShareContent.Days days ? choosePhotos(snapshot, zones, days) : content,
+                zones.stream().filter(PrivacyZone::home).toList());
     }
 
     /** Lists the photos one by one, so that a later import adds none to the link. */
-    private static ShareContent choosePhotos(LakeSnapshot snapshot, ShareContent.Days days) {
+    private static ShareContent choosePhotos(LakeSnapshot snapshot, List<PrivacyZone> zones, ShareContent.Days days) {
         if (days.photos().filter(List::isEmpty).isPresent()) {
             return days;
         }
-        List<SharedView.SharedPhoto> shown = view(snapshot, days).photos().toList();
+        List<SharedView.SharedPhoto> shown =
+                view(snapshot, zones, days).photos().toList();
         if (shown.size() > ShareApi.MAX_PHOTOS) {
             throw ShareApi.TOO_MANY_PHOTOS.exception();
         }
