@@ -2,7 +2,7 @@ import { plural } from '../logic/format'
 
 /** The page that visitors of a share link see. */
 export const shared = {
-  untitled: { day: 'A shared day', trip: 'A shared trip', live: 'Live location' },
+  untitled: { day: 'A shared day', trip: 'A shared trip', live: 'Live position' },
   map: 'Map of the shared locations. Use the arrow keys to pan, and plus and minus to zoom.',
   loading: 'Loading…',
   showAll: 'Show everything',
