@@ -118,24 +118,27 @@
     <Bar />
     <main id="main" tabindex="-1" aria-busy={lake.entering}>
       {#if !lake.entering}
-        {#await loading}
-          <h1 class="visually-hidden">{w.pages[page]}</h1>
-        {:then { default: Page }}
-          <svelte:boundary onerror={(e) => console.error(e)}>
-            <Page />
-            {#snippet failed(_, again)}
-              <div class="page">
-                <h1>{w.failed.broken}</h1>
-                <p role="alert">{w.failed.brokenText} <button class="link" onclick={again}>{w.tryAgain}</button></p>
-              </div>
-            {/snippet}
-          </svelte:boundary>
-        {:catch}
-          <div class="page">
-            <h1>{w.failed.title}</h1>
-            <p role="alert">{w.failed.text} <button class="link" onclick={() => location.reload()}>{w.tryAgain}</button></p>
-          </div>
-        {/await}
+        <!-- The key closes a page before it can react to the route of the next one. -->
+        {#key loading}
+          {#await loading}
+            <h1 class="visually-hidden">{w.pages[page]}</h1>
+          {:then { default: Page }}
+            <svelte:boundary onerror={(e) => console.error(e)}>
+              <Page />
+              {#snippet failed(_, again)}
+                <div class="page">
+                  <h1>{w.failed.broken}</h1>
+                  <p role="alert">{w.failed.brokenText} <button class="link" onclick={again}>{w.tryAgain}</button></p>
+                </div>
+              {/snippet}
+            </svelte:boundary>
+          {:catch}
+            <div class="page">
+              <h1>{w.failed.title}</h1>
+              <p role="alert">{w.failed.text} <button class="link" onclick={() => location.reload()}>{w.tryAgain}</button></p>
+            </div>
+          {/await}
+        {/key}
       {/if}
       <Away />
     </main>

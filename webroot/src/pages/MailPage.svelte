@@ -15,7 +15,7 @@
   import { w } from '../words'
 
   const PAGE_SIZE = 50
-  const id = $derived(router.route.page === 'mail' ? router.route.id : undefined)
+  const id = $derived(router.route.id)
   const options = $derived(router.route.options ?? {})
 
   /** An invalid date is passed on, so that the server explains it. */

@@ -11,7 +11,7 @@
   type Contacts = Awaited<ReturnType<typeof api.people>>
   const PAGE_SIZE = 120
   const FREQUENT = 6
-  const id = $derived(router.route.page === 'people' ? router.route.id : undefined)
+  const id = $derived(router.route.id)
   const query = $derived(router.route.options?.q ?? '')
 
   async function next(shown: Contacts, signal: AbortSignal): Promise<Contacts> {

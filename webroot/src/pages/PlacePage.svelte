@@ -28,11 +28,7 @@
   type Shown = Awaited<ReturnType<typeof api.place>>
   const FIRST_HOUR = 6
 
-  /** The route changes just before this page is replaced, and its ID then no longer names a place. */
-  let id = $state('')
-  $effect.pre(() => {
-    if (router.route.page === 'place') id = router.route.id ?? ''
-  })
+  const id = $derived(router.route.id ?? '')
   let shown = $state.raw<Shown | undefined>()
   let isUnknown = $state(false)
   let width = $state(0)

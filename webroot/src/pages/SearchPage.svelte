@@ -45,7 +45,7 @@
   $effect(() => void places.load())
   $effect(() => {
     void [key, lake.dataVersion, isEmbedding, retries]
-    return untrack(() => (router.route.page === 'search' ? serverSearch.run(key, request, isGrouped(options)) : undefined))
+    return untrack(() => serverSearch.run(key, request, isGrouped(options)))
   })
   $effect(() => {
     const stop = new AbortController()

@@ -38,7 +38,7 @@
     void [lake.dataVersion, attempt]
     const [wanted, stop] = [id, new AbortController()]
     const problemOf = (e: unknown) => (e instanceof ApiError && [400, 404].includes(e.status) ? s.gone : errorText(e))
-    if (wanted) loadWorkout(wanted, { unit: unitName(), zone: viewerZone }, stop.signal).then((found) => (loaded = { id: wanted, workout: found }), (e: unknown) => stop.signal.aborted || (loaded = { id: wanted, problem: problemOf(e) }))
+    loadWorkout(wanted, { unit: unitName(), zone: viewerZone }, stop.signal).then((found) => (loaded = { id: wanted, workout: found }), (e: unknown) => stop.signal.aborted || (loaded = { id: wanted, problem: problemOf(e) }))
     return () => stop.abort()
   })
 

@@ -41,7 +41,7 @@
   let idle = $state(false)
   let content: HTMLElement | undefined
 
-  const id = $derived(router.route.page === 'zones' ? router.route.id : undefined)
+  const id = $derived(router.route.id)
   const selected = $derived(editor.all.find((zone) => zone.id === id))
   const selectedId = $derived(selected?.id)
   const isFixed = $derived(!!selected?.home)

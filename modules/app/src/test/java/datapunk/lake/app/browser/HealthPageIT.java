@@ -1,6 +1,8 @@
 package datapunk.lake.app.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.AriaRole;
@@ -28,6 +30,14 @@ class HealthPageIT extends BrowserTestCase {
             Hello
 
             """;
+
+    /** Unlike the browser's events, this also sees the requests that are aborted at once. */
+    private static final String RECORD_REQUESTS = """
+            () => {
+              const original = fetch
+              window.requested = []
+              window.fetch = (url, options) => (requested.push(url), original(url, options))
+            }""";
 
     @BeforeAll
     void fill(@TempDir Path folder) throws IOException {
@@ -142,8 +152,12 @@ class HealthPageIT extends BrowserTestCase {
                     .click();
             session.awaitText("There are no splits");
             session.byTestId("figures").getByText("30:00").waitFor();
+            session.page.evaluate(RECORD_REQUESTS);
             session.page.locator("a[href^='#/day/2024-01-25?entry=']").click();
             session.awaitText("Source: Apple Health");
+            String requested = (String) session.page.evaluate("() => requested.join(' ')");
+            assertTrue(requested.contains("/entries"), requested);
+            assertFalse(requested.contains("/2024-01-25"), "The closed page read the day as its ID: " + requested);
         }
     }
 }
