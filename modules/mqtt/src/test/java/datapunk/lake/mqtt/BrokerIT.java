@@ -232,6 +232,8 @@ class BrokerIT {
         Mosquitto.publish(as(nora) + " -q 1 -r -t owntracks/n/p -m " + point(1));
         broker.close();
         broker = lake.start(on(PORT), EdgeConfig.DIRECT);
+        // A closed port can stay bound for a moment, and the broker then tries again.
+        lake.awaitHealth("is listening on 127.0.0.1:" + PORT);
         assertEquals(List.of("owntracks/lake/nora", "owntracks/lake/nora/info"), retainedFor(emil));
 
         Mosquitto.publish(as(nora) + " -q 1 -r -t owntracks/n/p -m " + point(100));
