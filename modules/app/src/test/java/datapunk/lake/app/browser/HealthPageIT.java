@@ -154,7 +154,10 @@ class HealthPageIT extends BrowserTestCase {
             session.byTestId("figures").getByText("30:00").waitFor();
             session.page.evaluate(RECORD_REQUESTS);
             session.page.locator("a[href^='#/day/2024-01-25?entry=']").click();
-            session.awaitText("Source: Apple Health");
+            session.page
+                    .getByRole(AriaRole.DIALOG)
+                    .getByText("Source: Apple Health")
+                    .waitFor();
             String requested = (String) session.page.evaluate("() => requested.join(' ')");
             assertTrue(requested.contains("/entries"), requested);
             assertFalse(requested.contains("/2024-01-25"), "The closed page read the day as its ID: " + requested);
