@@ -41,12 +41,21 @@ public final class ShareViews {
         this.encoder = vertx.createSharedWorkerExecutor("lake-share", 1);
     }
 
-    /** What a link shows now. */
+    /** What a link shows now. A query that is already running may have missed a new zone, so it waits for the next. */
     Future<SharedView> read(Share share) {
+        CompletableFuture<SharedView> earlier = running.get(share.id());
+        return earlier == null ? startOrJoin(share) : toFuture(earlier).transform(_ -> startOrJoin(share));
+    }
+
+    private static Future<SharedView> toFuture(CompletableFuture<SharedView> query) {
+        return Future.fromCompletionStage(query, Objects.requireNonNull(Vertx.currentContext()));
+    }
+
+    private Future<SharedView> startOrJoin(Share share) {
         var own = new CompletableFuture<SharedView>();
         CompletableFuture<SharedView> other = running.putIfAbsent(share.id(), own);
         if (other != null) {
-            return Future.fromCompletionStage(other, Objects.requireNonNull(Vertx.currentContext()));
+            return toFuture(other);
         }
         return read(share.owner(), share.content()).andThen(result -> {
             running.remove(share.id());
