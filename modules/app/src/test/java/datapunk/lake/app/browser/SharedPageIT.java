@@ -115,7 +115,8 @@ class SharedPageIT extends BrowserTestCase {
     @Test
     void aDayOpensOnAPhoneAfterItsPassword() {
         JsonObject link = shares.create(JsonObject.of("from", "2021-05-11", "password", PASSWORD));
-        try (BrowserSession session = visit(open(Screen.PHONE).expecting("401").expecting("403"), link)) {
+        try (BrowserSession session =
+                visit(open(Screen.PHONE).expecting("401").expecting("403").expecting("410"), link)) {
             Locator password = session.page.getByLabel("Password");
             password.fill("a wrong guess");
             password.press("Enter");
@@ -130,6 +131,11 @@ class SharedPageIT extends BrowserTestCase {
             assertThat(session.byTestId("simple-map").locator("canvas")).hasAttribute("data-discs", "1");
             assertThat(session.byTestId("shared-photo")).hasCount(0);
             session.checkPage("shared-day-phone");
+
+            lake.database().execute("update share_link set expires = now() where id = '" + link.getString("id") + "'");
+            returnToTab(session);
+            session.awaitText("This link has expired");
+            assertThat(session.byTestId("shared-steps")).hasCount(0);
 
             visit(session, shares.create(JsonObject.of("from", "2021-05-03"))).awaitText("There is nothing to show");
         }
