@@ -63,6 +63,8 @@ public enum ObservationKind {
     CHAT,
     /** A voice or video call. Its parent is the conversation. */
     CALL,
+    /** A post on a social network. */
+    POST,
     /** Heartbeats per minute. */
     HEART_RATE("1/min"),
     /** Heartbeats per minute at rest. */
@@ -115,7 +117,7 @@ public enum ObservationKind {
     /** What happened at some moment and is told beside where somebody was. */
     public static final Set<ObservationKind> ENTRIES = Collections.unmodifiableSet(EnumSet.of(
             WORKOUT, NOTE, WEB_VISIT, SEARCH, WATCH, APP_USE, MESSAGE, EVENT, TASK, MEDIA, PURCHASE, INSTALL, SLEEP,
-            MEASURE, CHAT, CALL));
+            MEASURE, CHAT, CALL, POST));
 
     private final String code = name().toLowerCase(Locale.ROOT);
     private final String unit;
@@ -163,7 +165,7 @@ public enum ObservationKind {
      */
     public boolean isTimedByDevice() {
         return switch (this) {
-            case EVENT, TASK, CONTACT, DOCUMENT, MEDIA, MEMORY, MESSAGE, NOTE, PURCHASE, CHAT, CALL -> false;
+            case EVENT, TASK, CONTACT, DOCUMENT, MEDIA, MEMORY, MESSAGE, NOTE, PURCHASE, CHAT, CALL, POST -> false;
             default -> true;
         };
     }

@@ -6207,6 +6207,7 @@ components:
         - document
         - chat
         - call
+        - post
     Feature:
       type: object
       required: [type, geometry, properties]
@@ -7339,7 +7340,7 @@ components:
     DataKind:
       type: string
       description: A kind of data. `GET /api/kinds` lists what each includes.
-      enum: [places, health, photos, mail, chats, calendar, appointments, contacts, web, documents, devices]
+      enum: [places, health, photos, mail, chats, posts, calendar, appointments, contacts, web, documents, devices]
     KindsRemoved:
       type: object
       required: [removed, imports]

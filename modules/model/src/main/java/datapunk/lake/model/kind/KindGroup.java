@@ -24,6 +24,8 @@ public enum KindGroup {
     MAIL,
     /** Chat messages, text messages and calls. */
     CHATS,
+    /** Posts on social networks. */
+    POSTS,
     /** {@link #APPOINTMENTS} and {@link #CONTACTS} together. */
     CALENDAR,
     /** Appointments and tasks. */
@@ -46,6 +48,7 @@ public enum KindGroup {
             case MEDIA -> PHOTOS;
             case MESSAGE -> MAIL;
             case CHAT, CALL -> CHATS;
+            case POST -> POSTS;
             case EVENT, TASK -> APPOINTMENTS;
             case CONTACT -> CONTACTS;
             case WEB_VISIT, SEARCH, WATCH, APP_USE, PURCHASE -> WEB;

@@ -30,6 +30,12 @@ class KindGroupTest {
     }
 
     @Test
+    void postsAreInNoOtherGroup() {
+        assertEquals(KindGroup.POSTS, KindGroup.of(ObservationKind.POST));
+        assertEquals(Set.of(ObservationKind.POST), KindGroup.kinds(Set.of(KindGroup.POSTS)));
+    }
+
+    @Test
     void mailDoesNotIncludeChats() {
         assertEquals(Set.of(ObservationKind.MESSAGE), KindGroup.kinds(Set.of(KindGroup.MAIL)));
         assertEquals(Set.of(ObservationKind.CHAT, ObservationKind.CALL), KindGroup.kinds(Set.of(KindGroup.CHATS)));

@@ -86,7 +86,7 @@ public final class Documents {
             return EmbeddingText.ofChat(item.texts().body());
         }
         boolean isProse = switch (item.kind()) {
-            case MESSAGE, NOTE, EVENT, TASK, DOCUMENT, WEB_VISIT, SEARCH, WATCH, PURCHASE, APP_USE -> true;
+            case MESSAGE, POST, NOTE, EVENT, TASK, DOCUMENT, WEB_VISIT, SEARCH, WATCH, PURCHASE, APP_USE -> true;
             case MEDIA, WORKOUT -> !item.texts().body().isEmpty();
             default -> false;
         };

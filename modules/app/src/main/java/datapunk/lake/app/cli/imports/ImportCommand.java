@@ -62,7 +62,7 @@ public final class ImportCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "KIND",
             description = {
-                "Skip these kinds of data (comma-separated): places, health, photos, mail, chats, appointments,"
+                "Skip these kinds of data (comma-separated): places, health, photos, mail, chats, posts, appointments,"
                         + " contacts, calendar (appointments and contacts), web, documents, devices. To add them"
                         + " later, import again without this option."
             })

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
         name = "remove",
         description = {
             "Remove one kind of data, such as mail, and keep the rest.",
-            "Kinds: places, health, photos, mail, chats, appointments, contacts, calendar (appointments and"
+            "Kinds: places, health, photos, mail, chats, posts, appointments, contacts, calendar (appointments and"
                     + " contacts), web, documents, devices.",
             "To restore it, re-read the import: ${sys:lake.command:-./lake} reread ID --with KIND"
         })

@@ -69,7 +69,7 @@ public final class KeysCommand implements Callable<Integer> {
                             required = true,
                             description =
                                     "The data that the key may read: all, or any of places, health, photos, mail, chats,"
-                                            + " calendar, appointments, contacts, web, documents, devices.")
+                                            + " posts, calendar, appointments, contacts, web, documents, devices.")
                     List<String> kinds,
             @Option(
                             names = "--days",
