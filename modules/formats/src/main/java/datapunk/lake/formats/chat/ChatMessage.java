@@ -3,6 +3,7 @@ package datapunk.lake.formats.chat;
 import datapunk.lake.formats.AttributesBuilder;
 import datapunk.lake.formats.json.JsonTree;
 import datapunk.lake.formats.json.JsonTreeWriter;
+import datapunk.lake.formats.json.OtherFields;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
@@ -18,8 +19,6 @@ import java.util.function.UnaryOperator;
 
 /** One message or call while it is read. What is not stated stays empty. */
 public final class ChatMessage {
-    private static final Set<String> NOTHING = Set.of("null", "false", "\"\"", "[]", "{}");
-
     /** Attributes that have the same meaning for all services. */
     private static final Set<String> RESERVED = Set.of(
             "direction",
@@ -171,14 +170,7 @@ public final class ChatMessage {
      * @param decode applied to the JSON text of each value
      */
     public void putOthers(JsonTree source, Set<String> read, UnaryOperator<String> decode) {
-        for (String name : source.names()) {
-            if (!read.contains(name)) {
-                String json = decode.apply(JsonTreeWriter.toText(source.get(name)));
-                if (!NOTHING.contains(json)) {
-                    attributes.putJson(RESERVED.contains(name) ? "source_" + name : name, json);
-                }
-            }
-        }
+        OtherFields.put(attributes, source, read, RESERVED, decode);
     }
 
     /** Its attributes, for values that are not texts. */

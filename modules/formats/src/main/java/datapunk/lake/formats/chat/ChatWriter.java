@@ -2,7 +2,6 @@ package datapunk.lake.formats.chat;
 
 import datapunk.lake.formats.AttributesBuilder;
 import datapunk.lake.formats.Sink;
-import datapunk.lake.formats.json.JsonElement;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.MapLinks;
 
@@ -61,16 +60,6 @@ public final class ChatWriter {
             String plain = MapLinks.remove(key);
             write(conversation, message, plain + ordinals.last(time, plain), positions.last(time, conversation.key()));
         }
-    }
-
-    /** Rejects a message of a JSON export that could not be parsed, or has no valid time in this field. */
-    public void reject(JsonElement element, String timeField) {
-        String reason = element.tree().get(timeField).isPresent() ? "time-invalid" : "time-missing";
-        sink.reject(
-                element.rejectReason().orElse(reason),
-                element.rejectReason().isPresent() ? "" : timeField,
-                element.position(),
-                element.fragment());
     }
 
     private void write(Conversation conversation, ChatMessage message, String key, int position) {

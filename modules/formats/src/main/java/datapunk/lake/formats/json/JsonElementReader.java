@@ -1,13 +1,14 @@
 package datapunk.lake.formats.json;
 
 import datapunk.lake.formats.DocumentEnd;
+import datapunk.lake.formats.Sink;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -57,22 +58,20 @@ public final class JsonElementReader {
      *     itself, and {@code []} for one whose elements are again in arrays. If the value of a wanted name is not an array, it is returned as one element. A name with a dot, such as
      *     {@code lists.entries}, is wanted within each object of an array; such an object is not returned as a whole, an
      *     empty one stands for its beginning. A part before a dot that is not wanted itself names an object.
+     *     A name that starts with a dot is wanted within each object of a content that is an array.
      * @param dropped names whose values, at any depth, are replaced by an empty object
      */
     public JsonElementReader(InputStream in, Set<String> wanted, Set<String> dropped) {
         this.bytes = new JsonByteScanner(in, MAX_ELEMENT_BYTES);
         this.wanted = Set.copyOf(wanted);
-        this.opened = wanted.stream()
-                .filter(each -> each.indexOf('.') > 0)
-                .flatMap(JsonElementReader::enclosing)
-                .collect(Collectors.toUnmodifiableSet());
+        this.opened = wanted.stream().flatMap(JsonElementReader::enclosing).collect(Collectors.toUnmodifiableSet());
         this.dropped = Set.copyOf(dropped);
         this.parser = new JsonTreeParser(this.dropped);
     }
 
     /** The names around a name with dots. */
     private static Stream<String> enclosing(String name) {
-        return IntStream.range(1, name.length())
+        return IntStream.range(0, name.length())
                 .filter(i -> name.charAt(i) == '.')
                 .mapToObj(i -> name.substring(0, i));
     }
@@ -92,6 +91,14 @@ public final class JsonElementReader {
             }
         }
         return Optional.empty();
+    }
+
+    /** Passes on all remaining elements, and reports damage. */
+    public void forEach(Sink sink, Consumer<JsonElement> each) throws IOException {
+        for (Optional<JsonElement> next = next(); next.isPresent(); next = next()) {
+            each.accept(next.get());
+        }
+        damage.ifPresent(sink::partial);
     }
 
     /** A sentence for the user when the content is truncated or damaged; complete after the last element. */
@@ -262,14 +269,7 @@ public final class JsonElementReader {
     }
 
     private JsonElement rejected(long position, String reason) {
-        int length = Math.min(bytes.capturedLength(), 4 * JsonElement.MAX_FRAGMENT);
-        String text = JsonTextDecoder.clean(new String(bytes.captured(), 0, length, StandardCharsets.UTF_8));
-        for (String droppedName : dropped) {
-            int from = text.indexOf('"' + droppedName);
-            text = from < 0 ? text : text.substring(0, from) + "…";
-        }
-        int end = Math.min(text.length(), JsonElement.MAX_FRAGMENT);
-        String fragment = JsonTextDecoder.clean(text.substring(0, end));
+        String fragment = JsonElement.beginning(bytes.captured(), bytes.capturedLength(), dropped);
         return new JsonElement(name, position, JsonTree.AbsentNode.MISSING, Optional.of(reason), fragment);
     }
 

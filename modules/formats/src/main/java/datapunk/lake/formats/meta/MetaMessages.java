@@ -84,7 +84,7 @@ final class MetaMessages {
         JsonTree source = element.tree();
         OptionalLong time = time(source);
         if (time.isEmpty()) {
-            writer.reject(element, "timestamp_ms");
+            element.rejectTime(sink, "timestamp_ms");
             return;
         }
         ChatMessage message = writer.message(element.position());

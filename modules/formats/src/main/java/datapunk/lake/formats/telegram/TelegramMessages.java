@@ -75,7 +75,7 @@ final class TelegramMessages {
         sink.count("messages");
         ChatMessage message = writer.message(element.position());
         if (!setTime(source, message)) {
-            writer.reject(element, "date");
+            element.rejectTime(sink, "date");
             return;
         }
         long sender = Account.id(source.firstOf("from_id", "actor_id"));

@@ -1,0 +1,79 @@
+package datapunk.lake.formats.spotify;
+
+import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.TimestampParser;
+import datapunk.lake.formats.json.JsonElement;
+import datapunk.lake.formats.json.JsonTree;
+import datapunk.lake.formats.playback.Play;
+import datapunk.lake.model.ItemRecord;
+import datapunk.lake.model.Span;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Writes the rows of one file. */
+final class SpotifyPlays {
+    private static final Pattern URI = Pattern.compile("spotify:(track|episode|chapter|show|audiobook):(\\w+)");
+
+    private final Sink sink;
+    private final Map<Export.Names, Set<String>> read = new IdentityHashMap<>();
+    private Export export = Export.EXTENDED;
+
+    SpotifyPlays(Sink sink) {
+        this.sink = sink;
+    }
+
+    void write(JsonElement element) {
+        sink.count("plays");
+        JsonTree row = element.tree();
+        if (!row.get(export.end()).isPresent()) {
+            Export other = export.equals(Export.EXTENDED) ? Export.ACCOUNT : Export.EXTENDED;
+            export = row.firstOf(other.end(), other.played()).isPresent() ? other : export;
+        }
+        OptionalLong end = TimestampParser.millis(text(row, export.end()).replace(" UTC", ""));
+        JsonTree stated = row.get(export.played());
+        long played = stated.isPresent() ? stated.wholeNumber().orElse(-1) : 0;
+        if (end.isEmpty()) {
+            element.rejectTime(sink, export.end());
+        } else if (played < 0 || played > Play.MAX_MILLIS) {
+            sink.reject("value-invalid", export.played(), element.position(), element.fragment());
+        } else {
+            long start = end.getAsLong() - played;
+            write(element, stated.isPresent() ? Span.between(start, end.getAsLong()) : Span.at(start), played);
+        }
+    }
+
+    private void write(JsonElement element, Span span, long played) {
+        JsonTree row = element.tree();
+        Export.Names names = export.namesIn(row);
+        String title = text(row, names.title());
+        String collection = text(row, names.collection());
+        String artist = text(row, names.artist());
+        String uri = text(row, names.uri());
+        Matcher page = URI.matcher(uri);
+        // Downloads repeat rows, so equal ones are not numbered.
+        new Play(export.feed(), names.medium(), span, element.position())
+                .named(title, collection, artist)
+                .link(page.matches() ? "https://open.spotify.com/" + page.group(1) + "/" + page.group(2) : "")
+                .putOthers(row, read.computeIfAbsent(names, this::fieldsRead))
+                .write(
+                        sink,
+                        uri.isEmpty() ? ItemRecord.key(artist.isEmpty() ? collection : artist, title) : uri,
+                        played);
+    }
+
+    private Set<String> fieldsRead(Export.Names names) {
+        var fields = new HashSet<>(Export.ACCESS);
+        Collections.addAll(fields, export.end(), export.played(), names.title(), names.collection(), names.artist());
+        return fields;
+    }
+
+    private static String text(JsonTree row, String name) {
+        return row.get(name).text().orElse("");
+    }
+}
