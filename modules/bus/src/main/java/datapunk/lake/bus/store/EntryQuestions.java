@@ -1,7 +1,11 @@
 package datapunk.lake.bus.store;
 
+import datapunk.lake.model.Fix;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,6 +54,54 @@ public final class EntryQuestions {
         @Override
         public String words() {
             return "days with entries";
+        }
+    }
+
+    /**
+     * The top artists, tracks and shows.
+     *
+     * @param periods disjoint; a play counts if it starts in one
+     * @param limit the length of each list, 1 to {@link #MAX_LIMIT}
+     * @param zone as for {@link Entries}
+     */
+    public record Listening(Owner owner, List<Period> periods, int limit, String zone) implements Question {
+        /** The longest list. */
+        public static final int MAX_LIMIT = 200;
+
+        private static final long MARGIN = 7 * Fix.DAY;
+
+        public Listening {
+            periods = List.copyOf(periods);
+        }
+
+        /** The same for the parts of its periods that lie within other disjoint periods. */
+        public Listening within(List<Period> others) {
+            List<Period> shared = new ArrayList<>();
+            for (Period own : periods) {
+                for (Period other : others) {
+                    if (own.from() < other.to() && other.from() < own.to()) {
+                        shared.add(new Period(Math.max(own.from(), other.from()), Math.min(own.to(), other.to())));
+                    }
+                }
+            }
+            return new Listening(owner, shared, limit, zone);
+        }
+
+        /** Positions decide the zone of a play without one. Those of other days cannot change the result. */
+        @Override
+        public Scope scope() {
+            long from = periods.stream().mapToLong(Period::from).min().orElse(0);
+            long to = periods.stream().mapToLong(Period::to).max().orElse(0);
+            return Scope.of(
+                    new Period(
+                            Math.max(from, Long.MIN_VALUE + MARGIN) - MARGIN,
+                            Math.min(to, Long.MAX_VALUE - MARGIN) + MARGIN),
+                    Set.of(ObservationKind.WATCH, ObservationKind.STAY, ObservationKind.FIX));
+        }
+
+        @Override
+        public String words() {
+            return "listening, " + (periods.size() == 1 ? periods.getFirst().words() : periods.size() + " periods");
         }
     }
 

@@ -12,6 +12,7 @@ import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.store.query.entry.EntriesAnswer;
 import datapunk.lake.store.query.entry.EntryAnswer;
 import datapunk.lake.store.query.entry.EntryDaysAnswer;
+import datapunk.lake.store.query.entry.ListeningAnswer;
 import datapunk.lake.store.query.entry.WorkoutAnswer;
 import datapunk.lake.store.query.entry.WorkoutsAnswer;
 import datapunk.lake.store.query.gallery.GalleryAnswers;
@@ -46,6 +47,7 @@ public final class QuestionHandler {
             entry(EntryQuestions.Entries.class, EntriesAnswer::of),
             entry(EntryQuestions.Entry.class, EntryAnswer::of),
             entry(EntryQuestions.EntryDays.class, EntryDaysAnswer::of),
+            entry(EntryQuestions.Listening.class, ListeningAnswer::of),
             entry(GalleryQuestions.Page.class, GalleryAnswers::page),
             entry(GalleryQuestions.Days.class, GalleryAnswers::days),
             entry(GalleryQuestions.Albums.class, GalleryAnswers::albums),

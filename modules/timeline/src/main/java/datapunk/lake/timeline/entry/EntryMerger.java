@@ -9,7 +9,7 @@ import java.util.Map;
 /**
  * Finds what several sources state of one thing: a ride that a watch, a phone and a website recorded, a film in the
  * histories of a website and of the browser. The order of the entries does not matter. Photos are matched by {@link
- * PhotoMatcher}.
+ * PhotoMatcher}, and plays by {@link PlayMatcher}.
  */
 public final class EntryMerger {
     /** Two products note one visit to a page within this time, milliseconds. */
@@ -27,7 +27,7 @@ public final class EntryMerger {
     private static final List<String> RECORDINGS =
             List.of("fit", "tcx", "apple.health", "samsung.health", "google.fit", "strava");
 
-    private static final Comparator<Entry> ORDER =
+    static final Comparator<Entry> ORDER =
             Comparator.comparingLong(Entry::start).thenComparing(Entry::source).thenComparing(Entry::id);
 
     private final List<List<Entry>> things = new ArrayList<>();

@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param alternatives other instants that its time can mean, because the name of its zone is ambiguous
  * @param file the media file that it stands for; a sidecar has none
  * @param chat where a message or call is in its conversation
+ * @param play what a song, episode or film has besides
  */
 record Details(
         String text,
@@ -49,7 +50,8 @@ record Details(
         Optional<ZoneId> recordedZone,
         List<Long> alternatives,
         Optional<MediaFile> file,
-        Optional<ChatPosition> chat) {
+        Optional<ChatPosition> chat,
+        Optional<PlayDetails> play) {
 
     /** A conversation, and the order of a message among those with the same time. */
     record ChatPosition(UUID conversation, int position) {}
@@ -69,6 +71,7 @@ record Details(
         boolean isNeeded = json != null
                 && (isRecorded
                         || kind.isInConversation()
+                        || kind == ObservationKind.WATCH
                         || json.contains("\"utcAssumed\"")
                         || json.contains("\"timeAlternatives\"")
                         || json.contains("\"floating\""));
@@ -76,13 +79,16 @@ record Details(
         String[] people = row.getArrayOfStrings(ItemScan.PEOPLE);
         String shape = row.getString(ItemScan.SHAPE);
         boolean isPoint = shape != null && shape.startsWith("{\"type\":\"Point\"");
+        Optional<PlayDetails> play = kind == ObservationKind.WATCH ? PlayDetails.of(attributes) : Optional.empty();
         return new Details(
                 brief(row.getString(ItemScan.BODY)),
                 people == null || people.length == 0 ? "" : brief(people[0]),
                 isPoint ? shape.substring(shape.indexOf('['), shape.indexOf(']') + 1) : "",
                 kind == ObservationKind.WORKOUT ? numbers(attributes) : Map.of(),
                 json != null && json.contains("\"positionDeleted\": true"),
-                isSet(attributes, "utcAssumed") || isSet(attributes, "floating"),
+                isSet(attributes, "utcAssumed")
+                        || isSet(attributes, "floating")
+                        || play.filter(PlayDetails::isWholeDay).isPresent(),
                 kind == ObservationKind.MEDIA && attributes.containsKey("timeFrom"),
                 kind == ObservationKind.MEDIA && isSet(attributes, "dateOnly"),
                 false,
@@ -93,7 +99,8 @@ record Details(
                         : Optional.empty(),
                 Optional.ofNullable(kind.isInConversation() ? row.getUUID(ItemScan.PARENT) : null)
                         .map(parent -> new ChatPosition(
-                                parent, attributes.getValue("position") instanceof Number n ? n.intValue() : 0)));
+                                parent, attributes.getValue("position") instanceof Number n ? n.intValue() : 0)),
+                play);
     }
 
     /** The same with the first text and the first position that any of these have. */
@@ -126,7 +133,8 @@ record Details(
                 Optional.empty(),
                 alternatives,
                 file,
-                chat);
+                chat,
+                play);
     }
 
     private Details with(String otherText, String otherPoint, boolean isDeleted) {
@@ -143,7 +151,8 @@ record Details(
                 recordedZone,
                 alternatives,
                 file,
-                chat);
+                chat,
+                play);
     }
 
     private static String first(List<Details> sources, Function<Details, String> field) {

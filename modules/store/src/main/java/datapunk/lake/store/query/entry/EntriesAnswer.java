@@ -11,6 +11,7 @@ import datapunk.lake.store.query.json.JsonAnswer;
 import datapunk.lake.store.query.scan.ItemScan;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.timeline.entry.Entry;
+import datapunk.lake.timeline.entry.Play;
 import datapunk.lake.timeline.life.Position;
 import java.io.IOException;
 import java.time.ZoneId;
@@ -44,9 +45,14 @@ public final class EntriesAnswer {
         Positions positions = positions(snapshot, things);
         return JsonAnswer.of(snapshot, size(things), out -> {
             out.writeArrayFieldStart("entries");
+            var sessions = new ListeningSessions();
             for (List<Told> thing : things) {
                 out.writeStartObject();
                 brief(out, thing, whereabouts, positions);
+                if (thing.getFirst().isAudio()) {
+                    out.writeStringField(
+                            "session", sessions.add(thing.getFirst().entry()));
+                }
                 out.writeEndObject();
             }
             out.writeEndArray();
@@ -91,7 +97,10 @@ public final class EntriesAnswer {
         out.writeStringField("id", ItemScan.Cursor.of(start, best.entry().id()).text());
         out.writeStringField("kind", best.entry().kind().code());
         out.writeNumberField("start", start);
-        long end = thing.stream().mapToLong(told -> told.entry().end()).max().orElse(start);
+        Optional<PlayDetails> play = best.details().play();
+        long end = play.isPresent()
+                ? best.entry().end()
+                : thing.stream().mapToLong(told -> told.entry().end()).max().orElse(start);
         if (end > start && best.entry().kind() != ObservationKind.MEDIA) {
             out.writeNumberField("end", end);
         }
@@ -107,6 +116,13 @@ public final class EntriesAnswer {
         text(out, "title", first(thing, told -> told.entry().title()));
         text(out, "text", first(thing, told -> told.details().text()));
         text(out, "person", first(thing, told -> told.details().person()));
+        if (play.isPresent()) {
+            play.get().write(out);
+            text(
+                    out,
+                    "artist",
+                    first(thing, told -> told.play().map(Play::artist).orElse("")));
+        }
         text(
                 out,
                 "conversation",

@@ -26,7 +26,11 @@ final class EntryBudget implements AutoCloseable {
      * much, {@code database-busy} if it does together with others.
      */
     void add(int characters) {
-        long bytes = OVERHEAD + 3L * characters;
+        reserve(OVERHEAD + 3L * characters);
+    }
+
+    /** Accounts for anything else that the query holds, with the same faults. */
+    void reserve(long bytes) {
         used += bytes;
         long all = USED_BY_ALL.addAndGet(bytes);
         if (used > TOTAL) {

@@ -9,6 +9,8 @@ import datapunk.lake.store.query.scan.ItemScan.Wanted;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.timeline.entry.Entry;
 import datapunk.lake.timeline.entry.EntryMerger;
+import datapunk.lake.timeline.entry.Play;
+import datapunk.lake.timeline.entry.PlayMatcher;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
 import java.time.ZoneId;
@@ -48,22 +50,43 @@ final class Things {
 
     /** The things that overlap a period in the order of their start, each with the most telling statement first. */
     static List<List<Told>> in(LakeSnapshot snapshot, Period period, Whereabouts whereabouts, EntryBudget budget) {
-        List<Told> all = items(snapshot, period, whereabouts, budget);
+        List<Told> all = items(snapshot, KINDS, period, whereabouts, budget);
         Set<String> ofOthers = snapshot.ofOthers(
                 all.stream().map(told -> told.entry().source()).toList());
         all.removeIf(told -> ofOthers.contains(told.entry().source()));
         removeAmbiguousCopies(all);
         all.addAll(Appointments.in(snapshot, period, whereabouts, budget));
-        Map<Entry, Told> byEntry = new HashMap<>();
-        all.forEach(told -> byEntry.put(told.entry(), told));
+        Map<Entry, List<Told>> byEntry = new HashMap<>();
+        all.stream()
+                .filter(told -> told.details().play().isEmpty())
+                .forEach(told -> byEntry.put(told.entry(), List.of(told)));
+        matchPlays(all).forEach(play -> byEntry.put(play.getFirst().entry(), play));
         Stream<List<Told>> things = EntryMerger.merge(List.copyOf(byEntry.keySet())).stream()
                 .filter(thing -> overlaps(thing.getFirst(), period))
                 .map(thing -> thing.stream()
-                        .map(entry -> Objects.requireNonNull(byEntry.get(entry)))
+                        .flatMap(entry -> Objects.requireNonNull(byEntry.get(entry)).stream())
                         .toList());
         return Stream.concat(things, photos(snapshot, period, whereabouts, budget).stream())
                 .sorted(Comparator.comparing(List::getFirst, ORDER))
                 .toList();
+    }
+
+    /** The plays that start in a period, in no order, each with its most exact record first. */
+    static List<List<Told>> plays(LakeSnapshot snapshot, Period period, Whereabouts whereabouts, EntryBudget budget) {
+        List<Told> all = items(snapshot, List.of(ObservationKind.WATCH.code()), period, whereabouts, budget);
+        removeAmbiguousCopies(all);
+        return matchPlays(all)
+                .filter(play -> period.contains(play.getFirst().entry().start()))
+                .toList();
+    }
+
+    private static Stream<List<Told>> matchPlays(List<Told> all) {
+        Map<Play, Told> records = new HashMap<>();
+        all.forEach(told -> told.play().ifPresent(play -> records.put(play, told)));
+        return PlayMatcher.match(records.keySet()).stream()
+                .map(play -> play.stream()
+                        .map(record -> Objects.requireNonNull(records.get(record)))
+                        .toList());
     }
 
     /** The thing that has an item, also if an earlier release returned its ID as an entry of its own. */
@@ -121,12 +144,13 @@ final class Things {
                 .toList();
     }
 
-    private static List<Told> items(LakeSnapshot snapshot, Period period, Whereabouts whereabouts, EntryBudget budget) {
+    private static List<Told> items(
+            LakeSnapshot snapshot, List<String> kinds, Period period, Whereabouts whereabouts, EntryBudget budget) {
         List<Told> all = new ArrayList<>();
         Optional<Cursor> after = Optional.empty();
         RowSet<Row> page;
         do {
-            page = ItemScan.begin(snapshot, Wanted.brief(widened(period), KINDS, after, EntryBudget.PAGE))
+            page = ItemScan.begin(snapshot, Wanted.brief(widened(period), kinds, after, EntryBudget.PAGE))
                     .get();
             for (Row row : page) {
                 after = Optional.of(Cursor.of(row));

@@ -5,8 +5,10 @@ import datapunk.lake.geo.WallClock;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.store.query.scan.ItemScan;
 import datapunk.lake.timeline.entry.Entry;
+import datapunk.lake.timeline.entry.Play;
 import io.vertx.sqlclient.Row;
 import java.time.ZoneId;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 
@@ -34,8 +36,22 @@ record Told(Entry entry, OptionalLong stored, Details details, boolean wholeDay)
                 row.getOffsetDateTime(ItemScan.END) == null ? stored.orElse(0) : ItemScan.millis(row, ItemScan.END),
                 Details.brief(row.getString(ItemScan.TITLE)),
                 links == null || links.length == 0 ? "" : links[0]);
+        Details details = Details.of(row, kind, new ItemId(stored.orElse(ItemId.NO_TIME), entry.id()));
         return new Told(
-                entry, stored, Details.of(row, kind, new ItemId(stored.orElse(ItemId.NO_TIME), entry.id())), false);
+                entry,
+                stored,
+                details,
+                details.play().filter(PlayDetails::isWholeDay).isPresent());
+    }
+
+    /** The same as a play, if it is one. */
+    Optional<Play> play() {
+        return details.play().map(play -> new Play(entry, play.medium(), details.person()));
+    }
+
+    /** Whether it is a play of music, a podcast or an audiobook. */
+    boolean isAudio() {
+        return details.play().filter(play -> play.medium().isAudio()).isPresent();
     }
 
     /** The ID of the item at its stored time. */

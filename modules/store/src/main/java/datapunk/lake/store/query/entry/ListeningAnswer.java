@@ -1,0 +1,71 @@
+package datapunk.lake.store.query.entry;
+
+import datapunk.lake.bus.store.Answer;
+import datapunk.lake.bus.store.EntryQuestions;
+import datapunk.lake.bus.store.Period;
+import datapunk.lake.model.Fix;
+import datapunk.lake.model.ObservationKind;
+import datapunk.lake.store.query.json.JsonAnswer;
+import datapunk.lake.store.query.scan.LakeSnapshot;
+import io.vertx.sqlclient.Row;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/** The top artists, tracks and shows of some periods. It counts the plays that the days show, a few months at a time. */
+public final class ListeningAnswer {
+    private static final String[] KINDS = {ObservationKind.WATCH.code()};
+    private static final int ITEMS_AT_ONCE = 10_000;
+
+    /** Reading a few days that are not needed costs less than another query. */
+    private static final int MAX_GAP_DAYS = 30;
+
+    private ListeningAnswer() {}
+
+    /** The totals and lists. */
+    public static Answer of(LakeSnapshot snapshot, EntryQuestions.Listening question) {
+        NavigableMap<Long, Period> wanted = new TreeMap<>();
+        question.periods().forEach(period -> wanted.put(period.from(), period));
+        try (var budget = new EntryBudget()) {
+            var tally = new ListeningTally(budget);
+            for (Period batch : batches(snapshot, wanted)) {
+                var whereabouts = new Whereabouts(snapshot, batch, ZoneId.of(question.zone()));
+                try (var batchBudget = new EntryBudget()) {
+                    for (List<Told> play : Things.plays(snapshot, batch, whereabouts, batchBudget)) {
+                        long start = play.getFirst().entry().start();
+                        if (play.getFirst().isAudio() && overlaps(wanted, start, start + 1)) {
+                            tally.add(play);
+                        }
+                    }
+                }
+            }
+            return JsonAnswer.of(snapshot, 1 << 12, out -> tally.write(out, question.limit()));
+        }
+    }
+
+    /** Disjoint periods that cover the wanted days with plays. A day more on each side covers wall-clock times. */
+    private static List<Period> batches(LakeSnapshot snapshot, NavigableMap<Long, Period> wanted) {
+        List<Period> batches = new ArrayList<>();
+        long items = 0;
+        for (Row row :
+                snapshot.rows("entry_days", (Object) KINDS).stream().toList().reversed()) {
+            Period days = Period.days(row.getInteger(0) - 1, row.getInteger(0) + 2);
+            if (!overlaps(wanted, days.from(), days.to())) {
+                continue;
+            }
+            long end = batches.isEmpty() ? Long.MIN_VALUE : batches.getLast().to();
+            boolean extendsLast = items < ITEMS_AT_ONCE && days.from() <= end + (MAX_GAP_DAYS * Fix.DAY);
+            batches.add(new Period(extendsLast ? batches.removeLast().from() : Math.max(end, days.from()), days.to()));
+            items = (extendsLast ? items : 0) + row.getLong(1);
+        }
+        return batches;
+    }
+
+    private static boolean overlaps(NavigableMap<Long, Period> periods, long from, long to) {
+        Map.Entry<Long, Period> last = periods.lowerEntry(to);
+        return last != null && last.getValue().to() > from;
+    }
+}

@@ -1,0 +1,128 @@
+package datapunk.lake.store.query.entry;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import datapunk.lake.model.kind.Medium;
+import datapunk.lake.timeline.entry.Play;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Counts plays by artist, track and show. */
+final class ListeningTally {
+    /** A shorter play was skipped. Spotify counts a stream, and Last.fm takes a track, from the same length. */
+    private static final long MIN_MILLIS = 30_000;
+
+    /** Bytes of a row beside its texts. */
+    private static final int ROW_BYTES = 200;
+
+    /** The sources that have the length of every play, so that one without an end lasted 0 ms. */
+    private static final String WITH_LENGTHS = "spotify";
+
+    private static final Comparator<Count> MOST_FIRST = Comparator.<Count>comparingLong(count -> -count.plays)
+            .thenComparingLong(count -> -count.millis)
+            .thenComparing(count -> count.name)
+            .thenComparing(count -> count.artist);
+
+    private final EntryBudget budget;
+    private final Count total = new Count("", "");
+    private final Map<String, Count> artists = new HashMap<>();
+    private final Map<String, Count> tracks = new HashMap<>();
+    private final Map<String, Count> shows = new HashMap<>();
+    private final Set<String> sources = new TreeSet<>();
+    private long skipped;
+    private long withoutLength;
+
+    private static final class Count {
+        private final String name;
+        private final String artist;
+        private long plays;
+        private long millis;
+
+        Count(String name, String artist) {
+            this.name = name;
+            this.artist = artist;
+        }
+
+        void add(long length) {
+            plays++;
+            millis += length;
+        }
+
+        void write(JsonGenerator out) throws IOException {
+            out.writeNumberField("plays", plays);
+            out.writeNumberField("seconds", Math.round(millis / 1000.0));
+        }
+    }
+
+    ListeningTally(EntryBudget budget) {
+        this.budget = budget;
+    }
+
+    /** Counts a play of audio, given as its records with the most exact first. */
+    void add(List<Told> records) {
+        records.forEach(told -> sources.add(told.entry().source()));
+        Told best = records.getFirst();
+        Play play = best.play().orElseThrow();
+        long length = best.entry().end() - best.entry().start();
+        boolean hasLength = length > 0 || best.entry().source().startsWith(WITH_LENGTHS);
+        if (hasLength && length < MIN_MILLIS) {
+            skipped++;
+            return;
+        }
+        withoutLength += hasLength ? 0 : 1;
+        total.add(length);
+        if (play.medium() == Medium.MUSIC) {
+            String artist = Play.fold(play.artist());
+            String artistName = count(artists, artist, play.artist(), "", length);
+            count(tracks, artist + '\0' + play.titleKey(), best.entry().title(), artistName, length);
+        } else {
+            count(shows, Play.fold(best.details().text()), best.details().text(), "", length);
+        }
+    }
+
+    /** Returns the name as it was first written. Plays without a name are only in the totals. */
+    private String count(Map<String, Count> counts, String key, String name, String artist, long length) {
+        if (name.isEmpty()) {
+            return name;
+        }
+        Count count = counts.computeIfAbsent(key, _ -> {
+            budget.reserve(ROW_BYTES + (2L * (key.length() + name.length())));
+            return new Count(name, artist);
+        });
+        count.add(length);
+        return count.name;
+    }
+
+    /** Writes the totals and the first rows of each list. */
+    void write(JsonGenerator out, int limit) throws IOException {
+        total.write(out);
+        out.writeNumberField("plays_without_length", withoutLength);
+        out.writeNumberField("skipped", skipped);
+        writeTop(out, "artists", artists, limit);
+        writeTop(out, "tracks", tracks, limit);
+        writeTop(out, "shows", shows, limit);
+        out.writeFieldName("sources");
+        out.writeArray(sources.toArray(String[]::new), 0, sources.size());
+    }
+
+    private static void writeTop(JsonGenerator out, String name, Map<String, Count> counts, int limit)
+            throws IOException {
+        out.writeNumberField("total_" + name, counts.size());
+        out.writeArrayFieldStart(name);
+        for (Count count :
+                counts.values().stream().sorted(MOST_FIRST).limit(limit).toList()) {
+            out.writeStartObject();
+            out.writeStringField("name", count.name);
+            if (!count.artist.isEmpty()) {
+                out.writeStringField("artist", count.artist);
+            }
+            count.write(out);
+            out.writeEndObject();
+        }
+        out.writeEndArray();
+    }
+}

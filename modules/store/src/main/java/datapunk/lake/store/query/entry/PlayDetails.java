@@ -1,0 +1,41 @@
+package datapunk.lake.store.query.entry;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import datapunk.lake.model.kind.Medium;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * What an item of a song, episode or film has in addition to its {@link Details}.
+ *
+ * @param profile the member of the household who played it, or empty
+ * @param isPreview whether it is a trailer or other supplement
+ * @param isWholeDay whether only its date is known
+ */
+record PlayDetails(Medium medium, String profile, boolean isPreview, boolean isWholeDay) {
+    /** The details in the attributes of an item of the kind {@code watch}, if it has a medium. */
+    static Optional<PlayDetails> of(JsonObject attributes) {
+        return Medium.of(text(attributes, attributes.containsKey("medium") ? "medium" : "header"))
+                .map(medium -> new PlayDetails(
+                        medium,
+                        Details.brief(text(attributes, "profile")),
+                        attributes.containsKey("supplemental"),
+                        attributes.containsKey("allDay")));
+    }
+
+    private static String text(JsonObject attributes, String name) {
+        return attributes.getValue(name) instanceof String text ? text : "";
+    }
+
+    /** Writes the fields of an entry. */
+    void write(JsonGenerator out) throws IOException {
+        out.writeStringField("medium", medium.code());
+        if (!profile.isEmpty()) {
+            out.writeStringField("profile", profile);
+        }
+        if (isPreview) {
+            out.writeBooleanField("preview", true);
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package datapunk.lake.timeline.entry;
+
+import datapunk.lake.model.kind.Medium;
+import java.text.Normalizer;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/**
+ * One source's record of a song, episode or film that was played.
+ *
+ * @param artist empty if it is not known
+ */
+public record Play(Entry entry, Medium medium, String artist) {
+    /** What YouTube appends to an artist to name the channel with their music. */
+    private static final String TOPIC = " - Topic";
+
+    /** What some services append to a title and others do not. */
+    private static final Pattern SUFFIX = Pattern.compile("(?: - (?:\\d{4} )?(?:digital )?remaster.*"
+            + "| [(\\[](?:(?:\\d{4} )?remaster|feat\\.|episode \\d|folge \\d)[^(\\[]*[)\\]])$");
+
+    public Play {
+        artist = artist.endsWith(TOPIC) ? artist.substring(0, artist.length() - TOPIC.length()) : artist;
+    }
+
+    /** The title in a form that is the same in all services. */
+    public String titleKey() {
+        String title = fold(entry.title());
+        boolean mayHaveSuffix = title.endsWith(")") || title.endsWith("]") || title.contains(" - ");
+        return mayHaveSuffix ? SUFFIX.matcher(title).replaceFirst("") : title;
+    }
+
+    /** A name without differences of case, character width and the style of apostrophes and hyphens. */
+    public static String fold(String name) {
+        return Normalizer.normalize(name, Normalizer.Form.NFKC)
+                .toLowerCase(Locale.ROOT)
+                .replace('\u2019', '\'')
+                .replace('\u2010', '-')
+                .strip();
+    }
+}
