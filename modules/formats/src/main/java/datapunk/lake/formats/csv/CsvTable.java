@@ -110,7 +110,7 @@ public final class CsvTable {
     }
 
     /** The first rows of a content, as far as they are in its head; empty when it looks like no table. */
-    static List<List<String>> firstRows(ContentHead head, int most) {
+    public static List<List<String>> firstRows(ContentHead head, int most) {
         var rows = new ArrayList<List<String>>();
         try {
             CsvTable table = of(head.stream());
@@ -168,6 +168,33 @@ public final class CsvTable {
                 || (cells == 1 && read(0, shown).isEmpty()));
         width = cells;
         return true;
+    }
+
+    /**
+     * Goes to the next row, unless the content ends in the middle of it. That is reported.
+     *
+     * @param expected number of cells in a complete row
+     * @return false at the end
+     */
+    public boolean nextComplete(int expected) throws IOException {
+        int openBefore = openQuotes;
+        if (!next()) {
+            return false;
+        }
+        boolean isCut = ended && rowEnd == filled && (cells < expected || openQuotes > openBefore);
+        if (isCut && sink != null) {
+            sink.reject("cut-off", "", position(), fragment());
+            sink.partial("The file is truncated at byte " + (offset + filled)
+                    + ". The rows before it were kept. Export it again to get the rest.");
+        }
+        return !isCut;
+    }
+
+    /** Rejects this row because the cell in this column is not a time. */
+    public void rejectTime(int column, String name) {
+        if (sink != null) {
+            sink.reject(get(column).isEmpty() ? "time-missing" : "time-invalid", name, position(), fragment());
+        }
     }
 
     /** The character between two cells. */

@@ -29,14 +29,11 @@ public final class JsonRecords {
         this.parser = new JsonTreeParser(dropped);
     }
 
-    /** The names in the first records. */
-    public static JsonOutline outline(ContentHead head) {
-        JsonOutline outline = JsonOutline.of(head);
-        if (outline.root() != JsonOutline.Root.OBJECT) {
-            return outline;
-        }
-        String first = head.text().lines().findFirst().orElse("");
-        return first.indexOf(':') > 0 ? outline : new JsonOutline(JsonOutline.Root.OTHER, Set.of());
+    /** Whether the content starts with an array, or with a line that holds more than an opening brace. */
+    public static boolean mayBeIn(ContentHead head) {
+        return head.startsWith('[')
+                || (head.startsWith('{')
+                        && head.text().lines().findFirst().orElse("").contains(":"));
     }
 
     /**

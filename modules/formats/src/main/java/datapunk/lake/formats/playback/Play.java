@@ -9,6 +9,7 @@ import datapunk.lake.model.Feed;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Span;
+import datapunk.lake.model.kind.Medium;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;

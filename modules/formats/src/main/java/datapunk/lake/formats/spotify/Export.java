@@ -2,8 +2,8 @@ package datapunk.lake.formats.spotify;
 
 import datapunk.lake.formats.json.JsonOutline;
 import datapunk.lake.formats.json.JsonTree;
-import datapunk.lake.formats.playback.Medium;
 import datapunk.lake.model.Feed;
+import datapunk.lake.model.kind.Medium;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -48,7 +48,7 @@ record Export(Feed feed, String end, String played, List<Names> media) {
             List.of(
                     new Names(Medium.MUSIC, "trackName", "albumName", "artistName", ""),
                     new Names(Medium.PODCAST, "episodeName", "podcastName", "", ""),
-                    new Names(Medium.AUDIOBOOK, "chapterName", "audiobookName", "", "")));
+                    new Names(Medium.AUDIOBOOK, "chapterName", "audiobookName", "authorName", "")));
 
     /** The fields of one medium; empty where it has none. */
     record Names(Medium medium, String title, String collection, String artist, String uri) {

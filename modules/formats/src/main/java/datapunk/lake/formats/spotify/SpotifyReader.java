@@ -21,8 +21,8 @@ public final class SpotifyReader implements FormatReader {
         return new FormatDescription(
                 "Spotify",
                 "Spotify's account page, “Account privacy”, “Extended streaming history” or “Account data”",
-                "every play of a track, podcast episode or audiobook chapter, with its start and length (audiobooks, and"
-                        + " podcasts in the account data, were not tested on a real file)",
+                "every play of a track, podcast episode or audiobook chapter, with its start and length (audiobooks in the"
+                        + " extended history, and its files with one play in each line, were not tested on a real file)",
                 "IP addresses, their places and user agents, which stay in the original file; playlists, searches and"
                         + " the library");
     }
@@ -34,8 +34,9 @@ public final class SpotifyReader implements FormatReader {
 
     @Override
     public int certainty(ContentHead head) {
-        JsonOutline rows = JsonRecords.outline(head);
-        return Export.EXTENDED.matches(rows) || Export.ACCOUNT.matches(rows) ? CERTAIN : 0;
+        JsonOutline rows = JsonOutline.of(head);
+        boolean hasPlays = Export.EXTENDED.matches(rows) || Export.ACCOUNT.matches(rows);
+        return hasPlays && JsonRecords.mayBeIn(head) ? CERTAIN : 0;
     }
 
     @Override
