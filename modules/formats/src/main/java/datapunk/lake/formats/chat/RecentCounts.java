@@ -4,7 +4,7 @@ package datapunk.lake.formats.chat;
  * Counts how often a text came before at the same time. It remembers at least the last 130,000 different ones, in 6 MB at
  * most: entries with the same time are never that far apart in an export.
  */
-final class RecentCounts {
+public final class RecentCounts {
     private static final int MAX_SLOTS = 1 << 18;
 
     private Table current = new Table(64);
@@ -15,7 +15,7 @@ final class RecentCounts {
      *
      * @return how often it was added before with this time
      */
-    int add(long time, String text) {
+    public int add(long time, String text) {
         return add(time, text, 1);
     }
 

@@ -4,6 +4,9 @@ import datapunk.lake.formats.ReadOptions;
 
 /** What the import report says when the dates of a file fit several orders. */
 public final class DateOrderGuess {
+    /** The sentence for a requested order that does not fit the dates. */
+    public static final String IMPOSSIBLE = "--date-order had no effect: the dates cannot be in that order.";
+
     private DateOrderGuess() {}
 
     /** The sentences for a file that was read in this order. */

@@ -75,7 +75,7 @@ final class DateOrders {
             return requested.get();
         }
         if (requested.isPresent() && (header != null || requested.get() != DateOrder.YMD)) {
-            sink.assumed("--date-order had no effect: the dates cannot be in that order.");
+            sink.assumed(DateOrderGuess.IMPOSSIBLE);
         }
         if (header == null) {
             return DateOrder.YMD;

@@ -1,0 +1,119 @@
+package datapunk.lake.formats.netflix;
+
+import datapunk.lake.formats.Content;
+import datapunk.lake.formats.ContentHead;
+import datapunk.lake.formats.FormatDescription;
+import datapunk.lake.formats.FormatReader;
+import datapunk.lake.formats.ReadOptions;
+import datapunk.lake.formats.ReadOptions.DateOrder;
+import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.chat.RecentCounts;
+import datapunk.lake.formats.csv.CsvHead;
+import datapunk.lake.formats.csv.CsvTable;
+import datapunk.lake.formats.csv.RewindableInput;
+import datapunk.lake.formats.health.CalendarDay;
+import datapunk.lake.formats.playback.Play;
+import datapunk.lake.model.Feed;
+import datapunk.lake.model.Span;
+import datapunk.lake.model.kind.Medium;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/** Reads the short viewing history of one profile. It reads the file twice, because all dates decide their order. */
+public final class NetflixHistoryReader implements FormatReader {
+    private static final Feed FEED = CalendarDay.feed("netflix.history");
+    private static final long DAY = 86_400_000;
+    private static final String TITLE = "Title";
+    private static final String DATE = "Date";
+
+    @Override
+    public String format() {
+        return "netflix-history";
+    }
+
+    @Override
+    public FormatDescription description() {
+        return new FormatDescription(
+                "Netflix, viewing history of a profile",
+                "netflix.com/viewingactivity, “Download all”",
+                "every title with its date; the file has no times, lengths or profile",
+                "");
+    }
+
+    @Override
+    public boolean isInOrderOfTime() {
+        return false;
+    }
+
+    @Override
+    public Set<ReadOptions.Option> options() {
+        return Set.of(ReadOptions.Option.DATE_ORDER, ReadOptions.Option.ENCODING);
+    }
+
+    @Override
+    public int certainty(ContentHead head) {
+        CsvHead table = CsvHead.of(head);
+        boolean isHistory = table.has(TITLE, DATE)
+                && table.rows().getFirst().size() == 2
+                && table.rows().stream()
+                        .flatMap(List::stream)
+                        .anyMatch(cell -> ViewingDate.parse(cell).isPresent());
+        return isHistory ? 80 : 0;
+    }
+
+    @Override
+    public void read(Content content, Sink sink) throws IOException {
+        var twice = new RewindableInput(content.bytes());
+        try {
+            DateOrder order =
+                    survey(twice, content.options()).decide(content.options().dateOrder(), sink);
+            twice.rewind();
+            write(CsvTable.of(twice, content.options(), sink), order, sink);
+        } finally {
+            twice.release();
+        }
+    }
+
+    private static DateSurvey survey(InputStream in, ReadOptions options) {
+        var survey = new DateSurvey();
+        try {
+            CsvTable table = CsvTable.of(in, options, null);
+            table.nextAsColumns();
+            int date = table.column(DATE);
+            while (table.nextComplete(2)) {
+                ViewingDate.parse(table.get(date)).ifPresent(survey::add);
+            }
+        } catch (IOException _) {
+            // The second pass reports the damage.
+        }
+        return survey;
+    }
+
+    private static void write(CsvTable table, DateOrder order, Sink sink) throws IOException {
+        table.nextAsColumns();
+        int title = table.column(TITLE);
+        int date = table.column(DATE);
+        Set<Integer> read = Set.copyOf(List.of(title, date));
+        var ordinals = new RecentCounts();
+        while (table.nextComplete(2)) {
+            sink.count("plays");
+            OptionalLong day = ViewingDate.parse(table.get(date))
+                    .map(written -> written.epochDay(order))
+                    .orElse(OptionalLong.empty());
+            if (day.isEmpty()) {
+                table.rejectTime(date, DATE);
+            } else {
+                long start = day.getAsLong() * DAY;
+                String name = table.get(title);
+                new Play(FEED, Medium.VIDEO, Span.between(start, start + DAY), table.position())
+                        .named(name, "", "")
+                        .allDay()
+                        .putOthers(table, read)
+                        .write(sink, name, ordinals.add(start, name));
+            }
+        }
+    }
+}
