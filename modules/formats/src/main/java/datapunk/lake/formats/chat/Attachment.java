@@ -2,9 +2,11 @@ package datapunk.lake.formats.chat;
 
 import datapunk.lake.formats.AttributesBuilder;
 import datapunk.lake.formats.Content;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * A file that was sent with a message.
@@ -47,7 +49,22 @@ public record Attachment(String path, String name, Optional<String> folder, Stri
         };
     }
 
-    String json() {
+    /** The value of the attribute {@code attachments}. */
+    public static String json(List<Attachment> attachments) {
+        return attachments.stream().map(Attachment::json).collect(Collectors.joining(",", "[", "]"));
+    }
+
+    /** The paths of those that are files of the export. */
+    public static List<String> paths(List<Attachment> attachments) {
+        return attachments.isEmpty()
+                ? List.of()
+                : attachments.stream()
+                        .map(Attachment::path)
+                        .filter(path -> !path.isEmpty())
+                        .toList();
+    }
+
+    private String json() {
         var json = new AttributesBuilder();
         if (!name.isEmpty()) {
             json.put("name", name);

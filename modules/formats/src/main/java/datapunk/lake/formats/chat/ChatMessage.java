@@ -187,7 +187,7 @@ public final class ChatMessage {
                 seconds > 0 ? Span.between(time, time + 1000 * seconds) : Span.at(time),
                 location.isPresent() ? location : Links.location(links, text),
                 key,
-                new Texts(conversation.title(), text, people(conversation), links, media()),
+                new Texts(conversation.title(), text, people(conversation), links, Attachment.paths(attachments)),
                 Objects.requireNonNullElse(attributes.build(), "{}"),
                 Optional.of(conversation.key()),
                 offset);
@@ -208,7 +208,7 @@ public final class ChatMessage {
             attributes.putJson("position", Integer.toString(position));
         }
         if (!attachments.isEmpty()) {
-            putArray("attachments", attachments.stream().map(Attachment::json).toList());
+            attributes.putJson("attachments", Attachment.json(attachments));
         }
         if (!reactions.isEmpty()) {
             putArray("reactions", reactions);
@@ -237,14 +237,5 @@ public final class ChatMessage {
         if (!person.isEmpty() && !people.contains(person)) {
             people.add(person);
         }
-    }
-
-    private List<String> media() {
-        return attachments.isEmpty()
-                ? List.of()
-                : attachments.stream()
-                        .map(Attachment::path)
-                        .filter(path -> !path.isEmpty())
-                        .toList();
     }
 }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds web addresses in the text of a message, and the location in those of maps. */
-final class Links {
+public final class Links {
     private static final int MAX_LINKS = 100;
     private static final int MAX_LENGTH = 4096;
     private static final String DEGREES = "(-?\\d{1,3}\\.\\d{2,20})";
@@ -31,7 +31,7 @@ final class Links {
     private Links() {}
 
     /** Adds the web addresses of a text that the list does not have yet. */
-    static void find(String text, List<String> links) {
+    public static void find(String text, List<String> links) {
         int at = text.indexOf("://");
         while (at >= 0 && links.size() < MAX_LINKS) {
             int start = text.regionMatches(true, at - 5, "https", 0, 5)
@@ -98,7 +98,7 @@ final class Links {
     }
 
     /** A point, unless it is not on earth or is 0, 0, which stands for an unknown one. */
-    static Optional<Shape> point(double lon, double lat) {
+    public static Optional<Shape> point(double lon, double lat) {
         return Math.abs(lon) <= 180 && Math.abs(lat) <= 90 && (lon != 0 || lat != 0)
                 ? Optional.of(Shape.point(lon, lat))
                 : Optional.empty();

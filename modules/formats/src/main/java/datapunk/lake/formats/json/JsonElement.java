@@ -24,6 +24,12 @@ public record JsonElement(
         return rejectReason.isPresent() ? rawBeginning : JsonTreeWriter.toText(tree, MAX_FRAGMENT);
     }
 
+    /** The value under this name as an element at the same position; this element if it has no such value. */
+    public JsonElement within(String wrapper) {
+        JsonTree inner = tree.get(wrapper);
+        return inner.isPresent() ? new JsonElement(name, position, inner, rejectReason, rawBeginning) : this;
+    }
+
     /** Rejects an element that could not be parsed, or has no valid time in this field. */
     public void rejectTime(Sink sink, String timeField) {
         String reason = tree.get(timeField).isPresent() ? "time-invalid" : "time-missing";

@@ -101,6 +101,17 @@ public final class JsonElementReader {
         damage.ifPresent(sink::partial);
     }
 
+    /** Passes on the elements that can be read, as the first of two passes. The second one reports damage. */
+    public void survey(Consumer<JsonElement> each) {
+        try {
+            for (Optional<JsonElement> next = next(); next.isPresent(); next = next()) {
+                each.accept(next.get());
+            }
+        } catch (IOException _) {
+            state = State.DONE;
+        }
+    }
+
     /** A sentence for the user when the content is truncated or damaged; complete after the last element. */
     public Optional<String> damage() {
         return damage;

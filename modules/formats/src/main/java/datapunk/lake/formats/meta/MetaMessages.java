@@ -156,10 +156,13 @@ final class MetaMessages {
     }
 
     private void attach(String uri, String stated, ChatMessage message) {
-        String type = stated.isEmpty() ? Attachment.typeOf(uri) : stated;
         message.link(uri);
+        message.attach(attachment(uri, stated.isEmpty() ? Attachment.typeOf(uri) : stated, content));
+    }
+
+    static Attachment attachment(String uri, String type, Content content) {
         // Instead of a path there may be a web address, or a sentence that says that the download failed.
         boolean isPath = !uri.contains("://") && uri.lastIndexOf('.') > uri.lastIndexOf('/') && !uri.endsWith(".");
-        message.attach(isPath ? Attachment.at(uri, content, type, -1) : Attachment.absent("", type, -1));
+        return isPath ? Attachment.at(uri, content, type, -1) : Attachment.absent("", type, -1);
     }
 }

@@ -6,11 +6,9 @@ import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.csv.RewindableInput;
-import datapunk.lake.formats.json.JsonElement;
 import datapunk.lake.formats.json.JsonElementReader;
 import datapunk.lake.formats.json.JsonOutline;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,7 +35,7 @@ public final class MetaMessagesReader implements FormatReader {
                 "Meta's Accounts Center, “Export your information”, in the format JSON; for end-to-end encrypted chats,"
                         + " “Download secure storage data” in Messenger's settings",
                 "messages and calls with sender and time; attached files, reactions, links and shared locations",
-                "downloads in the format HTML, posts, and the settings of a chat");
+                "downloads in the format HTML, and the settings of a chat");
     }
 
     /** A download has a folder for each of thousands of chats. */
@@ -75,7 +73,7 @@ public final class MetaMessagesReader implements FormatReader {
                 && HTML_CLASSES.stream().anyMatch(names -> names.stream().allMatch(head.text()::contains));
         return isHtml
                 ? Optional.of(
-                        "This Facebook, Messenger or Instagram download is in the format HTML, from which chats cannot be"
+                        "This Facebook, Messenger or Instagram download is in the format HTML, from which chats and posts cannot be"
                                 + " read. Request it again in Accounts Center > Your information and permissions > Export your"
                                 + " information, and choose the format JSON.")
                 : Optional.empty();
@@ -85,29 +83,14 @@ public final class MetaMessagesReader implements FormatReader {
     public void read(Content content, Sink sink) throws IOException {
         var twice = new RewindableInput(content.bytes());
         try {
-            var messages = new MetaMessages(content, sink, survey(twice));
+            var thread = new MetaThread();
+            new JsonElementReader(twice, MetaThread.NAMES, Set.of()).survey(thread::add);
             twice.rewind();
             sink.count("threads");
-            var elements = new JsonElementReader(twice, Set.of(MetaThread.MESSAGES), Set.of());
-            for (Optional<JsonElement> next = elements.next(); next.isPresent(); next = elements.next()) {
-                messages.write(next.get());
-            }
-            elements.damage().ifPresent(sink::partial);
+            new JsonElementReader(twice, Set.of(MetaThread.MESSAGES), Set.of())
+                    .forEach(sink, new MetaMessages(content, sink, thread)::write);
         } finally {
             twice.release();
         }
-    }
-
-    private static MetaThread survey(InputStream in) {
-        var thread = new MetaThread();
-        var elements = new JsonElementReader(in, MetaThread.NAMES, Set.of());
-        try {
-            for (Optional<JsonElement> next = elements.next(); next.isPresent(); next = elements.next()) {
-                thread.add(next.get());
-            }
-        } catch (IOException _) {
-            // The second pass reports the damage.
-        }
-        return thread;
     }
 }

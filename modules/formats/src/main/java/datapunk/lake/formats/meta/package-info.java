@@ -1,4 +1,4 @@
-/** Reads the chats in the downloads of Facebook, Messenger and Instagram. */
+/** Reads the chats and posts in the downloads of Facebook, Messenger and Instagram. */
 @NullMarked
 package datapunk.lake.formats.meta;
 

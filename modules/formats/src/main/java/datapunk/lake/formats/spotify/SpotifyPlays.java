@@ -31,6 +31,10 @@ final class SpotifyPlays {
     void write(JsonElement element) {
         sink.count("plays");
         JsonTree row = element.tree();
+        if (row.firstOf("latitude", "city").isPresent()) {
+            // Tells the deletion of locations that the original file has more than the items.
+            sink.count("elements_left_out");
+        }
         if (!row.get(export.end()).isPresent()) {
             Export other = export.equals(Export.EXTENDED) ? Export.ACCOUNT : Export.EXTENDED;
             export = row.firstOf(other.end(), other.played()).isPresent() ? other : export;
