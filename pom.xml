@@ -85,6 +85,7 @@
     <fastexcel.version>0.20.2</fastexcel.version>
     <juniversalchardet.version>2.5.0</juniversalchardet.version>
     <xz.version>1.12</xz.version>
+    <sqlite.version>3.53.4.0</sqlite.version>
     <lucene.version>10.6.0</lucene.version>
     <!-- From 1.29 on, ONNX Runtime sends telemetry. Read modules/embedding/README.md before upgrading these two. -->
     <onnxruntime.version>1.20.0</onnxruntime.version>
@@ -308,6 +309,11 @@
         <groupId>org.tukaani</groupId>
         <artifactId>xz</artifactId>
         <version>${xz.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.xerial</groupId>
+        <artifactId>sqlite-jdbc</artifactId>
+        <version>${sqlite.version}</version>
       </dependency>
       <dependency>
         <groupId>org.yaml</groupId>

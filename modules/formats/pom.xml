@@ -55,5 +55,9 @@
       <groupId>org.brotli</groupId>
       <artifactId>dec</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -25,6 +25,7 @@ final class ArchiveLevel {
     private final Kind kind;
     private final Map<String, WholeFolder> folders = new LinkedHashMap<>();
     private final ExportOriginals exportOriginals = new ExportOriginals();
+    private Workspace.FileOpener opener = Workspace.FileOpener.NONE;
     private long problems;
     private String firstProblem = "";
 
@@ -52,6 +53,19 @@ final class ArchiveLevel {
     /** The level of something in a packed file that is no archive. */
     static ArchiveLevel ofPacked(int depth) {
         return new ArchiveLevel(depth, name -> false, Kind.FILE);
+    }
+
+    /** Lets readers open its files by their paths, and returns this level. */
+    ArchiveLevel openedBy(Workspace.FileOpener byPath) {
+        opener = byPath;
+        return this;
+    }
+
+    /** Opens the files beside this one, unless it was handed in by itself. @param path within the archive */
+    Workspace.FileOpener siblingOpener(String path) {
+        return name -> isAmongOthers() && siblings(path).test(name)
+                ? opener.open(path.substring(0, path.lastIndexOf('/') + 1) + name)
+                : Optional.empty();
     }
 
     /** Number of archives around it. */

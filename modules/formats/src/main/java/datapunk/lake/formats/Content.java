@@ -15,6 +15,7 @@ import java.util.function.Predicate;
  * @param isAlone whether it was handed in by itself, without a folder or an archive around it
  * @param options how the user wants it read; see {@link FormatReader#options}
  * @param archive file name of the innermost archive around it, or empty
+ * @param workspace temporary folders, and the bytes of its siblings
  */
 public record Content(
         InputStream bytes,
@@ -23,7 +24,8 @@ public record Content(
         Predicate<String> siblings,
         boolean isAlone,
         ReadOptions options,
-        String archive) {
+        String archive,
+        Workspace workspace) {
 
     /** A content outside of archives. */
     public Content(
@@ -33,7 +35,7 @@ public record Content(
             Predicate<String> siblings,
             boolean isAlone,
             ReadOptions options) {
-        this(bytes, size, path, siblings, isAlone, options, "");
+        this(bytes, size, path, siblings, isAlone, options, "", Workspace.ALONE);
     }
 
     /** A content without read options. */
@@ -53,7 +55,7 @@ public record Content(
 
     /** The same content with other read options. */
     public Content with(ReadOptions other) {
-        return new Content(bytes, size, path, siblings, isAlone, other, archive);
+        return new Content(bytes, size, path, siblings, isAlone, other, archive, workspace);
     }
 
     /** The name of its file, without folders. */

@@ -30,9 +30,11 @@ final class ContentDispatcher {
     private final FormatReaders readers;
     private final ContentVisitor visitor;
     private final UnpackGuard guard;
+    private final TemporaryFolders temporary;
     private Optional<FormatReader> lastReader = Optional.empty();
 
-    ContentDispatcher(FormatReaders readers, ContentVisitor visitor, UnpackGuard guard) {
+    ContentDispatcher(FormatReaders readers, ContentVisitor visitor, UnpackGuard guard, TemporaryFolders temporary) {
+        this.temporary = temporary;
         this.readers = readers;
         this.visitor = visitor;
         this.guard = guard;
@@ -79,7 +81,7 @@ final class ContentDispatcher {
     }
 
     private void readPlain(String path, long size, PeekableInputStream in, ArchiveLevel level) {
-        ContentHead head = in.head();
+        ContentHead head = in.head().named(path);
         Optional<FormatReader> found = readers.find(head, lastReader)
                 .or(() -> level.isAmongOthers() ? readers.lastResort() : Optional.empty());
         if (found.isEmpty()) {
@@ -94,7 +96,14 @@ final class ContentDispatcher {
     private void readWith(FormatReader reader, String path, long size, PeekableInputStream in, ArchiveLevel level) {
         String inside = inside(path);
         var content = new Content(
-                in, size, inside, level.siblings(inside), !level.isAmongOthers(), ReadOptions.NONE, archiveName(path));
+                in,
+                size,
+                inside,
+                level.siblings(inside),
+                !level.isAmongOthers(),
+                ReadOptions.NONE,
+                archiveName(path),
+                new Workspace(temporary, level.siblingOpener(inside)));
         Optional<WholeFolder> folder = level.folder(reader, readers.version(reader), path, visitor);
         if (folder.isPresent()) {
             ReadOptions options = visitor.options(folder.get().info());
@@ -192,6 +201,7 @@ final class ContentDispatcher {
 
     /** Unpacks a zip by its directory. @return why the end was not reached, or empty */
     Optional<String> unpack(Zip zip, String path, LongConsumer progress, ArchiveLevel level) {
+        level.openedBy(name -> zip.read(name, guard));
         Optional<String> damage = zip.unpack(guard, progress, new Entries(path, level));
         level.leaveFolders(visitor);
         return damage;

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The beginning of a content, at most 64 KiB, from which its format is recognised. The name of the file is not used.
+ * The beginning of a content, at most 64 KiB, from which its format is recognised.
  * Only as much is read and decoded as somebody asks for: {@link #startsWith} needs no more than the first bytes.
  */
 public final class ContentHead {
@@ -22,6 +22,7 @@ public final class ContentHead {
     private IntFunction<byte[]> beyond = _ -> whole();
     private byte[] bytes;
     private boolean whole;
+    private String name = "";
     private @Nullable String text;
     private @Nullable Object finding;
 
@@ -49,6 +50,20 @@ public final class ContentHead {
      */
     public byte[] upTo(int max) {
         return beyond.apply(max);
+    }
+
+    /** Sets the name of its file from a path, and returns this head. */
+    public ContentHead named(String path) {
+        name = path.substring(path.lastIndexOf('/') + 1);
+        return this;
+    }
+
+    /**
+     * The name of its file, or empty. Only for formats whose bytes cannot identify them, such as Fitbit's series, which all
+     * have the same shape.
+     */
+    public String name() {
+        return name;
     }
 
     /** A head that {@link #latin1} wrote. */

@@ -9,14 +9,16 @@ import datapunk.lake.formats.archive.SteadyFile;
 import datapunk.lake.formats.archive.UnpackGuard;
 import datapunk.lake.formats.archive.Zip;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
  * Reads a file of any kind: a plain file, or an archive with archives inside. The format of a content follows from its
- * bytes, never from its name. Archives are not unpacked to disk, and only workbooks are held in memory as a whole.
+ * bytes wherever they suffice. Only databases are unpacked to disk, and only workbooks are held in memory as a whole.
  */
 public final class FileWalker {
     private static final String NO_DIRECTORY =
@@ -24,6 +26,7 @@ public final class FileWalker {
                     + " readable was kept. Download it again to get the rest.";
     private final FormatReaders readers;
     private final ArchiveLimits limits;
+    private final TemporaryFolders temporary;
 
     /** Gives each content to the reader that is most certain, within {@link ArchiveLimits#DEFAULT}. */
     public FileWalker(FormatReaders readers) {
@@ -32,6 +35,12 @@ public final class FileWalker {
 
     /** The same within these limits. */
     public FileWalker(FormatReaders readers, ArchiveLimits limits) {
+        this(readers, limits, TemporaryFolders.SYSTEM);
+    }
+
+    /** The same with a place for temporary copies. */
+    public FileWalker(FormatReaders readers, ArchiveLimits limits, TemporaryFolders temporary) {
+        this.temporary = temporary;
         this.readers = readers;
         this.limits = limits;
     }
@@ -51,26 +60,42 @@ public final class FileWalker {
     /** The same for a copy of a file. @param siblings whether a file of this name is beside the original */
     public void walk(Path file, String name, ContentVisitor visitor, Predicate<String> siblings) throws IOException {
         try (var steady = SteadyFile.open(file)) {
-            walk(steady, name, visitor, siblings);
+            walk(steady, name, visitor, siblings, path -> openRegular(file.resolveSibling(fileName(path))));
         }
     }
 
     /** The same with an open file. @throws java.io.IOError when the drive or the network keeps failing */
     public void walk(SteadyFile file, String name, ContentVisitor visitor) throws IOException {
-        walk(file, name, visitor, sibling -> false);
+        walk(file, name, visitor, sibling -> false, Workspace.FileOpener.NONE);
     }
 
-    private void walk(SteadyFile file, String name, ContentVisitor visitor, Predicate<String> siblings)
+    private static String fileName(String path) {
+        return path.substring(path.lastIndexOf('/') + 1);
+    }
+
+    private static Optional<InputStream> openRegular(Path file) throws IOException {
+        return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                ? Optional.of(Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS))
+                : Optional.empty();
+    }
+
+    private void walk(
+            SteadyFile file,
+            String name,
+            ContentVisitor visitor,
+            Predicate<String> siblings,
+            Workspace.FileOpener opener)
             throws IOException {
         long size = file.size();
         var progress = new ProgressReporter(visitor, size);
-        var dispatcher = new ContentDispatcher(readers, visitor, new UnpackGuard(limits, size));
+        var dispatcher = new ContentDispatcher(readers, visitor, new UnpackGuard(limits, size), temporary);
         PeekableInputStream peeked =
                 PeekableInputStream.of(new CountingInputStream(file.stream(), progress::advanceTo));
         if (peeked.packing() == Packing.ZIP && !UnreadContent.isOfficeDocument(peeked.head())) {
             zip(file, new ContentInfo(name, "zip", size, Optional.empty()), peeked, dispatcher, visitor, progress);
         } else {
-            var level = ArchiveLevel.ofFile(name, path -> siblings.test(path.substring(path.lastIndexOf('/') + 1)));
+            var level = ArchiveLevel.ofFile(name, path -> siblings.test(fileName(path)))
+                    .openedBy(opener);
             dispatcher.dispatch(name, size, peeked, level);
             level.leaveFolders(visitor);
         }

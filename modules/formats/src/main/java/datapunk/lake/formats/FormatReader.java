@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads one format. A reader keeps no state between files and does not use Vert.x, SQL or the name of the file. It is
+ * Reads one format. A reader keeps no state between files and does not use Vert.x or the lake's database. It is
  * public, has a public constructor without parameters, and is added by one line (see {@link FormatReaders}). A bad
  * record never stops it.
  */

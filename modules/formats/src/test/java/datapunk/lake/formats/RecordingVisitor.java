@@ -83,6 +83,7 @@ public final class RecordingVisitor implements ContentVisitor {
             all.records.addAll(one.records);
             all.rejects.addAll(one.rejects);
             all.partial.addAll(one.partial);
+            all.assumptions.addAll(one.assumptions);
             one.elements.forEach(all::count);
         }
         return all;

@@ -86,7 +86,12 @@ public final class IngestModule implements LakeModule {
 
     /** A module with other limits and intervals, for tests. */
     IngestModule(Vertx vertx, Bus bus, IngestConfig config) {
-        this(vertx, bus, config, WalkFunction.of(config.readers()), () -> Gazetteer.load()::localityOfCell);
+        this(
+                vertx,
+                bus,
+                config,
+                WalkFunction.of(config.readers(), config.stores().temporary()),
+                () -> Gazetteer.load()::localityOfCell);
     }
 
     /** A module with its own way to read files and its own gazetteer, for tests. */

@@ -74,6 +74,21 @@ public final class Zip {
         return Arrays.binarySearch(known, Hash64.of(name)) >= 0;
     }
 
+    /** The bytes of the entry with this name, if it is readable. May be called while another entry is visited. */
+    public Optional<InputStream> read(String name, UnpackGuard guard) throws IOException {
+        ZipDirectory.Entries entries = directory.entries();
+        for (Optional<ZipDirectory.Entry> next = entries.next(); next.isPresent(); next = entries.next()) {
+            ZipDirectory.Entry entry = next.get();
+            if (entry.name().equals(name) && refusal(entry).isEmpty()) {
+                // The inflater is freed by its cleaner.
+                InputStream content = UnpackGuard.wrapFailures(() ->
+                        new ChecksumInputStream(plain(entry, new Inflater(true), _ -> {}), entry.crc(), entry.size()));
+                return Optional.of(guard.watch(content, Math.max(entry.packedSize(), 1)));
+            }
+        }
+        return Optional.empty();
+    }
+
     /**
      * Passes every entry to the visitor. Can be called once.
      *

@@ -58,7 +58,8 @@ public final class RereadableFinder {
 
     private boolean isReadable(OutdatedReading reading) {
         return reading.head().isEmpty()
-                || readers.find(ContentHead.ofLatin1(reading.head())).isPresent();
+                || readers.find(ContentHead.ofLatin1(reading.head()).named(reading.path()))
+                        .isPresent();
     }
 
     private List<RereadableImport> imports(OutdatedReadings outdated) {

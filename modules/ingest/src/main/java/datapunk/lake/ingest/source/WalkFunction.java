@@ -3,6 +3,7 @@ package datapunk.lake.ingest.source;
 import datapunk.lake.formats.ContentVisitor;
 import datapunk.lake.formats.FileWalker;
 import datapunk.lake.formats.FormatReaders;
+import datapunk.lake.formats.archive.ArchiveLimits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Predicate;
@@ -27,7 +28,15 @@ public interface WalkFunction {
 
     /** Reads with these readers. */
     static WalkFunction of(FormatReaders readers) {
-        var walker = new FileWalker(readers);
+        return of(new FileWalker(readers));
+    }
+
+    /** The same with temporary copies in a private folder. */
+    static WalkFunction of(FormatReaders readers, Path temporary) {
+        return of(new FileWalker(readers, ArchiveLimits.DEFAULT, ScratchFolder.in(temporary)));
+    }
+
+    private static WalkFunction of(FileWalker walker) {
         return new WalkFunction() {
             @Override
             public void walk(Path file, String name, ContentVisitor visitor) throws IOException {

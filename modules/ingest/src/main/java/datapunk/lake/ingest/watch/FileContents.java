@@ -32,18 +32,18 @@ final class FileContents {
                 byte[] end = bytes(file, Math.max(0, file.length() - LONGEST_END), LONGEST_END);
                 return text(end).contains(END) ? State.IMPORTED : State.INCOMPLETE;
             }
-            return judge(head);
+            return judge(head, path.toString());
         }
     }
 
     /** The same for a file that is known to be complete. */
-    State judge(InputStream file) throws IOException {
-        return judge(file.readNBytes(ContentHead.LENGTH));
+    State judge(InputStream file, String path) throws IOException {
+        return judge(file.readNBytes(ContentHead.LENGTH), path);
     }
 
-    private State judge(byte[] head) {
+    private State judge(byte[] head, String path) {
         boolean isRead = Packing.of(head, head.length) != Packing.NONE
-                || readers.find(ContentHead.ofLatin1(text(head))).isPresent();
+                || readers.find(ContentHead.ofLatin1(text(head)).named(path)).isPresent();
         return isRead ? State.IMPORTED : State.NOT_READ;
     }
 

@@ -65,7 +65,7 @@ sealed interface WatchedLocation {
         @Override
         public State judge(KnownFile file, FileContents contents) throws IOException {
             try (InputStream in = store.open(file.path())) {
-                return contents.judge(in);
+                return contents.judge(in, file.path());
             }
         }
 

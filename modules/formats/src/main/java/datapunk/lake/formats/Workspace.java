@@ -1,0 +1,25 @@
+package datapunk.lake.formats;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
+
+/**
+ * What a reader of databases needs beyond the stream of its content.
+ *
+ * @param files opens the files in the same folder by name
+ */
+public record Workspace(TemporaryFolders temporary, FileOpener files) {
+    /** That of a content without other files. */
+    public static final Workspace ALONE = new Workspace(TemporaryFolders.SYSTEM, FileOpener.NONE);
+
+    /** Opens other files of the same import. */
+    @FunctionalInterface
+    public interface FileOpener {
+        /** For files that were handed in alone or that come from a stream, such as a tgz archive. */
+        FileOpener NONE = _ -> Optional.empty();
+
+        /** The bytes of a file, which the caller closes; empty if it is missing or out of reach. */
+        Optional<InputStream> open(String name) throws IOException;
+    }
+}
