@@ -8,14 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.model.ItemRecord;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
@@ -25,14 +21,7 @@ class ChatFixturesGolden {
 
     @TestFactory
     Stream<DynamicTest> aRealExportGivesWhatIsExpected() throws IOException {
-        Optional<Path> folder = FormatFixtures.folder()
-                .map(first -> first.resolveSibling(first.getFileName() + "2"))
-                .filter(Files::isDirectory);
-        Assumptions.assumeTrue(folder.isPresent(), "no fixtures");
-        return FormatFixtures.in(folder.get()).stream()
-                .filter(fixture -> FORMATS.contains(fixture.format()))
-                .map(fixture ->
-                        DynamicTest.dynamicTest(fixture.file().getFileName().toString(), () -> check(fixture)));
+        return FormatFixtures.checkSecond(FORMATS, ChatFixturesGolden::check);
     }
 
     private static void check(FormatFixtures.Fixture fixture) {

@@ -11,6 +11,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.DynamicTest;
 
 /** Finds the folder of real files with expected counts: the one in {@code LAKE_FIXTURES}, or one beside the project. */
 final class FormatFixtures {
@@ -24,6 +29,17 @@ final class FormatFixtures {
         String stated = System.getenv("LAKE_FIXTURES");
         Path folder = stated != null ? Path.of(stated) : beside(Path.of("").toAbsolutePath());
         return Files.isReadable(folder.resolve("fixtures.json")) ? Optional.of(folder) : Optional.empty();
+    }
+
+    /** The fixtures of these formats in the second folder, which has chats, plays and posts. */
+    static Stream<DynamicTest> checkSecond(Set<String> formats, Consumer<Fixture> check) throws IOException {
+        Optional<Path> folder = folder().map(first -> first.resolveSibling(first.getFileName() + "2"))
+                .filter(Files::isDirectory);
+        Assumptions.assumeTrue(folder.isPresent(), "no fixtures");
+        return in(folder.get()).stream()
+                .filter(fixture -> formats.contains(fixture.format()))
+                .map(fixture ->
+                        DynamicTest.dynamicTest(fixture.file().getFileName().toString(), () -> check.accept(fixture)));
     }
 
     private static Path beside(Path module) {

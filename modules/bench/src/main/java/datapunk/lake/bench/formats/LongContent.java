@@ -15,6 +15,9 @@ final class LongContent {
 
     /** The sample as a content of about this many bytes. @param name of its file */
     static byte[] of(String name, byte[] sample, int bytes) {
+        if (name.endsWith(".sqlite")) {
+            return LongHistory.of(sample, bytes);
+        }
         // Each byte is one character.
         String text = new String(sample, StandardCharsets.ISO_8859_1);
         String start = text.substring(0, Math.min(HEAD, text.length()))
@@ -24,7 +27,7 @@ final class LongContent {
         String between = "";
         if (name.contains(".lines.")) {
             between = "\n";
-        } else if (start.startsWith("{") || start.startsWith("[")) {
+        } else if (start.startsWith("{") || start.startsWith("[") || name.endsWith(".js")) {
             part = longestList(text);
             between = ",";
         } else if (start.startsWith("<")) {

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Optional;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
@@ -44,6 +45,14 @@ enum PlainParser {
                 }
             }
             return size;
+        }
+    },
+    /** Jackson, for the array in a JavaScript assignment. */
+    JSON_AFTER_NAME {
+        @Override
+        long read(byte[] content) throws IOException {
+            int start = new String(content, 0, 100, StandardCharsets.ISO_8859_1).indexOf('[');
+            return JSON.read(Arrays.copyOfRange(content, start, content.length));
         }
     },
     /** Jackson, for the object in each line. */
@@ -197,6 +206,13 @@ enum PlainParser {
             return size[0];
         }
     },
+    /** sqlite-jdbc, with one query of a copy. */
+    SQLITE {
+        @Override
+        long read(byte[] content) {
+            return LongHistory.read(content);
+        }
+    },
     /** Java Marine API, sentence by sentence. */
     NMEA {
         @Override
@@ -233,6 +249,7 @@ enum PlainParser {
     static Optional<PlainParser> of(String name) {
         return switch (name.substring(name.lastIndexOf('.') + 1)) {
             case "json", "geojson" -> Optional.of(JSON);
+            case "js" -> Optional.of(JSON_AFTER_NAME);
             case "rec" -> Optional.of(JSON_AFTER_TABS);
             case "xml", "gpx", "kml", "tcx" -> Optional.of(XML);
             case "html" -> Optional.of(HTML);
@@ -241,6 +258,7 @@ enum PlainParser {
             case "vcf" -> Optional.of(CONTACTS);
             case "mbox" -> Optional.of(MAIL);
             case "fit" -> Optional.of(FIT);
+            case "sqlite" -> Optional.of(SQLITE);
             case "nmea" -> Optional.of(NMEA);
             default -> Optional.empty();
         };

@@ -49,6 +49,11 @@ final class Conversations {
         }
     }
 
+    /** Sets the owner's account, after all messages were added. */
+    void setOwner(String account) {
+        inAll = new HashSet<>(Set.of(account));
+    }
+
     /** The conversation with this ID. It is named after the other account, or has the latest name of the group. */
     Conversation get(String id) {
         List<String> pair = pair(id);

@@ -17,7 +17,6 @@ import java.util.function.UnaryOperator;
 /** Writes the posts, the full texts of long posts, or the likes of one file. */
 final class Tweets {
     private static final Feed POSTS = new Feed("x", Feed.Precision.SECOND, false);
-    private static final Feed LONG_TEXTS = new Feed("x.notes", Feed.Precision.SECOND, false);
     private static final Feed LIKES = new Feed("x.likes", Feed.Precision.SECOND, false);
     private static final long DAY = 86_400_000;
     private static final Set<String> READ = Set.of(
@@ -37,19 +36,20 @@ final class Tweets {
             "in_reply_to_status_id_str",
             "in_reply_to_user_id");
 
-    private final DataFile file;
     private final Content content;
     private final Sink sink;
 
-    Tweets(DataFile file, Content content, Sink sink) {
-        this.file = file;
+    Tweets(Content content, Sink sink) {
         this.content = content;
         this.sink = sink;
     }
 
-    void writePost(JsonElement wrapped) {
-        sink.count("tweets");
-        JsonElement element = wrapped.within("tweet");
+    /**
+     * Writes a post of this file.
+     *
+     * @param note its whole text, if it is a long post and that is known
+     */
+    void writePost(DataFile file, JsonElement element, JsonTree note) {
         JsonTree tweet = element.tree();
         String written = text(tweet.get("created_at"));
         OptionalLong time = TweetTime.millis(written);
@@ -73,7 +73,10 @@ final class Tweets {
             post.mark("repost");
         }
         addPlace(tweet, post);
-        addEntities(tweet, id, post);
+        addEntities(file, tweet, id, post);
+        if (note.isPresent()) {
+            addLongText(note, post);
+        }
         if (tweet.at("entities", "urls").items().isEmpty()) {
             // Posts before 2011 have their addresses only in the text.
             post.link(text.replace("://t.co/", " "));
@@ -82,21 +85,23 @@ final class Tweets {
         post.write(sink, id);
     }
 
-    /** The archive has the beginning of a long post among the posts, and its whole text here under another ID. */
-    void writeLongText(JsonElement wrapped) {
-        sink.count("noteTweets");
-        JsonElement element = wrapped.within("noteTweet");
+    /** Writes the whole text of a long post whose beginning was not found. */
+    void writeLongText(JsonElement element) {
         JsonTree note = element.tree();
         OptionalLong time = TimestampParser.millis(text(note.get("createdAt")));
         String id = text(note.get("noteTweetId"));
         if (isValid(element, time, "createdAt", id)) {
-            var post = new Post(LONG_TEXTS, Span.at(time.getAsLong()), element.position());
-            post.text(text(note.at("core", "text")));
-            note.at("core", "urls").items().forEach(url -> post.link(text(url.get("expandedUrl"))));
-            note.at("core", "mentions").items().forEach(one -> post.mention(handle(one.get("screenName"))));
-            post.putOthers(note, Set.of("createdAt", "core"), UnaryOperator.identity());
-            post.write(sink, id);
+            var post = new Post(POSTS, Span.at(time.getAsLong()), element.position());
+            addLongText(note, post);
+            post.write(sink, "note", id);
         }
+    }
+
+    private static void addLongText(JsonTree note, Post post) {
+        post.text(text(note.at("core", "text")));
+        note.at("core", "urls").items().forEach(url -> post.link(text(url.get("expandedUrl"))));
+        note.at("core", "mentions").items().forEach(one -> post.mention(handle(one.get("screenName"))));
+        post.putOthers(note, Set.of("createdAt", "core"), UnaryOperator.identity());
     }
 
     void writeLike(JsonElement wrapped) {
@@ -143,7 +148,7 @@ final class Tweets {
         post.put("place", text(tweet.get("place").firstOf("full_name", "name")));
     }
 
-    private void addEntities(JsonTree tweet, String id, Post post) {
+    private void addEntities(DataFile file, JsonTree tweet, String id, Post post) {
         for (JsonTree mention : tweet.at("entities", "user_mentions").items()) {
             post.mention(text(mention.get("name")));
             post.mention(handle(mention.get("screen_name")));

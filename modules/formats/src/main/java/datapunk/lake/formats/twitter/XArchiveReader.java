@@ -6,16 +6,11 @@ import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.csv.RewindableInput;
-import datapunk.lake.formats.json.JsonElement;
 import datapunk.lake.formats.json.JsonElementReader;
-import java.io.ByteArrayInputStream;
+import datapunk.lake.formats.json.JsonTree;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.SequenceInputStream;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /** Reads the posts, likes and direct messages in an archive of X. */
 public final class XArchiveReader implements FormatReader {
@@ -68,31 +63,42 @@ public final class XArchiveReader implements FormatReader {
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        byte[] head = content.bytes().readNBytes(DataFile.HEAD);
-        DataFile file =
-                DataFile.of(new String(head, StandardCharsets.ISO_8859_1)).orElse(new DataFile("", 0));
-        // Blanks keep the offsets of the entries.
-        Arrays.fill(head, 0, file.start(), (byte) ' ');
-        var json = new SequenceInputStream(new ByteArrayInputStream(head), content.bytes());
+        DataFile.Opened opened = DataFile.open(content.bytes());
+        DataFile file = opened.file();
         if (MESSAGES.contains(file.name())) {
-            readMessages(json, file, content, sink);
+            readMessages(opened.json(), file, content, sink);
             return;
         }
-        var tweets = new Tweets(file, content, sink);
-        Consumer<JsonElement> write = switch (file.name()) {
-            case LONG_TEXTS -> tweets::writeLongText;
-            case LIKES -> tweets::writeLike;
-            default -> tweets::writePost;
-        };
-        new JsonElementReader(json, Set.of(""), Set.of()).forEach(sink, write);
+        var elements = new JsonElementReader(opened.json(), Set.of(""), Set.of());
+        var tweets = new Tweets(content, sink);
+        switch (file.name()) {
+            case LONG_TEXTS -> {
+                var texts = new LongTexts(content, sink, tweets);
+                try {
+                    elements.forEach(sink, texts::add);
+                } finally {
+                    texts.write();
+                }
+            }
+            case LIKES -> elements.forEach(sink, tweets::writeLike);
+            default ->
+                elements.forEach(sink, element -> {
+                    sink.count("tweets");
+                    tweets.writePost(file, element.within("tweet"), JsonTree.AbsentNode.MISSING);
+                });
+        }
     }
 
-    /** Reads twice, because only all conversations together show who the owner is. */
+    /** Reads twice, because the names of groups, and who the owner is, can follow the messages. */
     private static void readMessages(InputStream json, DataFile file, Content content, Sink sink) throws IOException {
         var twice = new RewindableInput(json);
         try {
             var conversations = new Conversations();
             new JsonElementReader(twice, Conversations.NAMES, Set.of()).survey(conversations::add);
+            DataFile.survey(
+                    content,
+                    "account.js",
+                    (_, entry) -> entry.at("account", "accountId").text().ifPresent(conversations::setOwner));
             twice.rewind();
             new JsonElementReader(twice, Conversations.NAMES, Set.of())
                     .forEach(sink, new DirectMessages(file, content, sink, conversations)::write);

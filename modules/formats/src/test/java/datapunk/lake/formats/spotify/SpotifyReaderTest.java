@@ -43,7 +43,7 @@ class SpotifyReaderTest {
 
     @Test
     void accountDataHasItsOwnFeed() {
-        CollectingSink sink = read(ChatFiles.sample("spotify.account.json"));
+        CollectingSink sink = read(ChatFiles.sample("spotify.short.json"));
 
         assertEquals("spotify.account", sink.items().getFirst().feed().name());
         assertEquals(List.of("2023-04-02T09:59:39.500Z", "2023-04-01T07:30:00Z"), times(sink));

@@ -80,6 +80,7 @@ class XArchiveReaderTest {
         assertEquals(1, likes.assumptions.size());
         assertEquals(List.of("All of it"), bodies(notes));
         assertEquals(List.of("id-missing "), notes.reasons());
+        assertEquals(1, notes.assumptions.size());
     }
 
     @Test
