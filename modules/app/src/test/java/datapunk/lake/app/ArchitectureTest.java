@@ -289,6 +289,8 @@ class ArchitectureTest {
                         "datapunk.lake.cache.policy..",
                         "datapunk.lake.warming..",
                         "datapunk.lake.store.block.."))
+                .and()
+                .resideOutsideOfPackage("datapunk.lake.formats.sqlite")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("io.vertx..", "java.sql..")
                         .and(com.tngtech.archunit.base.DescribedPredicate.describe(

@@ -4,6 +4,7 @@ import datapunk.lake.bus.FaultException;
 import datapunk.lake.mcp.tool.Arguments;
 import datapunk.lake.mcp.tool.DayTool;
 import datapunk.lake.mcp.tool.LakeView;
+import datapunk.lake.mcp.tool.ListeningTool;
 import datapunk.lake.mcp.tool.MeasurementsTool;
 import datapunk.lake.mcp.tool.PlaceTools;
 import datapunk.lake.mcp.tool.SearchTools;
@@ -35,6 +36,7 @@ final class ToolCatalogue {
             PlaceTools.TRIPS,
             MeasurementsTool.TOOL,
             WorkoutsTool.TOOL,
+            ListeningTool.TOOL,
             StatisticsTool.TOOL);
 
     private final McpJsonMapper json;

@@ -68,6 +68,13 @@ final class SearchVerticle extends VerticleBase {
                         return Search.read(request, snapshot);
                     }
                 }));
+        bus.answer(
+                SearchApi.VISITS,
+                request -> submit(request.owner(), account -> {
+                    try (IndexSnapshot snapshot = account.index().forSearch()) {
+                        return Search.findVisits(request, snapshot);
+                    }
+                }));
         bus.answer(SearchApi.STATUS, request -> submit(request.owner(), _ -> status(request.owner())));
         bus.answer(
                 SearchApi.SET_MEANING,

@@ -13,6 +13,7 @@ import datapunk.lake.web.api.FolderRoutes;
 import datapunk.lake.web.api.HealthRoutes;
 import datapunk.lake.web.api.ImportRoutes;
 import datapunk.lake.web.api.KindRoutes;
+import datapunk.lake.web.api.ListeningRoute;
 import datapunk.lake.web.api.QuestionRoutes;
 import datapunk.lake.web.api.RemovalRoutes;
 import datapunk.lake.web.audit.AuditHandler;
@@ -252,6 +253,7 @@ final class WebRoutes {
     private void addProtected(Router router) {
         var answers = new AnswerSender(vertx, bus, startId);
         QuestionRoutes.add(router, answers);
+        ListeningRoute.add(router, bus, answers);
         GalleryRoutes.add(router, bus, answers);
         MailRoutes.add(router, bus);
         ChatRoutes.add(router, bus);

@@ -2228,6 +2228,49 @@ paths:
       responses:
         '204': {description: The correction was undone.}
         default: {$ref: '#/components/responses/Problem'}
+  /api/listening:
+    get:
+      tags: [lake]
+      operationId: listening
+      x-access: member
+      summary: List the most played artists, tracks and shows.
+      description: |
+        Counts the plays of music, podcasts and audiobooks that start in the period. A play that several sources have
+        counts once. Lists are sorted by plays, then by seconds. A `place` without a visit is 404 `place-not-visited`.
+      parameters:
+        - {$ref: '#/components/parameters/From'}
+        - {$ref: '#/components/parameters/To'}
+        - {name: place, in: query, description: 'A country, region, town or named place where the user was at the time.', schema: {type: string, maxLength: 200}}
+        - {name: limit, in: query, description: Rows in each list., schema: {type: integer, minimum: 1, maximum: 200, default: 10}}
+        - {name: zone, in: query, description: 'Time zone of plays without one, on days when the user''s zone is unknown.', schema: {type: string, default: UTC}}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+        - {$ref: '#/components/parameters/LakeGeneration'}
+      responses:
+        '200':
+          description: The totals and the lists.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+            Lake-Generation: {$ref: '#/components/headers/LakeGeneration'}
+            Lake-Stale-Since: {$ref: '#/components/headers/LakeStaleSince'}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [plays, seconds, plays_without_length, skipped, total_artists, artists, total_tracks, tracks, total_shows, shows, sources]
+                properties:
+                  plays: {type: integer, description: Without the skipped ones.}
+                  seconds: {type: integer, description: The length of the plays that have one.}
+                  plays_without_length: {type: integer, description: 'Those of `plays` whose length is unknown, such as scrobbles.'}
+                  skipped: {type: integer, description: Plays that lasted less than 30 seconds.}
+                  total_artists: {type: integer}
+                  artists: {$ref: '#/components/schemas/MostPlayed'}
+                  total_tracks: {type: integer}
+                  tracks: {$ref: '#/components/schemas/MostPlayed'}
+                  total_shows: {type: integer, description: Podcasts and audiobooks.}
+                  shows: {$ref: '#/components/schemas/MostPlayed'}
+                  sources: {type: array, items: {type: string}}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/entry-days:
     get:
       tags: [lake]
@@ -6261,6 +6304,16 @@ components:
         rotated: {type: boolean, description: Present if it is shown with its width and height swapped.}
         height: {type: integer}
         seconds: {type: number}
+    MostPlayed:
+      type: array
+      items:
+        type: object
+        required: [name, plays, seconds]
+        properties:
+          name: {type: string}
+          artist: {type: string, description: The artist of a track.}
+          plays: {type: integer}
+          seconds: {type: integer}
     Entry:
       type: object
       required: [id, kind, start, sources]
@@ -6275,6 +6328,11 @@ components:
         text: {type: string, description: The first 300 characters.}
         person: {type: string, description: 'The author, or the first participant.'}
         conversation: {type: string, format: uuid, description: The conversation of a chat message or call.}
+        medium: {type: string, enum: [music, podcast, audiobook, video], description: What a play is of. YouTube's videos have none.}
+        artist: {type: string, description: The artist of a play.}
+        profile: {type: string, description: The Netflix profile that played it.}
+        preview: {type: boolean, description: Whether a play is a trailer or other supplement.}
+        session: {type: string, description: 'In a list, the ID of the first listed play of its listening session.'}
         at: {type: array, items: {type: number}, description: 'Longitude and latitude, WGS 84.'}
         inferredAt: {type: array, items: {type: number}, description: Where the user was when a photo without a position was taken.}
         file: {$ref: '#/components/schemas/PhotoFile'}

@@ -23,6 +23,7 @@ import datapunk.lake.app.cli.items.ItemsCommand;
 import datapunk.lake.app.cli.media.ImmichCommand;
 import datapunk.lake.app.cli.media.MediaCommand;
 import datapunk.lake.app.cli.search.KeysCommand;
+import datapunk.lake.app.cli.search.ListeningCommand;
 import datapunk.lake.app.cli.search.SearchCommand;
 import datapunk.lake.app.cli.service.ServiceCommand;
 import datapunk.lake.app.cli.shard.ShardCommand;
@@ -63,6 +64,7 @@ import picocli.CommandLine.ScopeType;
             SearchCommand.class,
             LifeCommands.Day.class,
             LifeCommands.Year.class,
+            ListeningCommand.class,
             EditCommand.class,
             DeleteCommand.class,
             ItemsCommand.class,

@@ -5,9 +5,20 @@ import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The requests for searching and for read-only API keys. */
 public record SearchClient(LakeClient lake) {
+
+    /** The most played artists, tracks and shows. Parameters that are null are left out. */
+    public JsonObject listening(JsonObject parameters) {
+        String query = parameters.stream()
+                .filter(parameter -> parameter.getValue() != null)
+                .map(parameter -> parameter.getKey() + "="
+                        + LakeClient.encoded(parameter.getValue().toString()))
+                .collect(Collectors.joining("&"));
+        return lake.send("GET", "/api/listening?" + query, null);
+    }
 
     /** One page of results for the parameters of {@code /api/search}. */
     public JsonObject search(JsonObject parameters) {

@@ -34,18 +34,17 @@ public final class DayText {
         return section(lines);
     }
 
-    /** One line per entry of {@code /api/entries} and per conversation, after an empty line. */
+    /** One line per entry of {@code /api/entries} and per conversation or listening session, after an empty line. */
     public static List<String> entries(JsonArray all, ZoneId zone) {
         List<JsonObject> entries = all.stream()
                 .map(JsonObject.class::cast)
                 .collect(Collectors.groupingBy(
-                        entry -> entry.getString("conversation", entry.encode()),
+                        entry -> entry.getString("conversation", entry.getString("session", entry.encode())),
                         LinkedHashMap::new,
                         Collectors.toList()))
                 .values()
                 .stream()
-                .flatMap(group ->
-                        group.getFirst().containsKey("conversation") ? Stream.of(summarise(group)) : group.stream())
+                .flatMap(DayText::rows)
                 .toList();
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < Math.min(entries.size(), MAX_ENTRIES); i++) {
@@ -53,7 +52,7 @@ public final class DayText {
             String time = entry.getBoolean("wholeDay", false)
                     ? ""
                     : CLOCK.format(Instant.ofEpochMilli(entry.getLong("start")).atZone(zone));
-            String title = TextFormat.line(entry.getString("title", ""), TITLE_WIDTH);
+            String title = TextFormat.line(title(entry), TITLE_WIDTH);
             lines.add(String.format(Locale.ROOT, "  %-7s%-11s%s", time, name(entry.getString("kind")), title)
                     .stripTrailing());
         }
@@ -61,6 +60,24 @@ public final class DayText {
             lines.add("  " + TextFormat.number(entries.size() - MAX_ENTRIES) + " more. Use --json to list all.");
         }
         return section(lines);
+    }
+
+    private static Stream<JsonObject> rows(List<JsonObject> group) {
+        JsonObject first = group.getFirst();
+        if (first.containsKey("conversation")) {
+            return Stream.of(summarise(group));
+        }
+        if (first.containsKey("session")) {
+            String more = group.size() > 1 ? " and " + TextFormat.number(group.size() - 1L) + " more" : "";
+            String title = TextFormat.line(first.getString("title", "Untitled"), TITLE_WIDTH / 2);
+            return Stream.of(first.copy().put("kind", "listening").put("title", title + more));
+        }
+        return group.stream();
+    }
+
+    private static String title(JsonObject entry) {
+        String title = entry.getString(entry.getString("kind").equals("post") ? "text" : "title", "");
+        return entry.containsKey("profile") ? entry.getString("profile") + ": " + title : title;
     }
 
     /** The first entry of a conversation, with its numbers of messages and calls after the name. */
@@ -93,11 +110,15 @@ public final class DayText {
         return kind.substring(0, 1).toUpperCase(Locale.ROOT) + kind.substring(1).replace('_', ' ');
     }
 
+    static String hoursAndMinutes(double seconds) {
+        long minutes = Math.round(seconds / 60);
+        return minutes / 60 + " h " + minutes % 60 + " min";
+    }
+
     private static String value(String unit, JsonObject point) {
         double value = point.getDouble("value");
         if (unit.equals("s")) {
-            long minutes = Math.round(value / 60);
-            return minutes / 60 + " h " + minutes % 60 + " min";
+            return hoursAndMinutes(value);
         }
         boolean isWhole = point.containsKey("total") || unit.equals("1/min");
         var format = new DecimalFormat(isWhole ? "#,##0" : "#,##0.##", DecimalFormatSymbols.getInstance(Locale.ROOT));

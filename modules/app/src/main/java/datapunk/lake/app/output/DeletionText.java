@@ -93,6 +93,7 @@ public final class DeletionText {
                             case "photos" -> "photo record";
                             case "mail" -> "email";
                             case "chats" -> "chat record";
+                            case "posts" -> "post";
                             case "documents" -> "document";
                             case "appointments" -> "appointment";
                             case "contacts" -> "contact";

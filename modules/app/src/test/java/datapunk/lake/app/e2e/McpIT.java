@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.client.SearchClient;
+import datapunk.lake.app.output.ListeningText;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -48,6 +49,11 @@ class McpIT {
             </HealthData>
             """;
 
+    private static final String PLAYS = """
+            [{"endTime": "2019-04-03 18:00", "artistName": "Nena", "trackName": "Leuchtturm", "msPlayed": 180000},
+             {"endTime": "2019-04-23 03:00", "artistName": "Perfume", "trackName": "Polyrhythm", "msPlayed": 240000},
+             {"endTime": "2019-04-23 03:04", "artistName": "Perfume", "trackName": "Flash", "msPlayed": 240000}]""";
+
     private static TwoAccounts accounts;
     private static McpClient client;
     private static String all;
@@ -61,6 +67,7 @@ class McpIT {
         health.add(Files.writeString(folder.resolve("tokyo.xml"), IN_TOKYO));
         health.add(
                 Files.writeString(folder.resolve("WhatsApp Chat with Ada.txt"), "20/03/2011, 09:15 - Ada: Marzipan\n"));
+        health.add(Files.writeString(folder.resolve("StreamingHistory0.json"), PLAYS));
         accounts.lake.load(health.toArray(Path[]::new));
     }
 
@@ -101,7 +108,7 @@ class McpIT {
     void aKeyIsOfferedOnlyTheToolsThatItCanUse() {
         JsonObject listed = client.run(command(all));
         assertEquals("datapunk-lake", listed.getJsonObject("server").getString("name"));
-        assertEquals(9, listed.getJsonArray("tools").size());
+        assertEquals(10, listed.getJsonArray("tools").size());
         for (Object tool : listed.getJsonArray("tools")) {
             assertTrue(assertInstanceOf(JsonObject.class, tool)
                     .getJsonObject("annotations")
@@ -138,6 +145,43 @@ class McpIT {
         assertEquals(List.of(), column(call(others, "get_day", "{'date':'2011-03-20'}"), "items", "text"));
         assertEquals(true, run(others, "get_record", "{'id':'" + id + "'}").getBoolean("isError"));
         assertFalse(call(others, "get_statistics", "{}").encode().contains("chat"));
+    }
+
+    @Test
+    void whatWasPlayedInJapanIsInTheToolTheApiAndSearch() {
+        var api = new SearchClient(accounts.lake.client);
+        JsonObject top = call(all, "get_listening", "{'place':'Japan'}");
+        assertEquals(
+                List.of(json("{'name':'Perfume','plays':2,'seconds':480}")),
+                top.getJsonArray("artists").stream().toList());
+        assertEquals(
+                List.of(
+                        "3 plays, 0 h 11 min.",
+                        "",
+                        "Artists (2)",
+                        "       2  Perfume",
+                        "",
+                        "Tracks (3)",
+                        "       1  Flash, Perfume"),
+                ListeningText.lines(api.listening(json("{'limit':1}"))));
+        assertEquals(
+                top.getJsonArray("tracks"),
+                api.listening(json("{'place':'Tokyo'}")).getJsonArray("tracks"));
+        assertEquals(
+                0,
+                call(all, "get_listening", "{'place':'Japan','to':'2019-04-22'}")
+                        .getInteger("plays"));
+        JsonObject found = Await.value(
+                "the plays are indexed",
+                () -> Optional.of(call(all, "search", "{'query':'What did I listen to in Japan?'}"))
+                        .filter(result -> !result.encode().contains("still being indexed")));
+        assertEquals(List.of("Flash", "Polyrhythm"), column(found, "results", "title"));
+        assertEquals(json("{'watch':2}"), found.getJsonObject("total_by_kind"));
+        assertEquals(
+                3, call(accounts.key("web"), "search", "{'kinds':['watch']}").getInteger("total"));
+        assertError("no visit", all, "get_listening", "{'place':'Japn'}");
+        assertError("cannot filter by place", accounts.key("web"), "get_listening", "{'place':'Japan'}");
+        assertError("may not read", accounts.key("places", "health", "mail"), "get_listening", "{}");
     }
 
     @Test

@@ -16,6 +16,7 @@ final class ToolCases {
             list_trips | {} | {awayTown}
             get_measurements | {'kind':'steps','from':'2015-01-01','to':'2019-12-31'} | {year}-05-05
             list_workouts | {} | :{steps}
+            get_listening | {} | {word}
             get_statistics | {} | {awayCountry}
             """;
 

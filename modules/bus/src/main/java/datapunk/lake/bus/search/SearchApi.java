@@ -2,11 +2,13 @@ package datapunk.lake.bus.search;
 
 import datapunk.lake.bus.BusMessage;
 import datapunk.lake.bus.Call;
+import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.Texts;
 import datapunk.lake.model.kind.KindGroup;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -19,6 +21,9 @@ public final class SearchApi {
 
     /** Returns the whole text of a result; fault {@code record-unknown}. */
     public static final Call<ReadRecord, FoundRecord> READ = new Call<>("search.record.read", DEADLINE);
+
+    /** Returns when the user was in a country, region, town or named place; fault {@code place-not-visited}. */
+    public static final Call<ReadVisits, Visits> VISITS = new Call<>("search.visits.read", DEADLINE);
 
     /** Returns how much of an account's data is not searchable yet. */
     public static final Call<ReadStatus, SearchStatus> STATUS = new Call<>("search.status.read", DEADLINE);
@@ -34,6 +39,12 @@ public final class SearchApi {
     /** A record, with the fields of {@link SearchHit}. */
     public record FoundRecord(String id, String kind, String source, Optional<Instant> time, Texts texts)
             implements BusMessage {}
+
+    /** Requests the visits to a place, which is named as in {@link SearchRequest.Filters}. */
+    public record ReadVisits(Owner owner, Set<KindGroup> allowed, String place) implements BusMessage {}
+
+    /** Disjoint periods, in order. */
+    public record Visits(List<Period> periods) implements BusMessage {}
 
     /** Requests the status. */
     public record ReadStatus(Owner owner) implements BusMessage {}

@@ -53,7 +53,9 @@ public enum LifePart {
                     ObservationKind.MEDIA,
                     ObservationKind.MESSAGE,
                     ObservationKind.CHAT,
-                    ObservationKind.CALL));
+                    ObservationKind.CALL,
+                    ObservationKind.POST,
+                    ObservationKind.WATCH));
 
     Scope scope() {
         // Deleting a photo deletes its corrections.

@@ -32,10 +32,10 @@ public final class DayTool {
             "Show a day",
             """
             List what happened on a day, in order of time: where the user stayed and how they moved, and their emails, \
-            chats, calls, appointments, photos, notes, workouts, sleep and web history, as far as the key may read them. \
+            chats, calls, appointments, photos, notes, posts, workouts, sleep, plays and web history, as far as the key may read them. \
             Texts are excerpts; get_record takes an item's id. If the result has next_offset, there are more. Sleep has the time \
             asleep and its phases, and counts on the day when it ends (counts_on); in_bed_only_seconds means that no \
-            sleep was recorded. For longer periods, use get_measurements and list_workouts.""",
+            sleep was recorded. For longer periods, use get_measurements, list_workouts and get_listening.""",
             KINDS.stream().map(KindGroup::of).collect(Collectors.toUnmodifiableSet()),
             new InputSchema()
                     .text("date", "The day, as YYYY-MM-DD.")
@@ -181,7 +181,7 @@ public final class DayTool {
         JsonObject json = entry.getBoolean("wholeDay", false)
                 ? allDay(entry.getString("kind"), start, end)
                 : timed(entry.getString("kind"), start, end, zoneOf(entry, "zone"));
-        json.mergeIn(Results.pick(entry, "id", "title", "text", "person"))
+        json.mergeIn(Results.pick(entry, "id", "title", "text", "person", "medium", "profile", "preview", "session"))
                 .mergeIn(WorkoutsTool.figures(entry))
                 .mergeIn(entry.getJsonObject("night", new JsonObject()));
         if (view.allows(KindGroup.PLACES) && entry.getValue("at") instanceof JsonArray position) {

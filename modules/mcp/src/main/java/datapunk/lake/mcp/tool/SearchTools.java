@@ -38,7 +38,7 @@ public final class SearchTools {
                     .choices(
                             "kinds",
                             kinds(),
-                            "Only these kinds of data (such as mail or web) or of records (such as web_visit).")
+                            "Only these kinds of data (such as mail or web) or of records (such as web_visit). listening is the part of watch that is music, podcasts or audiobooks.")
                     .text("person", "Part of the name or address of a sender, recipient or participant.")
                     .text(
                             "place",
@@ -79,7 +79,7 @@ public final class SearchTools {
                         ObservationKind.ENTRIES.stream(),
                         Stream.of(ObservationKind.CONTACT, ObservationKind.DOCUMENT, ObservationKind.PLACE))
                 .map(ObservationKind::code);
-        return Stream.of(Stream.of(KindGroup.values()).map(KindGroup::code), records, Stream.of("trip"))
+        return Stream.of(Stream.of(KindGroup.values()).map(KindGroup::code), records, Stream.of("trip", "listening"))
                 .flatMap(codes -> codes)
                 .toList();
     }

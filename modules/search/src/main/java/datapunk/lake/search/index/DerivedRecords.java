@@ -52,7 +52,8 @@ public final class DerivedRecords {
                     item.labels(),
                     item.tags(),
                     item.cell(),
-                    item.userCell());
+                    item.userCell(),
+                    false);
         }
     }
 
@@ -164,7 +165,8 @@ public final class DerivedRecords {
                 labels,
                 FeedItem.Tags.NONE,
                 cell,
-                cell);
+                cell,
+                false);
         return new Derived(item, placeId, lon, lat, List.of());
     }
 

@@ -32,10 +32,26 @@ public final class Kinds {
     /** The number of the kind {@code trip}. */
     public static final int TRIP = ITEMS.size();
 
+    /** The filter for plays of audio. They have a number of their own, but their kind is {@code watch}. */
+    public static final String LISTENING = "listening";
+
+    /** How many numbers there are. */
+    public static final int COUNT = TRIP + 2;
+
+    private static final int AUDIO = TRIP + 1;
+
     private Kinds() {}
+
+    /** The code of the kind with a number. */
+    public static String code(int number) {
+        return number == AUDIO ? ObservationKind.WATCH.code() : CODES.get(number);
+    }
 
     /** The number of a record's kind. */
     public static int of(FeedItem item) {
+        if (item.isAudio()) {
+            return AUDIO;
+        }
         return item.kind() == ObservationKind.MEMORY && item.feed().equals(LAKE) ? TRIP : ITEMS.indexOf(item.kind());
     }
 
@@ -43,14 +59,21 @@ public final class Kinds {
     public static long of(Collection<KindGroup> groups) {
         return KindGroup.kinds(groups).stream()
                 .filter(FOLLOWED::contains)
-                .mapToLong(kind -> 1L << ITEMS.indexOf(kind))
+                .mapToLong(kind -> mask(ITEMS.indexOf(kind)))
                 .reduce(groups.contains(KindGroup.PLACES) ? 1L << TRIP : 0, (a, b) -> a | b);
     }
 
     /** The kinds that the code of a kind or of a group stands for; none if it is neither. */
     public static long of(String code) {
+        if (code.equals(LISTENING)) {
+            return 1L << AUDIO;
+        }
         return CODES.contains(code)
-                ? 1L << CODES.indexOf(code)
+                ? mask(CODES.indexOf(code))
                 : of(KindGroup.of(code).stream().toList());
+    }
+
+    private static long mask(int number) {
+        return (1L << number) | (CODES.get(number).equals(code(AUDIO)) ? 1L << AUDIO : 0);
     }
 }

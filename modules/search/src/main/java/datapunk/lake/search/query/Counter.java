@@ -19,7 +19,7 @@ final class Counter {
     private static final int USUAL_DAYS = 1 << 15;
 
     private final long offset;
-    private final long[] kinds = new long[Kinds.CODES.size()];
+    private final long[] kinds = new long[Kinds.COUNT];
     private final int[] usualDays = new int[USUAL_DAYS];
     private final Map<Long, Integer> otherDays = new HashMap<>();
 
@@ -44,7 +44,7 @@ final class Counter {
         Map<String, Long> byKind = new HashMap<>();
         for (int kind = 0; kind < kinds.length; kind++) {
             if (kinds[kind] > 0) {
-                byKind.put(Kinds.CODES.get(kind), kinds[kind]);
+                byKind.merge(Kinds.code(kind), kinds[kind], Long::sum);
             }
         }
         Map<LocalDate, Integer> byDay = new TreeMap<>();

@@ -64,7 +64,7 @@ record Hits(IndexSnapshot snapshot, Highlighter highlighter, boolean showsPlaces
                                 time.map(Instant::toEpochMilli).orElse(start),
                                 item.key().id())
                         .text(),
-                Kinds.CODES.get(Kinds.of(item)),
+                Kinds.code(Kinds.of(item)),
                 item.feed(),
                 time,
                 time.map(instant -> instant.atZone(local).toLocalDate()),

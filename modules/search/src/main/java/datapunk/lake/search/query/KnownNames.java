@@ -5,6 +5,7 @@ import datapunk.lake.search.index.Kinds;
 import datapunk.lake.search.syntax.FilterParser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import org.apache.lucene.search.MatchAllDocsQuery;
 import org.apache.lucene.search.Query;
 
 /** The names in the data that a caller may read. */
@@ -28,6 +29,12 @@ record KnownNames(Matcher visible, Places places, boolean showsPlaces) implement
     public boolean isInPhotos(String phrase) {
         var photos = new Matcher(visible.snapshot(), visible.filter().andKinds(Kinds.of("media")));
         return exists(photos, WordQuery.phrase(Documents.WORDS, phrase));
+    }
+
+    @Override
+    public boolean hasListening() {
+        var audio = new Matcher(visible.snapshot(), visible.filter().andKinds(Kinds.of(Kinds.LISTENING)));
+        return exists(audio, MatchAllDocsQuery.INSTANCE);
     }
 
     private static boolean exists(Matcher matcher, Query query) {

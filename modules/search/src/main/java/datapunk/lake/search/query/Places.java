@@ -1,5 +1,6 @@
 package datapunk.lake.search.query;
 
+import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.feed.FeedApi.Presence;
 import datapunk.lake.bus.store.feed.FeedItem;
 import datapunk.lake.geo.Gazetteer;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** Turns the name of a place into the times when the user was there. For one search. */
@@ -50,6 +52,12 @@ final class Places {
             this.trips = trips;
             this.bounds = bounds;
             this.cells = cells;
+        }
+
+        List<Period> visits() {
+            return IntStream.range(0, bounds.length / 2)
+                    .mapToObj(i -> new Period(bounds[2 * i], bounds[(2 * i) + 1]))
+                    .toList();
         }
 
         boolean matches(long time, Columns document) throws IOException {

@@ -53,8 +53,8 @@ record RecordFilter(long kinds, Period period, List<Places.Filter> places, long 
                         Stream.of(given.place()).filter(name -> !name.isBlank()),
                         query.values(ParsedQuery.PLACE).stream())
                 .toList();
-        if (!names.isEmpty() && !request.allowed().contains(KindGroup.PLACES)) {
-            throw invalid("This key cannot filter by place. Use a key that may read places.");
+        if (!names.isEmpty()) {
+            Requests.requirePlaces(request.allowed());
         }
         if (names.size() > MAX_PLACES) {
             throw invalid("Too many place filters. Use at most " + MAX_PLACES + ".");
@@ -79,7 +79,7 @@ record RecordFilter(long kinds, Period period, List<Places.Filter> places, long 
     }
 
     boolean matchesAll() {
-        return Long.bitCount(kinds) == Kinds.CODES.size() && period.always() && places.isEmpty();
+        return Long.bitCount(kinds) == Kinds.COUNT && period.always() && places.isEmpty();
     }
 
     boolean matches(Columns document) throws IOException {
@@ -122,7 +122,7 @@ record RecordFilter(long kinds, Period period, List<Places.Filter> places, long 
                 String groups =
                         Arrays.stream(KindGroup.values()).map(KindGroup::code).collect(Collectors.joining(", "));
                 throw invalid("Unknown kind \"" + code + "\". Use a group (" + groups + ") or a kind ("
-                        + String.join(", ", Kinds.CODES) + ").");
+                        + String.join(", ", Kinds.CODES) + ", " + Kinds.LISTENING + ").");
             }
             mask |= Kinds.of(code);
         }

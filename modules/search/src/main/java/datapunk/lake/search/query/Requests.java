@@ -1,6 +1,9 @@
 package datapunk.lake.search.query;
 
+import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchRequest;
+import datapunk.lake.model.kind.KindGroup;
+import java.util.Set;
 
 /** Refuses an invalid search before any work is done for it. */
 public final class Requests {
@@ -26,6 +29,18 @@ public final class Requests {
         }
         if (!hasText && request.like().isEmpty() && request.filters().equals(SearchRequest.Filters.NONE)) {
             throw RecordFilter.invalid("The query is empty. Enter some words or add a filter.");
+        }
+    }
+
+    /** The same for a request for the visits to a place. */
+    static void check(SearchApi.ReadVisits request) {
+        checkLength("place", request.place(), MAX_NAME_LENGTH);
+        requirePlaces(request.allowed());
+    }
+
+    static void requirePlaces(Set<KindGroup> allowed) {
+        if (!allowed.contains(KindGroup.PLACES)) {
+            throw RecordFilter.invalid("This key cannot filter by place. Use a key that may read places.");
         }
     }
 

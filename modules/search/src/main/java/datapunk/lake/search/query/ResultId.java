@@ -48,7 +48,7 @@ record ResultId(long time, UUID item) {
             long stored = columns.time(0);
             // The ID may be that of a later occurrence or visit, and a wall-clock time depends on the zone.
             boolean isNear = stored == time
-                    || Kinds.CODES.get(columns.kind()).equals("event")
+                    || Kinds.code(columns.kind()).equals("event")
                     || (columns.isWallClock() && Math.abs(stored - (double) time) < Fix.DAY)
                     || visible.snapshot().derived(doc).isPresent();
             if (isNear && columns.key().id().equals(item)) {

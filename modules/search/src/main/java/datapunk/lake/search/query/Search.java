@@ -1,5 +1,6 @@
 package datapunk.lake.search.query;
 
+import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.search.SearchApi;
 import datapunk.lake.bus.search.SearchHit;
 import datapunk.lake.bus.search.SearchHit.Match;
@@ -8,6 +9,7 @@ import datapunk.lake.bus.search.SearchRequest.Mode;
 import datapunk.lake.bus.search.SearchRequest.Sort;
 import datapunk.lake.bus.search.SearchResults;
 import datapunk.lake.bus.search.SearchStatus.State;
+import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.search.index.Documents;
 import datapunk.lake.search.index.IndexSnapshot;
@@ -101,6 +103,21 @@ public final class Search {
                 hit.source(),
                 hit.time(),
                 found.record().texts());
+    }
+
+    /** The times that a place filter matches. */
+    public static SearchApi.Visits findVisits(SearchApi.ReadVisits request, IndexSnapshot snapshot) {
+        Requests.check(request);
+        var visible = new Matcher(snapshot, RecordFilter.visible(request.allowed(), ZoneOffset.UTC));
+        List<Period> visits = new Places(visible).filter(request.place()).visits();
+        if (visits.isEmpty()) {
+            throw Fault.missing(
+                            "place-not-visited",
+                            "The timeline has no visit to a country, region, town or place of that name."
+                                    + " Check the spelling, or use dates instead.")
+                    .exception();
+        }
+        return new SearchApi.Visits(visits);
     }
 
     /** Runs it. */

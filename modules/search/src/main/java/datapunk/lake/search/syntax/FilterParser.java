@@ -42,6 +42,7 @@ public final class FilterParser {
             Map.entry("message", "emails e-mails mails"),
             Map.entry(MESSAGES, "messages nachrichten"),
             Map.entry("chats", "chats"),
+            Map.entry("posts", "posts"),
             Map.entry("call", "calls anrufe"),
             Map.entry("note", "notes notizen"),
             Map.entry("search", "searches suchen suchanfragen"),
@@ -84,6 +85,7 @@ public final class FilterParser {
     private final List<ParsedFilter> filters = new ArrayList<>();
     private boolean hasPeriod;
     private boolean startsWithKind;
+    private boolean asksForListening;
 
     /** The names in the user's data. */
     public interface Names {
@@ -98,6 +100,9 @@ public final class FilterParser {
 
         /** Whether a photo has these words. */
         boolean isInPhotos(String phrase);
+
+        /** Whether there is any play of audio. */
+        boolean hasListening();
     }
 
     private FilterParser(List<Part> parts, Names names, ZonedDateTime now) {
@@ -172,6 +177,9 @@ public final class FilterParser {
         if (parts.size() > Part.MAX_TYPED) {
             return at;
         }
+        if (asksForListening && ListeningPhrase.PARTICIPLES.contains(word(at))) {
+            return at + 1;
+        }
         int next = at == 0 ? kind() : trailingKind(at);
         next = next == at ? time(at) : next;
         next = next == at ? place(at) : next;
@@ -200,6 +208,11 @@ public final class FilterParser {
     }
 
     private int kind() {
+        int phrase = ListeningPhrase.length(words);
+        if (phrase > 0 && names.hasListening()) {
+            asksForListening = true;
+            return add(KIND, "listening", 0, phrase);
+        }
         int at = POSSESSIVE.contains(word(0)) ? 1 : 0;
         String next = word(at + 1);
         boolean hasPreposition = DURING.contains(next) || FROM.contains(next) || ABOUT.contains(next);
@@ -273,6 +286,7 @@ public final class FilterParser {
     private int place(int at) {
         boolean isArea = word(at).equals("in")
                 || (followsKind(at) && Set.of("from", "aus").contains(word(at)))
+                || (asksForListening && followsKind(at) && word(at).equals("to"))
                 || (Set.of("visit", "visited", "to").contains(word(at))
                         && Fillers.isQuestion(parts.subList(0, at + 1)));
         if (isArea || word(at).equals("at") || word(at).equals("bei")) {

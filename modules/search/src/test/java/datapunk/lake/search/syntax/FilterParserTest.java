@@ -38,6 +38,11 @@ class FilterParserTest {
             return has(phrase, "beach");
         }
 
+        @Override
+        public boolean hasListening() {
+            return true;
+        }
+
         private static boolean has(String name, String... known) {
             return Set.of(known).contains(name.toLowerCase(Locale.ROOT));
         }
@@ -93,6 +98,17 @@ class FilterParserTest {
             when did we visit Japan        | ''      | place=Japan kind=place,trip
             wann war ich zuletzt in Japan  | ''      | place=Japan kind=place,trip
             photos when I was in Tokyo     | ''      | kind=media place=Tokyo
+            What did I listen to in Japan? | ''      | kind=listening place=Japan
+            what was I listening to when I was in Japan | '' | kind=listening place=Japan
+            what did I listen to on my trip to Japan | '' | kind=listening place=Japan
+            who did I listen to most in 2019 | ''    | kind=listening time=2019-01-01/2019-12-31
+            when did I last listen to The Who | The Who | kind=listening
+            Was habe ich in Japan gehört?  | ''      | kind=listening place=Japan
+            was habe ich in Japan gekauft  | was habe ich gekauft | place=Japan
+            my top artists 2019            | ''      | kind=listening time=2019-01-01/2019-12-31
+            songs in Tokyo                 | ''      | kind=listening place=Tokyo
+            songs of experience in Tokyo   | songs of experience | place=Tokyo
+            posts about rent               | rent    | kind=posts
             The Who in Tokyo               | The Who | place=Tokyo
             x has:attachment -label:Spam   | x       | has=attachment not-label=Spam
             Subject:"my order" label:work  | ''      | subject=my order label=work

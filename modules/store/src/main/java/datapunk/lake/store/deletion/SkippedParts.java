@@ -11,7 +11,15 @@ import java.util.Set;
 final class SkippedParts {
     /** Their readers do not count what they pass over, such as sleep stages, ratings or the pictures in an MMS. */
     private static final Set<String> UNCOUNTED_FORMATS = Set.of(
-            "fit", "nmea", "swarm", "polarsteps", "google-settings", "sms-backup", "telegram", ExportLayout.ORIGINALS);
+            "browser-history",
+            "fit",
+            "nmea",
+            "swarm",
+            "polarsteps",
+            "google-settings",
+            "sms-backup",
+            "telegram",
+            ExportLayout.ORIGINALS);
 
     /** The counts of shortened texts, of Wi-Fi scans, and of the settings and commands of OwnTracks. */
     private static final Set<String> SKIPPED_ELEMENTS = Set.of(

@@ -10,6 +10,7 @@ import datapunk.lake.geo.Gazetteer;
 import datapunk.lake.geo.ZOrder;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Texts;
+import datapunk.lake.model.kind.Medium;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.SqlFaults;
 import datapunk.lake.store.query.scan.ItemScan;
@@ -131,7 +132,9 @@ final class FeedItems {
                 row.getDouble(14) == null
                         ? FeedItem.NO_CELL
                         : cell((int) (row.getDouble(14) * 1e7), (int) (row.getDouble(15) * 1e7)),
-                stay == null ? FeedItem.NO_CELL : cell(stay[0], stay[1]));
+                stay == null ? FeedItem.NO_CELL : cell(stay[0], stay[1]),
+                kind == ObservationKind.WATCH
+                        && Medium.of(text(row, 20)).filter(Medium::isAudio).isPresent());
     }
 
     private static long cell(int lon, int lat) {

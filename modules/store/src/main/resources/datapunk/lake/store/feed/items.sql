@@ -28,7 +28,8 @@ select i.n::int, i.stream, i.day, i.start, i.id, coalesce(v.payload, i.payload),
             when %2$s and i.attributes ? 'labels' then
                 array(select name #>> '{}' from jsonb_path_query(i.attributes, '$.labels[*].name ? (@ != null)') name)
        end,
-       coalesce(i.attributes ? 'attachments', false)
+       coalesce(i.attributes ? 'attachments', false),
+       case when s.kind = 'watch' then coalesce(i.attributes ->> 'medium', i.attributes ->> 'header') end
 from (
     select i.*,
            coalesce(i.t_start, nullif(i.t, '-infinity')) as start,

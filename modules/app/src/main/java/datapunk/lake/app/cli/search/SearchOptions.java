@@ -1,15 +1,13 @@
 package datapunk.lake.app.cli.search;
 
-import datapunk.lake.app.cli.options.DateArgument;
 import datapunk.lake.app.cli.options.UsageException;
-import datapunk.lake.app.cli.options.ZoneArgument;
 import datapunk.lake.bus.search.SearchRequest;
 import io.vertx.core.json.JsonObject;
-import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -35,14 +33,8 @@ final class SearchOptions {
     @Option(names = "--place", paramLabel = "PLACE", description = "A country, town or place where you were then.")
     private @Nullable String place;
 
-    @Option(names = "--from", paramLabel = "DATE", description = "First day: YYYY-MM-DD, today or yesterday.")
-    private @Nullable String from;
-
-    @Option(names = "--to", paramLabel = "DATE", description = "Last day, inclusive.")
-    private @Nullable String to;
-
-    @Option(names = "--zone", paramLabel = "ZONE", description = "Time zone of dates. Default: this computer's.")
-    private @Nullable String zone;
+    @Mixin
+    private DayRangeOptions days = new DayRangeOptions();
 
     @Option(names = "--like", paramLabel = "ID", description = "Find records that are similar to this result.")
     private @Nullable String like;
@@ -70,7 +62,7 @@ final class SearchOptions {
 
     /** The zone of dates and times. */
     ZoneId zone() {
-        return ZoneArgument.parse(zone);
+        return days.zone();
     }
 
     /** The parameters of {@code /api/search} that were given, without the zone. */
@@ -78,18 +70,11 @@ final class SearchOptions {
         if (limit != null && (limit < 1 || limit > SearchRequest.MAX_LIMIT)) {
             throw new UsageException("Invalid --limit \"" + limit + "\". Use 1 to " + SearchRequest.MAX_LIMIT + ".");
         }
-        LocalDate first = from == null ? null : DateArgument.parse(from);
-        LocalDate last = to == null ? null : DateArgument.parse(to);
-        if (first != null && last != null && last.isBefore(first)) {
-            throw new UsageException("--to (" + last + ") must not be before --from (" + first + ").");
-        }
-        JsonObject parameters = new JsonObject()
+        JsonObject parameters = days.parameters()
                 .put("q", String.join(" ", words))
                 .put("kind", String.join(",", kinds))
                 .put("person", person)
                 .put("place", place)
-                .put("from", first == null ? null : start(first))
-                .put("to", last == null ? null : start(last.plusDays(1)))
                 .put("like", like)
                 .put("mode", oneOf("--mode", mode, "words", "meaning", "hybrid"))
                 .put("parse", parse)
@@ -98,10 +83,6 @@ final class SearchOptions {
                 .put("after", after);
         parameters.getMap().values().removeIf(value -> value == null || "".equals(value));
         return parameters;
-    }
-
-    private String start(LocalDate day) {
-        return day.atStartOfDay(zone()).toInstant().toString();
     }
 
     static @Nullable String oneOf(String option, @Nullable String value, String... choices) {

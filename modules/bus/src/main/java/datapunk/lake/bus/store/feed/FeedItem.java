@@ -13,6 +13,7 @@ import java.util.List;
  * @param tags what search operators match exactly
  * @param cell the gazetteer cell of its own position, or {@link #NO_CELL}
  * @param userCell the gazetteer cell of the user's last stay on or shortly before it, or {@link #NO_CELL}
+ * @param isAudio whether it is a play of music, a podcast or an audiobook
  */
 public record FeedItem(
         FeedApi.ItemKey key,
@@ -24,7 +25,8 @@ public record FeedItem(
         String labels,
         Tags tags,
         long cell,
-        long userCell) {
+        long userCell,
+        boolean isAudio) {
     /** The start of an item without a time. */
     public static final long NO_TIME = Long.MIN_VALUE;
 

@@ -15,7 +15,7 @@ import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Finds the days that the timeline does not cover, but that have photos or messages. Days are counted from 1970. */
+/** Finds the days that the timeline does not cover, but that have photos, messages or plays. Days are counted from 1970. */
 final class OtherDays {
     /** Earlier dates are the defaults of programs. */
     private static final int FIRST_DAY = (int) LocalDate.of(1900, 1, 2).toEpochDay();
@@ -54,7 +54,7 @@ final class OtherDays {
         return days;
     }
 
-    /** The same, with the days that have only emails or chats. */
+    /** The same, with the days that have only emails, chats, posts or plays. */
     NavigableMap<Integer, List<Sighting>> findAll() {
         for (Row row : inGaps("other_messages")) {
             add(dayOf(row.getLong(0)));
