@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 
 /**
  * Takes the position out of an item that otherwise stays: its geometry, attributes about a location, and map links with
- * coordinates, in a chat also those in the text. The result is the same whether the item comes from a reader or from the database, and its payload hash
+ * coordinates, in a chat or post also those in the text. The result is the same whether the item comes from a reader or from the database, and its payload hash
  * does not depend on what was removed.
  */
 public final class PositionRedactor {
@@ -47,6 +47,8 @@ public final class PositionRedactor {
     private static final Pattern LOCATING_ENTITY = Pattern.compile(
             "\"entity_id\": ?\"((?:device_tracker|person)\\.\\w+|\\w+\\.\\w*(?:geocoded_location|ssid|wifi_connection)\\w*)\"");
 
+    private static final List<String> PLACE_OF_POST = List.of("place", "source_place");
+
     /** Saved places have the coordinates of the place, wherever the user was when saving it. */
     private static final String SAVED_PLACES = "google.places";
 
@@ -69,7 +71,13 @@ public final class PositionRedactor {
             attributes = "{" + entity.group() + "}";
         }
         Map<String, String> members = members(attributes);
-        if (item.kind().isInConversation()) {
+        boolean isPost = item.kind() == ObservationKind.POST;
+        if (isPost && members.keySet().removeAll(PLACE_OF_POST)) {
+            changed = true;
+            // Facebook's title of such a post names the place.
+            members.remove("title");
+        }
+        if (isPost || item.kind().isInConversation()) {
             texts = withoutSharedPlaces(texts, members.remove("isLocation") != null);
             changed |= !texts.equals(item.texts());
         }

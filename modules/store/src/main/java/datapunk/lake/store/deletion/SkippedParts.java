@@ -12,6 +12,9 @@ final class SkippedParts {
     /** Their readers do not count what they pass over, such as sleep stages, ratings or the pictures in an MMS. */
     private static final Set<String> UNCOUNTED_FORMATS = Set.of(
             "browser-history",
+            "x-archive",
+            "facebook-posts",
+            "instagram-posts",
             "fit",
             "nmea",
             "swarm",

@@ -31,6 +31,18 @@ class PositionRedactorTest {
                 0);
     }
 
+    @Test
+    void aCheckInLosesTheNameOfItsPlace() {
+        String attributes = """
+                {"place":"Lume","source_place":{"address":"Rua Nova 3"},"title":"Ada was at Lume.","url":"u"}""";
+        Texts texts = Texts.of("", "Lunch https://maps.app.goo.gl/aBc");
+        Item redacted = PositionRedactor.redact(
+                        item("facebook", ObservationKind.POST, Optional.empty(), texts, attributes))
+                .orElseThrow();
+        assertEquals("Lunch", redacted.texts().body());
+        assertEquals("{\"positionDeleted\":true,\"url\":\"u\"}", redacted.attributes());
+    }
+
     private static Item search(String attributes) {
         return item("google.activity", ObservationKind.SEARCH, Optional.empty(), Texts.of("ramen", ""), attributes);
     }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param isPositionDeleted whether the user has deleted its position
  * @param isWallClock whether the stored time is what a clock showed, not UTC
  * @param hasWeakTime whether a photo's time is only from its name, or only the creation time in its sidecar
- * @param isDateOnly whether a photo has a date but no time of day
+ * @param isDateOnly whether a photo, play or post has a date but no time of day
  * @param isRetimed whether the user has corrected the time of a photo
  * @param recordedZone the zone or offset that a photo or workout was recorded in, if the source has it
  * @param alternatives other instants that its time can mean, because the name of its zone is ambiguous
@@ -68,10 +68,11 @@ record Details(
     static Details of(Row row, ObservationKind kind, ItemId id) {
         String json = row.getString(ItemScan.ATTRIBUTES);
         boolean isRecorded = kind == ObservationKind.WORKOUT || kind == ObservationKind.MEDIA;
+        boolean mayBeAllDay = kind == ObservationKind.WATCH || kind == ObservationKind.POST;
         boolean isNeeded = json != null
                 && (isRecorded
                         || kind.isInConversation()
-                        || kind == ObservationKind.WATCH
+                        || mayBeAllDay
                         || json.contains("\"utcAssumed\"")
                         || json.contains("\"timeAlternatives\"")
                         || json.contains("\"floating\""));
@@ -80,17 +81,16 @@ record Details(
         String shape = row.getString(ItemScan.SHAPE);
         boolean isPoint = shape != null && shape.startsWith("{\"type\":\"Point\"");
         Optional<PlayDetails> play = kind == ObservationKind.WATCH ? PlayDetails.of(attributes) : Optional.empty();
+        boolean isAllDay = mayBeAllDay && isSet(attributes, "allDay");
         return new Details(
                 brief(row.getString(ItemScan.BODY)),
                 people == null || people.length == 0 ? "" : brief(people[0]),
                 isPoint ? shape.substring(shape.indexOf('['), shape.indexOf(']') + 1) : "",
                 kind == ObservationKind.WORKOUT ? numbers(attributes) : Map.of(),
                 json != null && json.contains("\"positionDeleted\": true"),
-                isSet(attributes, "utcAssumed")
-                        || isSet(attributes, "floating")
-                        || play.filter(PlayDetails::isWholeDay).isPresent(),
+                isSet(attributes, "utcAssumed") || isSet(attributes, "floating") || isAllDay,
                 kind == ObservationKind.MEDIA && attributes.containsKey("timeFrom"),
-                kind == ObservationKind.MEDIA && isSet(attributes, "dateOnly"),
+                isAllDay || (kind == ObservationKind.MEDIA && isSet(attributes, "dateOnly")),
                 false,
                 isRecorded ? recordedZone(attributes) : Optional.empty(),
                 alternatives(attributes),

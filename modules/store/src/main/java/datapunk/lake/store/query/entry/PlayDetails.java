@@ -11,17 +11,13 @@ import java.util.Optional;
  *
  * @param profile the member of the household who played it, or empty
  * @param isPreview whether it is a trailer or other supplement
- * @param isWholeDay whether only its date is known
  */
-record PlayDetails(Medium medium, String profile, boolean isPreview, boolean isWholeDay) {
+record PlayDetails(Medium medium, String profile, boolean isPreview) {
     /** The details in the attributes of an item of the kind {@code watch}, if it has a medium. */
     static Optional<PlayDetails> of(JsonObject attributes) {
         return Medium.of(text(attributes, attributes.containsKey("medium") ? "medium" : "header"))
                 .map(medium -> new PlayDetails(
-                        medium,
-                        Details.brief(text(attributes, "profile")),
-                        attributes.containsKey("supplemental"),
-                        attributes.containsKey("allDay")));
+                        medium, Details.brief(text(attributes, "profile")), attributes.containsKey("supplemental")));
     }
 
     private static String text(JsonObject attributes, String name) {

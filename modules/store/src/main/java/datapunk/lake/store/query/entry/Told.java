@@ -37,11 +37,7 @@ record Told(Entry entry, OptionalLong stored, Details details, boolean wholeDay)
                 Details.brief(row.getString(ItemScan.TITLE)),
                 links == null || links.length == 0 ? "" : links[0]);
         Details details = Details.of(row, kind, new ItemId(stored.orElse(ItemId.NO_TIME), entry.id()));
-        return new Told(
-                entry,
-                stored,
-                details,
-                details.play().filter(PlayDetails::isWholeDay).isPresent());
+        return new Told(entry, stored, details, kind != ObservationKind.MEDIA && details.isDateOnly());
     }
 
     /** The same as a play, if it is one. */
