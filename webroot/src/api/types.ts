@@ -331,6 +331,15 @@ export interface Entry {
   person?: string
   /** The conversation of a chat message or a call. */
   conversation?: string
+  /** What a play is of. */
+  medium?: 'music' | 'podcast' | 'audiobook' | 'video'
+  artist?: string
+  /** The member of the household who played it. */
+  profile?: string
+  /** Whether a play is a trailer or other supplement. */
+  preview?: boolean
+  /** The same for all plays of a listening session. */
+  session?: string
   at?: [lon: number, lat: number]
   /** Where the user was when a photo without a position was taken. */
   inferredAt?: [lon: number, lat: number]

@@ -2,11 +2,13 @@
   import AppWindow from '@lucide/svelte/icons/app-window'
   import CalendarCheck from '@lucide/svelte/icons/calendar-check'
   import Dumbbell from '@lucide/svelte/icons/dumbbell'
+  import Film from '@lucide/svelte/icons/film'
   import Gauge from '@lucide/svelte/icons/gauge'
   import Globe from '@lucide/svelte/icons/globe'
   import Image from '@lucide/svelte/icons/image'
   import ListChecks from '@lucide/svelte/icons/list-checks'
   import Mail from '@lucide/svelte/icons/mail'
+  import Megaphone from '@lucide/svelte/icons/megaphone'
   import MessageCircle from '@lucide/svelte/icons/message-circle'
   import Moon from '@lucide/svelte/icons/moon'
   import Music from '@lucide/svelte/icons/music'
@@ -19,6 +21,7 @@
   import { type Family, familyOf, isRoomy, type ListedEntry, nameOf, type Row, rowsOf } from '../logic/entries'
   import { entryClock, entryDay, entryZoneLabel } from '../logic/entry-time'
   import { shortDay } from '../logic/format'
+  import { playText, sessionText } from '../logic/listening'
   import { photosAmong } from '../logic/photos'
   import { sourceName } from '../logic/sources'
   import { formatRoute } from '../logic/url'
@@ -48,11 +51,12 @@
   const PHOTO_COLUMNS = 4
 
   const ICONS: Record<Family, typeof Mail> = {
-    photo: Image, mail: Mail, chat: MessageCircle, call: Phone, note: NotebookText, event: CalendarCheck, task: ListChecks, workout: Dumbbell, sleep: Moon, watch: Music, web: Globe, purchase: ShoppingBag, install: AppWindow, measure: Gauge,
+    photo: Image, mail: Mail, chat: MessageCircle, call: Phone, post: Megaphone, note: NotebookText, event: CalendarCheck, task: ListChecks, workout: Dumbbell, sleep: Moon, watch: Film, web: Globe, purchase: ShoppingBag, install: AppWindow, measure: Gauge,
   }
+  const iconOf = (e: Entry) => (e.session ? Music : ICONS[familyOf(e)])
   const roomy = $derived(isRoomy(day ?? [entries]))
-  let unfolded = $derived<Family[]>(roomy ? ['mail'] : [])
-  let whole = $state<Family[]>([])
+  let unfolded = $derived<string[]>(roomy ? ['mail'] : [])
+  let whole = $state<string[]>([])
 
   const rows = $derived(rowsOf(entries, roomy))
 
@@ -61,8 +65,8 @@
     const id = open?.id
     untrack(() => {
       const row = rows.find((r) => r.entries.some((e) => e.id === id))
-      if (row && !unfolded.includes(row.family)) unfolded = [...unfolded, row.family]
-      if (row && row.entries.findIndex((e) => e.id === id) >= MOST) whole = [...whole, row.family]
+      if (row && !unfolded.includes(row.key)) unfolded = [...unfolded, row.key]
+      if (row && row.entries.findIndex((e) => e.id === id) >= MOST) whole = [...whole, row.key]
     })
   })
 
@@ -70,7 +74,7 @@
     const family = familyOf(e)
     const title = e.title || e.text || w.entries.untitled[family]
     if (family === 'mail' && e.person) return `${nameOf(e.person)}: ${title}`
-    if (family === 'watch' && e.person) return `${e.person}, ${title}`
+    if (family === 'watch') return playText({ ...e, title })
     if (family === 'workout' && isWay && e.averageHeartRate) return w.entries.effort(e.averageHeartRate, e.energyKcal)
     if (family === 'workout') return w.entries.workout(title, e.distanceMeters)
     if (family === 'sleep') return w.entries.slept((e.end ?? e.start) - e.start)
@@ -81,7 +85,7 @@
     const notes = [isEarlier ? w.day.began(shortDay(entryDay(e, zone))) : '', entryZoneLabel(e, zone)].filter(Boolean)
     return notes.length ? ` (${notes.join(', ')})` : ''
   }
-  const toggle = (row: Row) => (unfolded = unfolded.includes(row.family) ? unfolded.filter((f) => f !== row.family) : [...unfolded, row.family])
+  const toggle = (row: Row) => (unfolded = unfolded.includes(row.key) ? unfolded.filter((f) => f !== row.key) : [...unfolded, row.key])
 
   function view(id: string) {
     const all = photosAmong(day?.flat() ?? entries)
@@ -96,7 +100,7 @@
 {/snippet}
 
 {#snippet one(e: Entry, isInner: boolean)}
-  {@const Icon = ICONS[familyOf(e)]}
+  {@const Icon = iconOf(e)}
   <li class:inner={isInner} class:open={open?.id === e.id}>
     <button onclick={(event) => onopen(e, event.currentTarget)} aria-haspopup="dialog" data-testid="entry" data-entry={e.id}>
       <time>{e.wholeDay ? '' : entryClock(e, zone)}</time><Icon size={18} strokeWidth={1.75} aria-hidden="true" /><span>{tell(e)}{timeNote(e)}</span>
@@ -124,19 +128,19 @@
       {@render one(first, false)}
       {@render strip(row)}
     {:else}
-      {@const Icon = ICONS[row.family]}
-      {@const isOpen = unfolded.includes(row.family)}
+      {@const Icon = first ? iconOf(first) : ICONS[row.family]}
+      {@const isOpen = unfolded.includes(row.key)}
       <li>
         <button onclick={() => toggle(row)} aria-expanded={isOpen} data-testid="folded">
-          <time>{first ? entryClock(first, zone) : ''}</time><Icon size={18} strokeWidth={1.75} aria-hidden="true" /><span>{w.entries.many[row.family](row.entries.length)}{first ? timeNote(first) : ''}</span>
+          <time>{first && !first.wholeDay ? entryClock(first, zone) : ''}</time><Icon size={18} strokeWidth={1.75} aria-hidden="true" /><span>{first?.session ? sessionText(row.entries) : w.entries.many[row.family](row.entries.length)}{first ? timeNote(first) : ''}</span>
         </button>
       </li>
       {@render strip(row)}
       {#if isOpen}
-        {@const shown = whole.includes(row.family) ? row.entries : row.entries.slice(0, MOST)}
+        {@const shown = whole.includes(row.key) ? row.entries : row.entries.slice(0, MOST)}
         {#each shown as e (e.id)}{@render one(e, true)}{/each}
         {#if shown.length < row.entries.length}
-          <li class="inner"><button onclick={() => (whole = [...whole, row.family])}><time></time><i></i><span class="link">{w.entries.more(row.entries.length - shown.length)}</span></button></li>
+          <li class="inner"><button onclick={() => (whole = [...whole, row.key])}><time></time><i></i><span class="link">{w.entries.more(row.entries.length - shown.length)}</span></button></li>
         {/if}
       {/if}
     {/if}

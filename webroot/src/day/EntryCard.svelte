@@ -43,6 +43,7 @@
   const links = $derived([...new Set(statements?.flatMap((s) => s.links ?? []))])
   const text = $derived(statements?.map((s) => s.text ?? '').reduce((a, b) => (b.length > a.length ? b : a), '') ?? entry.text ?? '')
   const facts = $derived<[string, string][]>([
+    ...(entry.profile ? [[w.entries.profile, entry.profile] as [string, string]] : []),
     ...(entry.distanceMeters ? [[w.entries.distance, distanceText(entry.distanceMeters)] as [string, string]] : []),
     ...(entry.movingSeconds ? [[w.entries.moving, spanText(entry.movingSeconds * 1000)] as [string, string]] : []),
     ...(entry.ascentMeters ? [[w.entries.ascent, w.entries.metres(entry.ascentMeters)] as [string, string]] : []),

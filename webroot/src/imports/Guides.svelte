@@ -3,11 +3,15 @@
   import Bike from '@lucide/svelte/icons/bike'
   import ChevronDown from '@lucide/svelte/icons/chevron-down'
   import ChevronRight from '@lucide/svelte/icons/chevron-right'
+  import Film from '@lucide/svelte/icons/film'
+  import Globe from '@lucide/svelte/icons/globe'
   import HeartPulse from '@lucide/svelte/icons/heart-pulse'
   import Image from '@lucide/svelte/icons/image'
   import Mail from '@lucide/svelte/icons/mail'
   import MapPin from '@lucide/svelte/icons/map-pin'
+  import Megaphone from '@lucide/svelte/icons/megaphone'
   import MessageCircle from '@lucide/svelte/icons/message-circle'
+  import Music from '@lucide/svelte/icons/music'
   import Route from '@lucide/svelte/icons/route'
   import Rich from '../parts/Rich.svelte'
   import { router } from '../state/router.svelte'
@@ -18,7 +22,9 @@
   const guides = [
     { icon: MapPin, ...g.android }, { icon: MapPin, ...g.iphone }, { icon: Archive, ...g.takeout }, { icon: Image, ...g.photos }, { icon: Mail, ...g.mail },
     ...[g.whatsappAndroid, g.whatsappIphone, g.messenger, g.instagram, g.sms, g.telegram].map((guide) => ({ icon: MessageCircle, ...guide })),
-    { icon: HeartPulse, ...g.apple }, { icon: HeartPulse, ...g.samsung }, { icon: Bike, ...g.strava }, { icon: Bike, ...g.garmin }, { icon: MapPin, ...g.polarsteps }, { icon: MapPin, ...g.swarm }, { icon: Route, ...g.owntracks },
+    { icon: Megaphone, ...g.x }, { icon: Megaphone, ...g.posts }, ...[g.spotify, g.listenbrainz, g.lastfm].map((guide) => ({ icon: Music, ...guide })), { icon: Film, ...g.netflix },
+    ...[g.chrome, g.firefox, g.safari].map((guide) => ({ icon: Globe, ...guide })), ...[g.apple, g.samsung, g.fitbit].map((guide) => ({ icon: HeartPulse, ...guide })),
+    { icon: Bike, ...g.strava }, { icon: Bike, ...g.garmin }, { icon: MapPin, ...g.polarsteps }, { icon: MapPin, ...g.swarm }, { icon: Route, ...g.owntracks },
     { icon: Route, ...g.gpslogger }, { icon: Route, ...g.tracks },
   ]
   /** The guide that the URL names. */

@@ -2,10 +2,10 @@ import type { Entry } from '../api/types'
 import type { Part } from './story'
 
 /** Groups of entries that are told alike. */
-export type Family = 'photo' | 'mail' | 'chat' | 'call' | 'note' | 'event' | 'task' | 'workout' | 'sleep' | 'watch' | 'web' | 'purchase' | 'install' | 'measure'
+export type Family = 'photo' | 'mail' | 'chat' | 'call' | 'post' | 'note' | 'event' | 'task' | 'workout' | 'sleep' | 'watch' | 'web' | 'purchase' | 'install' | 'measure'
 
 const FAMILIES: Record<string, Family> = {
-  media: 'photo', message: 'mail', chat: 'chat', call: 'call', note: 'note', event: 'event', task: 'task', workout: 'workout', sleep: 'sleep', watch: 'watch',
+  media: 'photo', message: 'mail', chat: 'chat', call: 'call', post: 'post', note: 'note', event: 'event', task: 'task', workout: 'workout', sleep: 'sleep', watch: 'watch',
   web_visit: 'web', search: 'web', app_use: 'web', purchase: 'purchase', install: 'install', measure: 'measure',
 }
 
@@ -33,6 +33,8 @@ export function withConversations(entries: Entry[]): ListedEntry[] {
 
 /** What stands in one row: one entry, or many of a family. */
 export interface Row {
+  /** Its listening session, or else its family. */
+  key: string
   family: Family
   at: number
   entries: ListedEntry[]
@@ -69,17 +71,18 @@ function mostUnfolded(family: Family, roomy: boolean): number {
   return family === 'photo' ? 1 : roomy && family === 'mail' ? FEW_MAILS : FEW
 }
 
-/** The rows of some entries in the order of time, folded where there are many of a family. */
+/** The rows of some entries in the order of time, folded by listening session and where there are many of a family. */
 export function rowsOf(entries: Entry[], roomy = false): Row[] {
-  const families = new Map<Family, Entry[]>()
+  const groups = new Map<string, Row>()
   for (const entry of entries) {
     const family = familyOf(entry)
-    const known = families.get(family)
-    if (known) known.push(entry)
-    else families.set(family, [entry])
+    const key = entry.session ?? family
+    const known = groups.get(key)
+    if (known) known.entries.push(entry)
+    else groups.set(key, { key, family, at: entry.start, entries: [entry] })
   }
-  const rows = [...families].flatMap(([family, all]): Row[] =>
-    all.length > mostUnfolded(family, roomy) ? [{ family, at: all[0]?.start ?? 0, entries: all }] : all.map((e) => ({ family, at: e.start, entries: [e] })))
+  const rows = [...groups.values()].flatMap((row): Row[] =>
+    row.key !== row.family || row.entries.length > mostUnfolded(row.family, roomy) ? [row] : row.entries.map((e) => ({ ...row, at: e.start, entries: [e] })))
   return rows.sort((a, b) => a.at - b.at)
 }
 

@@ -31,7 +31,8 @@ export interface ImportState {
 const SOURCES: [RegExp, () => string][] = [
   [/^google.(records|semantic|timeline|settings)/, () => w.add.sources.timeline],
   [/^(gpx|kml|tcx|fit|geojson|nmea|csv)/, () => w.add.sources.tracks],
-  [/keep/, () => w.entries.names.note], [/chrome|activity/, () => w.entries.names.web], [/youtube/, () => w.entries.names.watch],
+  [/keep/, () => w.entries.names.note], [/^netflix/, () => 'Netflix'], [/^lastfm/, () => 'Last.fm'], [/^x\b/, () => 'X'], [/^facebook/, () => 'Facebook'], [/^instagram/, () => 'Instagram'], [/^fitbit/, () => 'Fitbit'],
+  [/chrome|activity|browser/, () => w.entries.names.web], [/youtube/, () => w.entries.names.watch],
   [/photo|video/, () => w.entries.names.photo], [/^(mbox|eml|mail)/, () => w.entries.names.mail], [/^ics/, () => w.entries.names.event],
 ]
 

@@ -8,6 +8,8 @@ const BRANDS: Record<string, string> = {
   'google.youtube': 'YouTube', 'google.youtube.comments': 'YouTube', 'apple.health': 'Apple Health', 'samsung.health': 'Samsung Health', 'samsung.health.series': 'Samsung Health',
   homeassistant: 'Home Assistant', overland: 'Overland', owntracks: 'OwnTracks', polarsteps: 'Polarsteps', strava: 'Strava', swarm: 'Swarm',
   instagram: 'Instagram', messenger: 'Messenger', sms: 'SMS', telegram: 'Telegram', whatsapp: 'WhatsApp',
+  spotify: 'Spotify', 'spotify.account': 'Spotify', lastfm: 'Last.fm', 'lastfm.minutes': 'Last.fm', listenbrainz: 'ListenBrainz', netflix: 'Netflix', 'netflix.history': 'Netflix',
+  x: 'X', 'x.likes': 'X', 'x.messages': 'X', facebook: 'Facebook', chrome: 'Chrome', firefox: 'Firefox', safari: 'Safari', fitbit: 'Fitbit',
 }
 
 let liveNames = new Map<string, string>()

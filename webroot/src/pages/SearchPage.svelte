@@ -2,8 +2,10 @@
   import Search from '@lucide/svelte/icons/search'
   import { untrack } from 'svelte'
   import { searchRecord } from '../api/search'
+  import TopPlays from '../listening/TopPlays.svelte'
   import { nameOf } from '../logic/entries'
   import { dayOf, hereOn, longDay, monthYear, today } from '../logic/format'
+  import { scopeOfSearch } from '../logic/listening'
   import { NO_LOCAL_RESULTS, searchLocally } from '../logic/search-local'
   import { askedPlace, chipsOf, periodOf, requestOf } from '../logic/search-query'
   import { withOptions, withText } from '../logic/search-route'
@@ -68,6 +70,7 @@
   const asked = $derived(askedPlace(parsed))
   /** Places come with their last visit, the latest first. */
   const lastVisit = $derived(asked && !Object.values(applied).some(Boolean) ? hits.find((hit) => hit.kind === 'place' && hit.source === 'lake')?.date : undefined)
+  const listeningScope = $derived(response?.total ? scopeOfSearch(response, applied) : undefined)
   const local = $derived.by(() => {
     if (applied.person || applied.place || applied.sort || applied.like || lake.life === undefined) return NO_LOCAL_RESULTS
     const found = searchLocally(lake.life, places.all ?? [], asked ? townName(asked) : text, periodOf(applied))
@@ -115,6 +118,7 @@
   {#if isActive}
     <div class="columns">
       <div>
+        {#if listeningScope}<TopPlays scope={listeningScope} isAboveResults />{/if}
         <Results {groups} list={isList ? (hasMoreLocal ? rows.slice(0, localLimit) : rows) : undefined} {stale} />
         {#if isList && (hasMoreLocal || response?.next)}
           <p class="actions"><button class="button" aria-busy={serverSearch.loadingMore} onclick={() => (hasMoreLocal ? (localLimit += LOCAL_PAGE_SIZE) : stale || serverSearch.more())}>{s.more}</button></p>

@@ -4,6 +4,7 @@
   import type { DiaryDay } from '../api/types'
   import { boundsOfDay, discsOf, waysOf } from '../day/scene'
   import Notes from '../edit/Notes.svelte'
+  import TopPlays from '../listening/TopPlays.svelte'
   import { dayOf, dayRange, distanceText, isoOf, spanText, weekdayAndDay } from '../logic/format'
   import { boundsOf, type LonLat, viewOf } from '../logic/geo'
   import { galleryHref } from '../logic/photos'
@@ -49,6 +50,11 @@
 
   const period = $derived(trip && { from: isoOf(trip.from), to: isoOf(trip.to + 1) })
   const photos = new Loaded(() => period, photoDays)
+
+  const localBounds = $derived.by(() => {
+    const [first, last] = [days[0], days.at(-1)]
+    return first && last && { from: first.start, to: last.end }
+  })
 
   const stops = $derived(life && trip && shownTrip?.from === trip?.from ? stopsOf(life, trip, days) : [])
   const all = $derived(stops.flatMap((s) => s.days.flatMap((d) => d.parts)))
@@ -113,6 +119,7 @@
           </li>
         {/each}
       </ol>
+      {#if period && shownTrip?.from === trip.from}<TopPlays scope={period} bounds={localBounds} />{/if}
     </Sheet>
   {:else if life}
     <Sheet label={w.trip.unknown}><p class="above"></p><h1>{w.trip.unknown}</h1><p><a class="link" href="#/trips">{w.trip.all}</a></p></Sheet>

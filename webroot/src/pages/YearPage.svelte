@@ -1,5 +1,6 @@
 <script lang="ts">
   import { journeys } from '../life/scene'
+  import TopPlays from '../listening/TopPlays.svelte'
   import { count, dayMonth, distanceText, isoOf, monthNames, weekdayLetters } from '../logic/format'
   import { startOfYear } from '../logic/life'
   import { locale } from '../logic/locale'
@@ -123,6 +124,7 @@
         </ul>
       </section>
     </div>
+    <TopPlays scope={days} />
     {#if width}<Highlights filter={days} columns={isPhone ? 3 : 8} rows={isPhone ? 3 : 2} />{/if}
     {#if isPhone}<p class="actions">{@render picture()}</p>{/if}
   {:else if life !== undefined}

@@ -8,7 +8,7 @@
   /** Example queries and the query syntax, for an empty search. */
   const life = $derived(lake.life)
   const town = $derived(life?.towns[life.trips.flatMap((trip) => trip.stops).sort((a, b) => b.nights - a.nights)[0]?.town ?? 0]?.name || 'Paris')
-  const examples = $derived(w.search.examples(town, yearOf(life?.last ?? today())))
+  const examples = $derived(w.search.examples(town, yearOf(life?.last ?? today())).concat(lake.summary?.features['watch'] ? [w.listening.example(town)] : []))
 </script>
 
 <div class="sections" data-testid="search-help">

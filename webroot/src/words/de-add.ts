@@ -6,7 +6,7 @@ const records = (n: number): string => plural(n, 'Datensatz', 'Datensätze')
 const KINDS: Record<string, [one: string, many: string]> = {
   fix: ['Punkt', 'Punkte'], stay: ['Aufenthalt', 'Aufenthalte'], move: ['Strecke', 'Strecken'], path: ['Route', 'Routen'], place: ['gespeicherter Ort', 'gespeicherte Orte'],
   note: ['Notiz', 'Notizen'], web_visit: ['besuchte Webseite', 'besuchte Webseiten'], workout: ['Training', 'Trainings'], memory: ['Erinnerung', 'Erinnerungen'],
-  chat: ['Chatnachricht', 'Chatnachrichten'], call: ['Anruf', 'Anrufe'],
+  chat: ['Chatnachricht', 'Chatnachrichten'], call: ['Anruf', 'Anrufe'], post: ['Beitrag', 'Beiträge'],
 }
 
 export const add: typeof import('./en-add').add = {
@@ -90,6 +90,56 @@ export const add: typeof import('./en-add').add = {
       name: 'Telegram',
       steps: ['Öffne in *Telegram Desktop* Einstellungen › Erweitert › *Telegram-Daten exportieren*.', 'Wähle die gewünschten Chats und Medien und das Format *Maschinenlesbares JSON*, nicht HTML.', 'Ziehe den ganzen Ordner mit *result.json* hierher.'],
       about: 'Dauert Minuten bis Stunden. Auf einem neuen Gerät lässt Telegram dich unter Umständen einen Tag warten. Geheime Chats sind nicht enthalten.',
+    },
+    x: {
+      name: 'X (Twitter)',
+      steps: ['Öffne Einstellungen und Datenschutz › Dein Account › *Ein Archiv deiner Daten herunterladen*.', 'Bestätige deine Identität und klicke auf *Archiv anfordern*.', 'Lade die ZIP-Datei herunter, sobald X dich benachrichtigt, und ziehe sie hierher.'],
+      about: 'Dauert einen Tag oder länger. Enthält Beiträge, Direktnachrichten und „Gefällt mir“-Angaben. Letztere haben kein Datum, und Direktnachrichten nennen Personen nur mit ihrer Nummer.',
+    },
+    posts: {
+      name: 'Beiträge auf Facebook und Instagram',
+      steps: ['Öffne auf accountscenter.facebook.com oder accountscenter.instagram.com Deine Informationen und Berechtigungen › *Deine Informationen exportieren*.', 'Wähle ein Profil, den Export auf dein Gerät, *Beiträge* (Instagram: *Medien*), den gesamten Zeitraum und das Format *JSON*, nicht HTML.', 'Lade die ZIP-Dateien herunter und ziehe sie hierher.'],
+      about: 'Dauert Minuten bis Tage. Die Bilder erscheinen unter Fotos.',
+    },
+    spotify: {
+      name: 'Spotify',
+      steps: ['Öffne *spotify.com/account/privacy* und scrolle zu *Deine Daten herunterladen*.', 'Wähle *Erweiterter Streamingverlauf*, fordere ihn an und bestätige die E-Mail.', 'Lade nach der zweiten E-Mail die ZIP-Datei herunter und ziehe sie hierher.'],
+      about: 'Dauert bis zu 30 Tage. Die schnelleren „Kontodaten“ umfassen nur etwa ein Jahr. Du kannst beides importieren: Jede Wiedergabe erscheint einmal.',
+    },
+    listenbrainz: {
+      name: 'ListenBrainz',
+      steps: ['Öffne *listenbrainz.org/settings/export* und starte einen Export.', 'Lade die fertige ZIP-Datei herunter und ziehe sie hierher.'],
+      about: 'Enthält alle Wiedergaben. Was auch Spotify oder Last.fm hat, erscheint einmal.',
+    },
+    lastfm: {
+      name: 'Last.fm',
+      steps: ['Speichere deine Scrobbles mit dem Werkzeug eines Drittanbieters als JSON oder CSV, etwa mit *lastfm.ghan.nl/export*.', 'Ziehe die Datei hierher.'],
+      about: 'Solche Werkzeuge brauchen nur deinen Benutzernamen. Dein Hörverlauf muss währenddessen öffentlich sein.',
+    },
+    netflix: {
+      name: 'Netflix',
+      steps: ['Öffne *netflix.com/account/getmyinfo*, sende die Anfrage und bestätige die E-Mail.', 'Lade die fertige ZIP-Datei herunter und ziehe sie hierher.'],
+      about: 'Dauert bis zu 30 Tage und enthält alle Profile des Haushalts. Nur Titel und Tage bekommst du sofort unter Konto › Profile › Titelverlauf › Alle herunterladen.',
+    },
+    chrome: {
+      name: 'Chrome, Edge, Brave und Vivaldi',
+      steps: ['Öffne *chrome://version* und notiere den *Profilpfad*.', 'Beende den Browser vollständig.', 'Ziehe die Datei *History* aus diesem Ordner hierher.'],
+      about: 'Chrome speichert nur etwa 90 Tage, wiederhole das also ab und zu. Besuche, die auch Google Takeout hat, erscheinen einmal.',
+    },
+    firefox: {
+      name: 'Firefox',
+      steps: ['Öffne *about:support* und dort den *Profilordner*.', 'Beende Firefox vollständig, damit es die letzten Besuche speichert.', 'Ziehe die Datei *places.sqlite* aus diesem Ordner hierher.'],
+      about: 'Enthält Besuche, aber keine Lesezeichen.',
+    },
+    safari: {
+      name: 'Safari',
+      steps: ['Beende Safari vollständig.', 'Wähle im Finder Gehe zu › Gehe zum Ordner und gib *~/Library/Safari* ein.', 'Kopiere *History.db* auf den Schreibtisch und ziehe die Kopie hierher.'],
+      about: 'Safari speichert standardmäßig ein Jahr.',
+    },
+    fitbit: {
+      name: 'Fitbit',
+      steps: ['Öffne *takeout.google.com*, klicke auf *Auswahl aufheben* und wähle *Fitbit* oder *Google Health*.', 'Erstelle den Export, lade die ZIP-Dateien herunter und ziehe sie hierher.'],
+      about: 'Dauert Minuten bis Stunden. Enthält Schritte, Puls, Schlaf, Gewicht und Trainings. Die meisten Dateien haben keine Zeitzone: Prüfe die Details des Imports.',
     },
     apple: {
       name: 'Apple Health',
@@ -226,9 +276,10 @@ export const add: typeof import('./en-add').add = {
     photos: { name: 'Fotos', within: 'Fotos', about: 'Fotos und Videos' },
     mail: { name: 'E-Mails', within: 'E-Mails', about: 'E-Mails und Kommentare' },
     chats: { name: 'Chats', within: 'Chats', about: 'Chatnachrichten, SMS und Anrufe' },
+    posts: { name: 'Beiträge', within: 'Beiträge', about: 'Beiträge auf X, Facebook und Instagram' },
     appointments: { name: 'Kalender', within: 'Kalenderdaten', about: 'Termine und Aufgaben' },
     contacts: { name: 'Kontakte', within: 'Kontakte', about: 'Adressbücher' },
-    web: { name: 'Webverlauf', within: 'Webverlauf', about: 'Seiten, Suchen, Videos und Käufe' },
+    web: { name: 'Webverlauf', within: 'Webverlauf', about: 'Seiten, Suchen, Videos, Musik und Käufe' },
     documents: { name: 'Dokumente', within: 'Dokumente', about: 'Notizen und andere Textdateien' },
     devices: { name: 'Geräte', within: 'Gerätedaten', about: 'Einstellungen, Apps und Akku' },
   },

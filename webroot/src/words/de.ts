@@ -8,6 +8,7 @@ import { geofences } from './de-geofences'
 import { live } from './de-live'
 import { photos } from './de-photos'
 import { chats } from './de-chats'
+import { listening } from './de-listening'
 import { mail } from './de-mail'
 import { immich } from './de-immich'
 import { items } from './de-items'
@@ -118,7 +119,7 @@ export const de: Words = {
     atHome: 'zu Hause',
     lastSeen: 'letzter bekannter Standort',
     fromPhotos: 'laut Fotos',
-    onlyEntries: 'Fotos oder Nachrichten',
+    onlyEntries: 'Fotos, Nachrichten oder Musik',
     daysByTown: 'Tage pro Stadt',
     distance: 'Entfernung',
     fromHome: (metres) => `${distanceText(metres)} von zu Hause`,
@@ -337,7 +338,7 @@ export const de: Words = {
     less: (metres, year) => `${distanceText(metres)} weniger als ${year}`,
     travelled: 'zurückgelegt',
     towns: (n, slept) => `${n === 1 ? 'Stadt' : 'Städte'} ${slept ? 'mit Übernachtung' : 'besucht'}`,
-    onlyEntries: 'Fotos oder Nachrichten',
+    onlyEntries: 'Fotos, Nachrichten oder Musik',
     countries: (n) => (n === 1 ? 'Land' : 'Länder'),
     noRoutes: 'In diesem Jahr wurden keine Wege aufgezeichnet.',
     daysEach: 'Tage pro Stadt',
@@ -384,6 +385,7 @@ export const de: Words = {
   photos,
   mail,
   chats,
+  listening,
   people,
   items,
   immich,

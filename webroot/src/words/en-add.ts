@@ -85,6 +85,56 @@ export const add = {
       steps: ['In *Telegram Desktop*, go to Settings › Advanced › *Export Telegram data*.', 'Select the chats and media you want, and the format *Machine-readable JSON*, not HTML.', 'Drop the whole folder that contains *result.json* here.'],
       about: 'Takes minutes to hours. On a new device, Telegram may make you wait a day. Secret chats are not included.',
     },
+    x: {
+      name: 'X (Twitter)',
+      steps: ['Go to Settings and privacy › Your account › *Download an archive of your data*.', 'Confirm your identity and click *Request archive*.', 'When X notifies you, download the ZIP file and drop it here.'],
+      about: 'Takes a day or more. Includes posts, direct messages and likes. Likes have no date, and direct messages name people only by number.',
+    },
+    posts: {
+      name: 'Facebook and Instagram posts',
+      steps: ['On accountscenter.facebook.com or accountscenter.instagram.com, go to Your information and permissions › *Export your information*.', 'Choose a profile, export to your device, and select *Posts* (Instagram: *Media*), all time and the format *JSON*, not HTML.', 'Download the ZIP files and drop them here.'],
+      about: 'Takes minutes to days. The pictures appear under Photos.',
+    },
+    spotify: {
+      name: 'Spotify',
+      steps: ['Open *spotify.com/account/privacy* and scroll to *Download your data*.', 'Select *Extended streaming history*, request it, and confirm the email.', 'When the second email arrives, download the ZIP file and drop it here.'],
+      about: 'Takes up to 30 days. The quicker “Account data” covers only about a year. You can import both: each play is shown once.',
+    },
+    listenbrainz: {
+      name: 'ListenBrainz',
+      steps: ['Open *listenbrainz.org/settings/export* and start an export.', 'Download the ZIP file when it is ready, and drop it here.'],
+      about: 'Includes all listens. Those that Spotify or Last.fm also has are shown once.',
+    },
+    lastfm: {
+      name: 'Last.fm',
+      steps: ['Save your scrobbles as JSON or CSV with a third-party tool, such as *lastfm.ghan.nl/export*.', 'Drop the file here.'],
+      about: 'Such tools need only your user name, and your recent listening must be public while they run.',
+    },
+    netflix: {
+      name: 'Netflix',
+      steps: ['Open *netflix.com/account/getmyinfo*, submit the request and confirm the email.', 'When it is ready, download the ZIP file and drop it here.'],
+      about: 'Takes up to 30 days, and includes every profile of the household. For titles and dates only, use Account › Profiles › Viewing activity › Download all.',
+    },
+    chrome: {
+      name: 'Chrome, Edge, Brave and Vivaldi',
+      steps: ['Open *chrome://version* and note the *Profile Path*.', 'Quit the browser completely.', 'Drop the file *History* from that folder here.'],
+      about: 'Chrome keeps only about 90 days, so repeat this now and then. Visits that Google Takeout also has are shown once.',
+    },
+    firefox: {
+      name: 'Firefox',
+      steps: ['Open *about:support* and open the *Profile Folder*.', 'Quit Firefox completely, so that it saves the latest visits.', 'Drop the file *places.sqlite* from that folder here.'],
+      about: 'Includes visits, but not bookmarks.',
+    },
+    safari: {
+      name: 'Safari',
+      steps: ['Quit Safari completely.', 'In Finder, choose Go › Go to Folder and enter *~/Library/Safari*.', 'Copy *History.db* to your desktop and drop the copy here.'],
+      about: 'By default, Safari keeps one year.',
+    },
+    fitbit: {
+      name: 'Fitbit',
+      steps: ['Open *takeout.google.com*, click *Deselect all* and select *Fitbit* or *Google Health*.', 'Create the export, download the ZIP files and drop them here.'],
+      about: 'Takes minutes to hours. Includes steps, heart rate, sleep, weight and workouts. Most files have no time zone: check the import’s details.',
+    },
     apple: {
       name: 'Apple Health',
       steps: ['On your iPhone, open Health and tap your profile picture.', 'Tap *Export All Health Data* and keep the app open until it finishes.', 'Copy *export.zip* to this device and drop it here.'],
@@ -230,9 +280,10 @@ export const add = {
     photos: { name: 'Photos', within: 'photos', about: 'Photos and videos' },
     mail: { name: 'Emails', within: 'emails', about: 'Emails and comments' },
     chats: { name: 'Chats', within: 'chats', about: 'Chat messages, SMS and calls' },
+    posts: { name: 'Posts', within: 'posts', about: 'Posts on X, Facebook and Instagram' },
     appointments: { name: 'Calendar', within: 'calendar data', about: 'Events and tasks' },
     contacts: { name: 'Contacts', within: 'contacts', about: 'Address books' },
-    web: { name: 'Web history', within: 'web history', about: 'Pages, searches, videos and purchases' },
+    web: { name: 'Web history', within: 'web history', about: 'Pages, searches, videos, music and purchases' },
     documents: { name: 'Documents', within: 'documents', about: 'Notes and other text files' },
     devices: { name: 'Devices', within: 'device data', about: 'Settings, apps and battery' },
   } as Record<string, { name: string; within: string; about: string }>,

@@ -33,7 +33,7 @@ export const search = {
   kinds: {
     day: ['Date', 'Dates'], town: ['Town', 'Towns'], place: ['Place', 'Places'], trip: ['Trip', 'Trips'], page: ['Page', 'Go to'],
     message: ['Email', 'Emails'], note: ['Note', 'Notes'], event: ['Event', 'Events'], task: ['Task', 'Tasks'], contact: ['Contact', 'Contacts'], document: ['Document', 'Documents'],
-    chat: ['Chat message', 'Chats'], call: ['Call', 'Calls'],
+    chat: ['Chat message', 'Chats'], call: ['Call', 'Calls'], post: ['Post', 'Posts'], listening: ['Play', 'Music and podcasts'],
     media: ['Photo', 'Photos'], web_visit: ['Web page', 'Web pages'], search: ['Search', 'Searches'], watch: ['Video or song', 'Videos and music'], app_use: ['App activity', 'App activity'],
     purchase: ['Purchase', 'Purchases'], install: ['Installed app', 'Installed apps'], workout: ['Workout', 'Workouts'], sleep: ['Sleep', 'Sleep'], measure: ['Measurement', 'Measurements'],
     memory: ['Album or journey', 'Albums and journeys'], stay: ['Imported visit', 'Imported visits'], move: ['Imported route', 'Imported routes'], path: ['Track', 'Tracks'],

@@ -8,6 +8,7 @@ import { geofences } from './en-geofences'
 import { live } from './en-live'
 import { photos } from './en-photos'
 import { chats } from './en-chats'
+import { listening } from './en-listening'
 import { mail } from './en-mail'
 import { immich } from './en-immich'
 import { items } from './en-items'
@@ -111,7 +112,7 @@ export const en = {
     atHome: 'at home',
     lastSeen: 'last known location',
     fromPhotos: 'according to photos',
-    onlyEntries: 'photos or messages',
+    onlyEntries: 'photos, messages or plays',
     daysByTown: 'Days per town',
     distance: 'Distance',
     fromHome: (metres: number) => `${distanceText(metres)} from home`,
@@ -334,7 +335,7 @@ export const en = {
     less: (metres: number, year: number) => `${distanceText(metres)} less than in ${year}`,
     travelled: 'travelled',
     towns: (n: number, slept: boolean) => `${n === 1 ? 'town' : 'towns'} ${slept ? 'slept in' : 'visited'}`,
-    onlyEntries: 'Photos or messages',
+    onlyEntries: 'Photos, messages or plays',
     countries: (n: number): string => (n === 1 ? 'country' : 'countries'),
     noRoutes: 'No routes were recorded in this year.',
     daysEach: 'Days per town',
@@ -381,6 +382,7 @@ export const en = {
   photos,
   mail,
   chats,
+  listening,
   people,
   items,
   immich,

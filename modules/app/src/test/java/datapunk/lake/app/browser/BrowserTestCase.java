@@ -1,5 +1,7 @@
 package datapunk.lake.app.browser;
 
+import datapunk.lake.app.client.LakeClient;
+import datapunk.lake.app.e2e.Await;
 import datapunk.lake.app.e2e.LakeUnderTest;
 import datapunk.lake.app.e2e.SampleYear;
 import datapunk.lake.testkit.FreePorts;
@@ -76,6 +78,16 @@ abstract class BrowserTestCase {
     void stopLake() {
         if (lake != null) {
             lake.close();
+        }
+    }
+
+    /** Imports a file or folder, and waits for the end. */
+    void load(Path path) {
+        try (LakeClient client = lake.newClient()) {
+            String id = client.startImport(List.of(path));
+            Await.until(
+                    "the import is done",
+                    () -> client.ledger(id).getString("status").equals("done"));
         }
     }
 

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Route;
-import datapunk.lake.app.client.LakeClient;
-import datapunk.lake.app.e2e.Await;
 import datapunk.lake.sample.picture.Landscape;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,15 +75,6 @@ class ChatsPageIT extends BrowserTestCase {
                         + (i % 3 == 0 ? " - Robin" : " - Ada") + ": Number " + i + "." + " And so on.".repeat(i % 11)
                         + "\n")
                 .collect(Collectors.joining());
-    }
-
-    private void load(Path path) {
-        try (LakeClient client = lake.newClient()) {
-            String id = client.startImport(List.of(path));
-            Await.until(
-                    "the import is done",
-                    () -> client.ledger(id).getString("status").equals("done"));
-        }
     }
 
     private BrowserSession open(Screen screen, String hash) {

@@ -1,0 +1,20 @@
+import { plural, spanText } from '../logic/format'
+
+const plays = (n: number): string => plural(n, 'Wiedergabe', 'Wiedergaben')
+
+export const listening: typeof import('./en-listening').listening = {
+  title: 'Gehört',
+  lists: { artists: 'Top-Künstler', tracks: 'Top-Titel', shows: 'Podcasts und Hörbücher' },
+  total: (n, ms, isPartial) => `${plays(n)}${ms ? `, ${isPartial ? 'mindestens ' : ''}${spanText(ms)}` : ''}.`,
+  skipped: (n) => `Nicht gezählt: ${plays(n)} unter 30 Sekunden.`,
+  plays,
+  all: 'Alle Wiedergaben',
+  more: 'Mehr anzeigen',
+  fewer: 'Weniger anzeigen',
+  retry: 'Erneut versuchen',
+  session: (ms, n, names, others) =>
+    `${plays(n)} in ${spanText(ms)}${names.length ? `: ${names.join(', ')}` : ''}${others ? ` und ${plural(others, 'weiterer', 'weitere')}` : ''}`,
+  example: (town) => [`was habe ich in ${town} gehört`, 'Deine Top-Künstler und -Titel dort'],
+  preview: 'Vorschau',
+  profile: (name) => `Profil ${name}`,
+}

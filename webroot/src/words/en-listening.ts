@@ -1,0 +1,19 @@
+import { count, plural, spanText } from '../logic/format'
+
+/** Listening sessions, and the most played artists and tracks. */
+export const listening = {
+  title: 'Listening',
+  lists: { artists: 'Top artists', tracks: 'Top tracks', shows: 'Podcasts and audiobooks' },
+  total: (plays: number, ms: number, isPartial: boolean) => `${plural(plays, 'play')}${ms ? `, ${isPartial ? 'at least ' : ''}${spanText(ms)}` : ''}.`,
+  skipped: (n: number) => `Not counted: ${plural(n, 'play')} of under 30 seconds.`,
+  plays: (n: number) => plural(n, 'play'),
+  all: 'All plays',
+  more: 'Show more',
+  fewer: 'Show less',
+  retry: 'Try again',
+  session: (ms: number, plays: number, names: string[], others: number) =>
+    `${plural(plays, 'play')} in ${spanText(ms)}${names.length ? `: ${names.join(', ')}` : ''}${others ? ` and ${count(others)} more` : ''}`,
+  example: (town: string): [query: string, meaning: string] => [`what did I listen to in ${town}`, 'Your top artists and tracks there'],
+  preview: 'preview',
+  profile: (name: string) => `profile ${name}`,
+}
