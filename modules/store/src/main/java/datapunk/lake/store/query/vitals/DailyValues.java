@@ -5,19 +5,18 @@ import datapunk.lake.model.Fix;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.table.MeasurementTable;
 import datapunk.lake.store.block.DaySlice;
-import datapunk.lake.store.query.scan.ItemScan;
 import datapunk.lake.store.query.scan.LakeSnapshot;
 import datapunk.lake.store.query.scan.SeriesScan;
 import datapunk.lake.store.query.scan.SeriesScan.SourceDay;
 import datapunk.lake.store.rollup.Rollup;
 import datapunk.lake.store.rollup.RollupConsumer;
-import io.vertx.sqlclient.Row;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Reads one value per local day for a kind of health data. */
@@ -28,6 +27,9 @@ final class DailyValues {
     private static final int MARGIN = 2;
 
     private static final long QUARTER = RollupConsumer.QUARTER * 60_000L;
+
+    /** Their measurements are stored with the date and time on the user's clock, as if that were UTC. */
+    private static final Set<String> WALL_CLOCK_FEEDS = Set.of("fitbit.local", "fitbit.day");
 
     private final LakeSnapshot snapshot;
     private final LocalCalendar calendar;
@@ -71,10 +73,18 @@ final class DailyValues {
     private void countQuarters(SourceDay<Rollup> day, Map<Integer, DayCounter> counters) {
         Rollup rollup = day.content();
         for (int i = 0; i < rollup.size(); i++) {
-            long start = day.day() * Fix.DAY + rollup.at()[i] * QUARTER;
+            long start = start(day, i);
             counters.computeIfAbsent(calendar.dayOf(start), _ -> new DayCounter())
                     .add(day.feed(), start, start + QUARTER, rollup.sum()[i]);
         }
+    }
+
+    /** The instant at which a quarter hour of a day starts. */
+    private long start(SourceDay<Rollup> day, int index) {
+        long sinceMidnight = day.content().at()[index] * QUARTER;
+        return WALL_CLOCK_FEEDS.contains(day.feed())
+                ? Math.min(calendar.start(day.day()) + sinceMidnight, calendar.start(day.day() + 1) - QUARTER)
+                : (day.day() * Fix.DAY) + sinceMidnight;
     }
 
     /** A long sample belongs to the day of its middle, so that a day's total from another time zone keeps its date. */
@@ -106,10 +116,10 @@ final class DailyValues {
         return days;
     }
 
-    private static void addQuarters(SourceDay<Rollup> day, Map<Long, Mean> quarters) {
+    private void addQuarters(SourceDay<Rollup> day, Map<Long, Mean> quarters) {
         Rollup rollup = day.content();
         for (int i = 0; i < rollup.size(); i++) {
-            quarters.computeIfAbsent(day.day() * Fix.DAY / QUARTER + rollup.at()[i], _ -> new Mean())
+            quarters.computeIfAbsent(Math.floorDiv(start(day, i), QUARTER), _ -> new Mean())
                     .add(rollup.n()[i], rollup.sum()[i], rollup.min()[i], rollup.max()[i]);
         }
     }
@@ -129,11 +139,7 @@ final class DailyValues {
     }
 
     private List<Nights.Night> nights(Period period) {
-        List<Nights.Span> spans = new ArrayList<>();
-        for (Row row : snapshot.rows("vital_sleep", ItemScan.time(period.from()), ItemScan.time(period.to()))) {
-            spans.add(new Nights.Span(row.getLong(0), row.getLong(1), Nights.State.of(row.getString(2))));
-        }
-        return Nights.of(spans);
+        return Nights.of(SleepRecords.read(snapshot, period, calendar));
     }
 
     /** A night counts on the day when it ends. */

@@ -35,7 +35,7 @@ final class DayCounter {
                 .mapToLong(Sample::start)
                 .min()
                 .orElse(0);
-        List<List<Sample>> ranked = new ArrayList<>(sources.values());
+        List<List<Sample>> ranked = withoutCopies();
         ranked.sort(Comparator.comparingDouble(DayCounter::sum).reversed());
         var covered = new BitSet();
         double total = 0;
@@ -53,6 +53,15 @@ final class DayCounter {
             covered.or(own);
         }
         return total;
+    }
+
+    /** Fitbit's feeds are copies of each other whose times may be shifted, so they never fill each other's gaps. */
+    private List<List<Sample>> withoutCopies() {
+        List<List<Sample>> kept = new ArrayList<>();
+        List<List<Sample>> copies = new ArrayList<>();
+        sources.forEach((source, samples) -> (source.startsWith("fitbit") ? copies : kept).add(samples));
+        copies.stream().max(Comparator.comparingDouble(DayCounter::sum)).ifPresent(kept::add);
+        return kept;
     }
 
     private static double sum(List<Sample> samples) {

@@ -33,26 +33,31 @@ final class Nights {
                 case "deep sleep" -> DEEP;
                 case "rem sleep" -> REM;
                 case "light sleep" -> LIGHT;
-                case "awake", "sleep awake", "out of bed" -> AWAKE;
+                case "awake", "restless", "sleep awake", "out of bed" -> AWAKE;
                 case "in bed" -> IN_BED;
                 default -> ASLEEP;
             };
         }
     }
 
-    /** A sleep record. Times are UTC milliseconds. */
-    record Span(long start, long end, State state) {}
+    /** A sleep record. Times are UTC milliseconds. @param awake waking time at unknown moments within it */
+    record Span(long start, long end, State state, long awake) {
+        Span(long start, long end, State state) {
+            this(start, end, state, 0);
+        }
+    }
 
     /** The states that only a device with sleep phases reports. */
     static final List<State> PHASES = List.of(State.LIGHT, State.DEEP, State.REM, State.AWAKE);
 
-    /** A night or nap. Its spans are in order and do not overlap. */
-    record Night(long start, long end, List<Span> spans) {
+    /** A night or nap. Its spans are in order and do not overlap. @param awake see {@link Span} */
+    record Night(long start, long end, List<Span> spans, long awake) {
         long millis(State state) {
-            return spans.stream()
+            long placed = spans.stream()
                     .filter(span -> span.state() == state)
                     .mapToLong(span -> span.end() - span.start())
                     .sum();
+            return placed + (state == State.AWAKE ? awake : 0) - (state == State.ASLEEP ? awake : 0);
         }
 
         long asleep() {
@@ -110,6 +115,8 @@ final class Nights {
             open.remove(edge.state(), 0);
             previous = edge.time();
         }
-        return new Night(spans.getFirst().start(), end, resolved);
+        boolean hasPhases = resolved.stream().anyMatch(span -> PHASES.contains(span.state()));
+        long awake = hasPhases ? 0 : spans.stream().mapToLong(Span::awake).sum();
+        return new Night(spans.getFirst().start(), end, resolved, awake);
     }
 }
