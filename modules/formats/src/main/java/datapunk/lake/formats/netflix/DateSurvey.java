@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Chooses one date order for a history. It is the one with the most valid dates, then the one that keeps the rows sorted,
+ * Chooses one date order for a file. It is the one with the most valid dates, then the one that keeps the rows sorted,
  * and then the usual one for the way the dates are written.
  */
 final class DateSurvey {
@@ -50,7 +50,7 @@ final class DateSurvey {
     }
 
     void add(ViewingDate date) {
-        looksAmerican |= date.separator() == '/' && !date.isPadded();
+        looksAmerican |= date.looksAmerican();
         candidates.forEach(candidate -> candidate.add(date));
     }
 

@@ -6,7 +6,6 @@ import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
-import datapunk.lake.formats.TimestampParser;
 import datapunk.lake.formats.csv.CsvHead;
 import datapunk.lake.formats.csv.CsvTable;
 import datapunk.lake.formats.playback.Play;
@@ -51,7 +50,7 @@ public final class NetflixActivityReader implements FormatReader {
 
     @Override
     public Set<ReadOptions.Option> options() {
-        return Set.of(ReadOptions.Option.ENCODING);
+        return Set.of(ReadOptions.Option.DATE_ORDER, ReadOptions.Option.ENCODING);
     }
 
     @Override
@@ -61,8 +60,11 @@ public final class NetflixActivityReader implements FormatReader {
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        CsvTable table = CsvTable.of(content, sink);
-        table.nextAsColumns();
+        // A spreadsheet that saved the file has rewritten its dates.
+        DatedTable.read(content, sink, START, (table, order) -> write(table, order, sink));
+    }
+
+    private static void write(CsvTable table, ReadOptions.DateOrder order, Sink sink) throws IOException {
         var columns = new Columns(
                 table.column(PROFILE),
                 table.column(START),
@@ -73,7 +75,7 @@ public final class NetflixActivityReader implements FormatReader {
         int device = table.column("Device Type");
         while (table.nextComplete(table.columns().size())) {
             sink.count("plays");
-            OptionalLong start = TimestampParser.millis(table.get(columns.start()));
+            OptionalLong start = ViewingDate.instant(table.get(columns.start()), order);
             String duration = table.get(columns.duration());
             long millis = millis(duration);
             if (start.isEmpty()) {

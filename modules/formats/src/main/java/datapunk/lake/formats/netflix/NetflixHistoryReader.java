@@ -10,19 +10,17 @@ import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.chat.RecentCounts;
 import datapunk.lake.formats.csv.CsvHead;
 import datapunk.lake.formats.csv.CsvTable;
-import datapunk.lake.formats.csv.RewindableInput;
 import datapunk.lake.formats.health.CalendarDay;
 import datapunk.lake.formats.playback.Play;
 import datapunk.lake.model.Feed;
 import datapunk.lake.model.Span;
 import datapunk.lake.model.kind.Medium;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Reads the short viewing history of one profile. It reads the file twice, because all dates decide their order. */
+/** Reads the short viewing history of one profile. */
 public final class NetflixHistoryReader implements FormatReader {
     private static final Feed FEED = CalendarDay.feed("netflix.history");
     private static final long DAY = 86_400_000;
@@ -60,40 +58,17 @@ public final class NetflixHistoryReader implements FormatReader {
                 && table.rows().getFirst().size() == 2
                 && table.rows().stream()
                         .flatMap(List::stream)
-                        .anyMatch(cell -> ViewingDate.parse(cell).isPresent());
+                        .flatMap(cell -> ViewingDate.parse(cell).stream())
+                        .anyMatch(date -> date.seconds().isEmpty());
         return isHistory ? 80 : 0;
     }
 
     @Override
     public void read(Content content, Sink sink) throws IOException {
-        var twice = new RewindableInput(content.bytes());
-        try {
-            DateOrder order =
-                    survey(twice, content.options()).decide(content.options().dateOrder(), sink);
-            twice.rewind();
-            write(CsvTable.of(twice, content.options(), sink), order, sink);
-        } finally {
-            twice.release();
-        }
-    }
-
-    private static DateSurvey survey(InputStream in, ReadOptions options) {
-        var survey = new DateSurvey();
-        try {
-            CsvTable table = CsvTable.of(in, options, null);
-            table.nextAsColumns();
-            int date = table.column(DATE);
-            while (table.nextComplete(2)) {
-                ViewingDate.parse(table.get(date)).ifPresent(survey::add);
-            }
-        } catch (IOException _) {
-            // The second pass reports the damage.
-        }
-        return survey;
+        DatedTable.read(content, sink, DATE, (table, order) -> write(table, order, sink));
     }
 
     private static void write(CsvTable table, DateOrder order, Sink sink) throws IOException {
-        table.nextAsColumns();
         int title = table.column(TITLE);
         int date = table.column(DATE);
         Set<Integer> read = Set.copyOf(List.of(title, date));
@@ -101,6 +76,7 @@ public final class NetflixHistoryReader implements FormatReader {
         while (table.nextComplete(2)) {
             sink.count("plays");
             OptionalLong day = ViewingDate.parse(table.get(date))
+                    .filter(written -> written.seconds().isEmpty())
                     .map(written -> written.epochDay(order))
                     .orElse(OptionalLong.empty());
             if (day.isEmpty()) {

@@ -50,7 +50,7 @@ public final class LastFmCsvReader implements FormatReader {
         return new FormatDescription(
                 "Last.fm as CSV",
                 "lastfm.ghan.nl/export, lastfmstats.com or benjaminbenben.com/lastfm-to-csv",
-                "every scrobble with its time, track, artist and album",
+                "every scrobble with its time, track, artist and album (only a table with the column utc_time was tested on a real file)",
                 "");
     }
 

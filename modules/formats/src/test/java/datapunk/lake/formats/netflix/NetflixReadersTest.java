@@ -42,6 +42,15 @@ class NetflixReadersTest {
     }
 
     @Test
+    void datesThatASpreadsheetRewroteGiveTheSamePlays() {
+        CollectingSink sink = activity(ACTIVITY.replace("2023-04-02 19:00:00", "4/2/2023 7:00 PM")
+                .replace("2023-04-01 08:15:00", "4/1/2023 8:15"));
+
+        assertEquals(identities(activity(ACTIVITY)), identities(sink));
+        assertEquals(List.of(DateOrderGuess.sentence(ReadOptions.DateOrder.MDY)), sink.assumptions);
+    }
+
+    @Test
     void aTruncatedRowIsReported() {
         CollectingSink sink = activity(ACTIVITY.substring(0, ACTIVITY.indexOf("Tales")));
 
