@@ -24,13 +24,22 @@ public final class OtherFields {
             Set<String> reserved,
             UnaryOperator<String> decode) {
         for (String name : source.names()) {
-            JsonTree value = source.get(name);
-            if (value.isPresent() && !read.contains(name)) {
-                String json = decode.apply(JsonTreeWriter.toText(value));
-                if (!NOTHING.contains(json)) {
-                    attributes.putJson(reserved.contains(name) ? "source_" + name : name, json);
-                }
+            if (!read.contains(name)) {
+                put(attributes, name, source.get(name), reserved, decode);
             }
+        }
+    }
+
+    /** The same for one value. */
+    public static void put(
+            AttributesBuilder attributes,
+            String name,
+            JsonTree value,
+            Set<String> reserved,
+            UnaryOperator<String> decode) {
+        String json = value.isPresent() ? decode.apply(JsonTreeWriter.toText(value)) : "null";
+        if (!NOTHING.contains(json)) {
+            attributes.putJson(reserved.contains(name) ? "source_" + name : name, json);
         }
     }
 }

@@ -13,11 +13,11 @@ import datapunk.lake.model.Feed;
 import datapunk.lake.model.Span;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -110,20 +110,22 @@ public final class FacebookPostsReader implements FormatReader {
         for (JsonTree tag : source.get("tags").items()) {
             post.mention(Mojibake.text(tag.names().isEmpty() ? tag : tag.get("name")));
         }
-        JsonTree others = source.without(READ);
-        for (Map.Entry<String, List<JsonTree>> part : parts.entrySet()) {
-            List<JsonTree> values = part.getValue();
-            if (!others.get(part.getKey()).isPresent()) {
-                others = others.with(
-                        part.getKey(), values.size() == 1 ? values.getFirst() : new JsonTree.ArrayNode(values));
+        post.putOthers(source, READ, Mojibake::repair);
+        parts.forEach((name, values) -> {
+            if (!name.equals("post")
+                    && !name.equals("media")
+                    && !source.get(name).isPresent()) {
+                post.putOther(
+                        name,
+                        values.size() == 1 ? values.getFirst() : new JsonTree.ArrayNode(values),
+                        Mojibake::repair);
             }
-        }
-        post.putOthers(others, Set.of("post", "media"), Mojibake::repair);
+        });
     }
 
     /** The values in the lists of a post and of its attachments, by their names. */
     private static Map<String, List<JsonTree>> parts(JsonTree source) {
-        Map<String, List<JsonTree>> parts = new HashMap<>();
+        Map<String, List<JsonTree>> parts = new TreeMap<>();
         Stream.concat(Stream.of(source), source.get("attachments").items().stream())
                 .flatMap(holder -> holder.get("data").items().stream())
                 .forEach(entry -> entry.names()

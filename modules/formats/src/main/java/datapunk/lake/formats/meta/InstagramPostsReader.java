@@ -95,7 +95,9 @@ public final class InstagramPostsReader implements FormatReader {
             post.mark("story");
         }
         post.putOthers(source, READ, Mojibake::repair);
-        post.putOthers(first.without(source.names()), READ, Mojibake::repair);
+        first.names().stream()
+                .filter(name -> !READ.contains(name) && !source.get(name).isPresent())
+                .forEach(name -> post.putOther(name, first.get(name), Mojibake::repair));
         posts.write(post, time.getAsLong(), isStory ? "story" : "");
     }
 }

@@ -86,6 +86,11 @@ public final class Post {
         OtherFields.put(attributes, source, read, RESERVED, decode);
     }
 
+    /** The same for one value. */
+    public void putOther(String name, JsonTree value, UnaryOperator<String> decode) {
+        OtherFields.put(attributes, name, value, RESERVED, decode);
+    }
+
     /** Writes the post, which its time and this key identify. */
     public void write(Sink sink, Object... key) {
         if (!attachments.isEmpty()) {

@@ -16,6 +16,8 @@ import datapunk.lake.model.Texts;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -79,6 +81,14 @@ class MetaPostsTest {
         assertEquals(posts, identities(read("{'ig_archived_post_media':" + INSTAGRAM + "}")));
         assertEquals(List.of("true"), attribute(story, "story"));
         assertFalse(posts.containsAll(identities(story)));
+    }
+
+    @Test
+    void aPostWithThousandsOfFieldsIsRead() {
+        String fields =
+                IntStream.range(0, 20_000).mapToObj(i -> ",{'k" + i + "':1}").collect(Collectors.joining());
+
+        assertEquals(List.of("1"), attribute(read("[{'timestamp':1,'data':[{'post':'a'}" + fields + "]}]"), "k19999"));
     }
 
     @Test
