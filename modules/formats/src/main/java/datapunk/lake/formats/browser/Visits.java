@@ -31,7 +31,7 @@ final class Visits {
     /**
      * Reads all readable visits, and returns whether there was no damage.
      *
-     * @param known an earlier state of the database, whose visits are left out
+     * @param known an earlier state of the database, whose visits are left out unless they have changed
      */
     boolean read(ReadOnlyDatabase database, Optional<ReadOnlyDatabase> known) throws SQLException {
         List<String> own = database.columns(browser.visits);
@@ -43,17 +43,15 @@ final class Visits {
                 .filter(name ->
                         PLAIN_NAME.matcher(name).matches() && !name.equals("title") && !name.equals(browser.page))
                 .forEach(name -> columns.append(", t.\"").append(name).append('"'));
-        boolean isComplete = database.scan(
-                browser.visits,
-                columns.toString(),
-                "left join " + browser.pages + " p on p.id = t." + browser.page,
-                (id, row) -> {
-                    Object time = row.getOrDefault(browser.time, "");
-                    if (known.isEmpty() || !known.get().hasRow(browser.visits, id, browser.time, time)) {
-                        visit(id, row);
-                    }
-                },
-                this::unreadable);
+        String selected = columns.toString();
+        String join = "left join " + browser.pages + " p on p.id = t." + browser.page;
+        ReadOnlyDatabase.RowConsumer changed = (id, row) -> {
+            if (known.isEmpty()
+                    || !known.get().row(browser.visits, selected, join, id).equals(row)) {
+                visit(id, row);
+            }
+        };
+        boolean isComplete = database.scan(browser.visits, selected, join, changed, this::unreadable);
         return isComplete && !isDamaged;
     }
 

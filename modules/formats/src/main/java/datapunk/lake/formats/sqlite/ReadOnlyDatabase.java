@@ -88,18 +88,20 @@ public final class ReadOnlyDatabase implements AutoCloseable {
         return columns;
     }
 
-    /** Whether the row with this ID has this value in a column. An unreadable row has not. */
-    public boolean hasRow(String table, long rowId, String column, Object value) {
-        try (PreparedStatement query =
-                connection.prepareStatement("select 1 from " + table + " where rowid = ? and " + column + " = ?")) {
+    /** One row as {@link #scan} would give it; empty if it is missing or unreadable. */
+    public Map<String, Object> row(String table, String columns, String join, long rowId) {
+        try (PreparedStatement query = connection.prepareStatement(select(table, columns, join) + "= ?")) {
             query.setLong(1, rowId);
-            query.setObject(2, value);
             try (ResultSet rows = query.executeQuery()) {
-                return rows.next();
+                return rows.next() ? values(rows, names(rows)) : Map.of();
             }
         } catch (SQLException e) {
-            return false;
+            return Map.of();
         }
+    }
+
+    private static String select(String table, String columns, String join) {
+        return "select t.rowid, " + columns + " from " + table + " t " + join + " where t.rowid ";
     }
 
     /**
@@ -111,8 +113,7 @@ public final class ReadOnlyDatabase implements AutoCloseable {
      * @return whether every row was found
      */
     public boolean scan(String table, String columns, String join, RowConsumer rows, LongConsumer unreadable) {
-        String sql =
-                "select t.rowid, " + columns + " from " + table + " t " + join + " where t.rowid >= ? order by t.rowid";
+        String sql = select(table, columns, join) + ">= ? order by t.rowid";
         var cursor = new Cursor();
         for (long from = cursor.last; !readOn(sql, cursor, rows); from = cursor.last) {
             // Damaged IDs can run backwards.
@@ -136,10 +137,7 @@ public final class ReadOnlyDatabase implements AutoCloseable {
     private boolean readOn(String sql, Cursor cursor, RowConsumer consumer) {
         try (PreparedStatement query = prepare(sql, cursor.last);
                 ResultSet rows = query.executeQuery()) {
-            String[] names = new String[rows.getMetaData().getColumnCount() + 1];
-            for (int i = 1; i < names.length; i++) {
-                names[i] = rows.getMetaData().getColumnLabel(i);
-            }
+            String[] names = names(rows);
             while (rows.next()) {
                 long id = rows.getLong(1);
                 cursor.isComplete &= id > cursor.last;
@@ -152,6 +150,14 @@ public final class ReadOnlyDatabase implements AutoCloseable {
         } catch (SQLException e) {
             return false;
         }
+    }
+
+    private static String[] names(ResultSet rows) throws SQLException {
+        String[] names = new String[rows.getMetaData().getColumnCount() + 1];
+        for (int i = 1; i < names.length; i++) {
+            names[i] = rows.getMetaData().getColumnLabel(i);
+        }
+        return names;
     }
 
     private static Map<String, Object> values(ResultSet rows, String[] names) throws SQLException {

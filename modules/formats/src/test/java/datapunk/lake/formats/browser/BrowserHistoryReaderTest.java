@@ -189,6 +189,11 @@ final class BrowserHistoryReaderTest {
             assertEquals(2, tar.records.size());
             assertTrue(tar.partial.getFirst().contains("cannot be read by itself"));
             assertTrue(walk(Files.readAllBytes(file)).assumptions.getFirst().contains("-wal"));
+
+            run(browser, "update moz_places set title = 'Loaded'");
+            var titled = new RecordingVisitor();
+            new FileWalker(READERS).walk(log, "profile/places.sqlite-wal", titled);
+            assertEquals(5, titled.all().records.size());
         }
     }
 
