@@ -143,6 +143,27 @@ final class FitbitImportIT {
     }
 
     @Test
+    void equalCountsOfTwoDevicesAndRevisedMinutesCountOnce() throws IOException {
+        String header = "timestamp,steps,data source\n";
+        // Each device has the highest total on one day.
+        String rows = "2024-02-%1$sT17:00:00Z,10,A\n2024-02-%1$sT17:00:00Z,10,B\n2024-02-%1$sT17:01:00Z,%2$s,%3$s\n";
+        for (String count : List.of("5", "7")) {
+            String table = header + rows.formatted("28", count, "A") + rows.formatted("29", count, "B");
+            http.upload(new LakeHttp.Upload("steps.csv", Takeout.file(folder.resolve("steps.csv"), table)));
+        }
+
+        JsonObject month = http.json("/api/vitals/series?kind=steps&by=month&zone=UTC");
+
+        assertEquals(
+                34,
+                month.getJsonArray("series")
+                        .getJsonObject(0)
+                        .getJsonArray("points")
+                        .getJsonObject(0)
+                        .getDouble("total"));
+    }
+
+    @Test
     void theZoneIsReportedAndMovesOnlyLocalTimes() throws IOException {
         JsonObject guessed = http.upload(json);
         String report = Balance.file(guessed, "Fitbit/*").getString("message");

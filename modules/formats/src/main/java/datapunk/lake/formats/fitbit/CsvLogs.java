@@ -9,7 +9,6 @@ import datapunk.lake.formats.csv.CsvHead;
 import datapunk.lake.formats.csv.CsvTable;
 import datapunk.lake.formats.health.StatedValues;
 import datapunk.lake.formats.time.ZonelessTimes;
-import datapunk.lake.model.Feed;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Span;
@@ -24,8 +23,6 @@ enum CsvLogs {
     STAGES("sleep_stage", "sleep_stage_type", "start_utc_offset"),
     SLEEP("sleep", "sleep_id", "start_utc_offset"),
     EXERCISE("exercise", "exercise_id", "utc_offset");
-
-    private static final Feed FEED = Feed.measured("fitbit.csv");
 
     private final String prefix;
     private final String required;
@@ -113,7 +110,9 @@ enum CsvLogs {
 
         private ItemRecord.Builder item() {
             var item = ItemRecord.of(
-                    FEED, logs == EXERCISE ? ObservationKind.WORKOUT : ObservationKind.SLEEP, table.position());
+                    FitbitTimes.CSV,
+                    logs == EXERCISE ? ObservationKind.WORKOUT : ObservationKind.SLEEP,
+                    table.position());
             String night = get("sleep_id");
             return switch (logs) {
                 case EXERCISE -> item.key("exercise", get("exercise_id")).title(get("activity_name"));

@@ -93,7 +93,7 @@ enum CsvSeries {
                 String device = StatedValues.clean(table.get(sourceColumn));
                 Span span = FitbitTimes.span(kind, zoneless.utc(parser));
                 sink.record(new MeasurementRecord(
-                        FitbitTimes.FEED, kind, span, value, device.isEmpty() ? null : device, table.position()));
+                        FitbitTimes.CSV, kind, span, value, device.isEmpty() ? null : device, table.position()));
             }
         }
     }

@@ -25,6 +25,9 @@ import java.util.Optional;
 final class FitbitTimes {
     static final Feed FEED = Feed.measured("fitbit");
 
+    /** The copies have their own feed, because values within one feed add up where they differ. */
+    static final Feed CSV = Feed.measured("fitbit.csv");
+
     /** Stands for a text that is no time. */
     static final long INVALID = Long.MIN_VALUE;
 

@@ -98,12 +98,13 @@ final class FitbitReadersTest {
     @Test
     void tablesHaveUnitsAndDays() throws IOException {
         String rate = "timestamp,beats per minute\n2024-02-29T12:00:00Z,66.5\n";
-        assertEquals("fitbit heart_rate 2024-02-29T12:00:00Z 66.5", only("heart_rate_2024-02-29.csv", rate, BERLIN));
+        assertEquals(
+                "fitbit.csv heart_rate 2024-02-29T12:00:00Z 66.5", only("heart_rate_2024-02-29.csv", rate, BERLIN));
         assertEquals(
                 "fitbit.day resting_heart_rate 2024-02-29T00:00:00Z 66.5",
                 only("daily_resting_heart_rate.csv", rate, BERLIN));
         assertEquals(
-                "fitbit weight 2024-02-29T12:00:00Z 74.84",
+                "fitbit.csv weight 2024-02-29T12:00:00Z 74.84",
                 only("weight.csv", "timestamp,weight grams\n2024-02-29T12:00:00Z,74840\n", BERLIN));
     }
 

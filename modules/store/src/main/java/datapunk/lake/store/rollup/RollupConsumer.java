@@ -23,7 +23,7 @@ public final class RollupConsumer extends DayConsumer {
     /** Steps of every day. All time zones differ from UTC by a multiple of it. */
     public static final int QUARTER = 15;
 
-    private static final int VERSION = 2;
+    private static final int VERSION = 3;
     private static final int DAYS_AT_ONCE = 100;
     /** Days with fewer measurements are read as they are. */
     private static final int MIN_SIZE_FOR_MINUTES = 4 * 24 * 60;

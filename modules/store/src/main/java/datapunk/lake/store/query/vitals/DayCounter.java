@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -13,6 +14,7 @@ import java.util.TreeMap;
  */
 final class DayCounter {
     private static final long MINUTE = 60_000;
+    private static final Set<String> SHIFTED = Set.of("fitbit.local", "fitbit.converted");
 
     /** Start and end are minutes since the epoch. */
     private record Sample(long start, long end, double value) {}
@@ -55,12 +57,20 @@ final class DayCounter {
         return total;
     }
 
-    /** Fitbit's feeds are copies of each other whose times may be shifted, so they never fill each other's gaps. */
+    /** Fitbit's local times may be shifted against its other copies, so neither fills the gaps of the other. */
     private List<List<Sample>> withoutCopies() {
+        String best = sources.entrySet().stream()
+                .filter(source -> FitbitSleep.isFitbit(source.getKey()))
+                .max(Comparator.comparingDouble(source -> sum(source.getValue())))
+                .map(Map.Entry::getKey)
+                .orElse("");
         List<List<Sample>> kept = new ArrayList<>();
-        List<List<Sample>> copies = new ArrayList<>();
-        sources.forEach((source, samples) -> (source.startsWith("fitbit") ? copies : kept).add(samples));
-        copies.stream().max(Comparator.comparingDouble(DayCounter::sum)).ifPresent(kept::add);
+        sources.forEach((source, samples) -> {
+            boolean isAligned = !SHIFTED.contains(source) && !SHIFTED.contains(best);
+            if (isAligned || source.equals(best) || !FitbitSleep.isFitbit(source)) {
+                kept.add(samples);
+            }
+        });
         return kept;
     }
 
