@@ -9,6 +9,7 @@ import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.csv.CsvHead;
 import datapunk.lake.formats.csv.CsvTable;
 import datapunk.lake.formats.playback.Play;
+import datapunk.lake.model.Feed;
 import datapunk.lake.model.Span;
 import datapunk.lake.model.kind.Medium;
 import java.io.IOException;
@@ -20,6 +21,9 @@ import java.util.Set;
 
 /** Reads the tables that tools export from Last.fm, with a header or without one. */
 public final class LastFmCsvReader implements FormatReader {
+    /** Times without seconds never equal those of other tools, so they are matched like another service's. */
+    private static final Feed MINUTES = new Feed("lastfm.minutes", Feed.Precision.MINUTE, false);
+
     private static final int TESTED_BYTES = 2048;
     private static final int TESTED_ROWS = 5;
 
@@ -103,19 +107,16 @@ public final class LastFmCsvReader implements FormatReader {
         Columns columns = header.orElse(Columns.WITHOUT_HEADER);
         Set<Integer> read = Set.copyOf(
                 List.of(columns.artist(), columns.album(), columns.track(), columns.time(), table.column("utc_time")));
-        if (header.isEmpty() || columns.time() == table.column("utc_time")) {
-            sink.assumed("The times in this file have no seconds and were read as UTC. Its scrobbles do not match"
-                    + " those of an export with exact times, so import only one of the two.");
-        }
+        Feed feed = header.isEmpty() || columns.time() == table.column("utc_time") ? MINUTES : LastFm.FEED;
         if (header.isEmpty()) {
-            write(table, columns, read, sink);
+            write(table, columns, read, feed, sink);
         }
         while (table.nextComplete(columns.count())) {
-            write(table, columns, read, sink);
+            write(table, columns, read, feed, sink);
         }
     }
 
-    private static void write(CsvTable row, Columns columns, Set<Integer> read, Sink sink) {
+    private static void write(CsvTable row, Columns columns, Set<Integer> read, Feed feed, Sink sink) {
         sink.count("scrobbles");
         OptionalLong time = LastFm.time(row.get(columns.time()));
         if (time.isEmpty()) {
@@ -124,7 +125,7 @@ public final class LastFmCsvReader implements FormatReader {
         }
         String title = row.get(columns.track());
         String artist = row.get(columns.artist());
-        new Play(LastFm.FEED, Medium.MUSIC, Span.at(time.getAsLong()), row.position())
+        new Play(feed, Medium.MUSIC, Span.at(time.getAsLong()), row.position())
                 .named(title, row.get(columns.album()), artist)
                 .putOthers(row, read)
                 .write(sink, artist, title);

@@ -56,8 +56,7 @@ class ScrobbleReadersTest {
                 "{'username':'a','scrobbles':[{'track':'Été','artist':'Lune','date':1680433200000},"
                         + "{'track':'Night Train','artist':'Mina & The Owls','date':1680429600000}]}",
                 "uts,artist,album,track\n1680433200,Lune,,Été\n1680429600,Mina & The Owls,N,Night Train",
-                "Artist;Album;AlbumId;Track;Date#a\nLune;;;Été;1680433200000\nMina & The Owls;N;;Night Train;1680429600000",
-                "Lune,,Été,02 Apr 2023 11:00\nMina & The Owls,N,Night Train,02 Apr 2023 10:00"
+                "Artist;Album;AlbumId;Track;Date#a\nLune;;;Été;1680433200000\nMina & The Owls;N;;Night Train;1680429600000"
             })
     void allToolsGiveTheSameScrobbles(String text) {
         CollectingSink sink = read(text);
@@ -76,6 +75,7 @@ class ScrobbleReadersTest {
         assertEquals(List.of("time-missing date"), json.reasons());
         assertEquals(List.of("time-missing date", "cut-off "), csv.reasons());
         assertEquals(List.of("2023-04-02T11:00:00Z"), times(csv));
+        assertEquals("lastfm.minutes", csv.items().getFirst().feed().name());
     }
 
     @Test
