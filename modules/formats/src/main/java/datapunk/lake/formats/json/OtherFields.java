@@ -37,7 +37,14 @@ public final class OtherFields {
             JsonTree value,
             Set<String> reserved,
             UnaryOperator<String> decode) {
-        String json = value.isPresent() ? decode.apply(JsonTreeWriter.toText(value)) : "null";
+        // A writer for each of the many small values would allocate far more than they need.
+        String json = switch (value) {
+            case JsonTree.AbsentNode _ -> "null";
+            case JsonTree.BooleanNode flag -> Boolean.toString(flag.value());
+            case JsonTree.WholeNode number -> Long.toString(number.value());
+            case JsonTree.TextNode text when text.isPlain() -> decode.apply('"' + text.value() + '"');
+            default -> decode.apply(JsonTreeWriter.toText(value));
+        };
         if (!NOTHING.contains(json)) {
             attributes.putJson(reserved.contains(name) ? "source_" + name : name, json);
         }
