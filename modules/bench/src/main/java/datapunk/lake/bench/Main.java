@@ -23,6 +23,7 @@ import picocli.CommandLine.Command;
             CalendarBench.class,
             PeopleBench.class,
             ChatsBench.class,
+            ListeningBench.class,
             AccountsBench.class,
             SignInBench.class,
             ShareBench.class,

@@ -31,7 +31,8 @@ public record Play(Entry entry, Medium medium, String artist) {
 
     /** A name without differences of case, character width and the style of apostrophes and hyphens. */
     public static String fold(String name) {
-        return Normalizer.normalize(name, Normalizer.Form.NFKC)
+        boolean isAscii = name.chars().allMatch(c -> c < 128);
+        return (isAscii ? name : Normalizer.normalize(name, Normalizer.Form.NFKC))
                 .toLowerCase(Locale.ROOT)
                 .replace('\u2019', '\'')
                 .replace('\u2010', '-')

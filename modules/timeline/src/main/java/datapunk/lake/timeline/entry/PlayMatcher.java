@@ -73,6 +73,9 @@ public final class PlayMatcher {
 
     /** Some services name only the first artist of a track, and others all. */
     private static boolean haveSameArtist(Play a, Play b) {
+        if (a.artist().equals(b.artist())) {
+            return true;
+        }
         String one = Play.fold(a.artist());
         String other = Play.fold(b.artist());
         return one.contains(other) || other.contains(one);

@@ -97,10 +97,7 @@ public final class EntriesAnswer {
         out.writeStringField("id", ItemScan.Cursor.of(start, best.entry().id()).text());
         out.writeStringField("kind", best.entry().kind().code());
         out.writeNumberField("start", start);
-        Optional<PlayDetails> play = best.details().play();
-        long end = play.isPresent()
-                ? best.entry().end()
-                : thing.stream().mapToLong(told -> told.entry().end()).max().orElse(start);
+        long end = end(thing);
         if (end > start && best.entry().kind() != ObservationKind.MEDIA) {
             out.writeNumberField("end", end);
         }
@@ -116,13 +113,7 @@ public final class EntriesAnswer {
         text(out, "title", first(thing, told -> told.entry().title()));
         text(out, "text", first(thing, told -> told.details().text()));
         text(out, "person", first(thing, told -> told.details().person()));
-        if (play.isPresent()) {
-            play.get().write(out);
-            text(
-                    out,
-                    "artist",
-                    first(thing, told -> told.play().map(Play::artist).orElse("")));
-        }
+        writePlay(out, thing);
         text(
                 out,
                 "conversation",
@@ -153,6 +144,26 @@ public final class EntriesAnswer {
             out.writeString(source);
         }
         out.writeEndArray();
+    }
+
+    /** The records of a play can be minutes apart, so only the most exact one counts. */
+    private static long end(List<Told> thing) {
+        return thing.stream()
+                .limit(thing.getFirst().details().play().isPresent() ? 1 : thing.size())
+                .mapToLong(told -> told.entry().end())
+                .max()
+                .orElseThrow();
+    }
+
+    private static void writePlay(JsonGenerator out, List<Told> thing) throws IOException {
+        Optional<PlayDetails> play = thing.getFirst().details().play();
+        if (play.isPresent()) {
+            play.get().write(out);
+            text(
+                    out,
+                    "artist",
+                    first(thing, told -> told.play().map(Play::artist).orElse("")));
+        }
     }
 
     /** Where it happened: by the position of a photo or workout, else where the user was, else as it was recorded. */

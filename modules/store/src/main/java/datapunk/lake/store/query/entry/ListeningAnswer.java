@@ -34,9 +34,9 @@ public final class ListeningAnswer {
             for (Period batch : batches(snapshot, wanted)) {
                 var whereabouts = new Whereabouts(snapshot, batch, ZoneId.of(question.zone()));
                 try (var batchBudget = new EntryBudget()) {
-                    for (List<Told> play : Things.plays(snapshot, batch, whereabouts, batchBudget)) {
+                    for (List<Told> play : Things.audio(snapshot, batch, whereabouts, batchBudget)) {
                         long start = play.getFirst().entry().start();
-                        if (play.getFirst().isAudio() && overlaps(wanted, start, start + 1)) {
+                        if (overlaps(wanted, start, start + 1)) {
                             tally.add(play);
                         }
                     }

@@ -3,6 +3,7 @@ package datapunk.lake.store.query.entry;
 import datapunk.lake.bus.store.ItemId;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.model.ObservationKind;
+import datapunk.lake.store.query.scan.AudioScan;
 import datapunk.lake.store.query.scan.ItemScan;
 import datapunk.lake.store.query.scan.ItemScan.Cursor;
 import datapunk.lake.store.query.scan.ItemScan.Wanted;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,7 +52,7 @@ final class Things {
 
     /** The things that overlap a period in the order of their start, each with the most telling statement first. */
     static List<List<Told>> in(LakeSnapshot snapshot, Period period, Whereabouts whereabouts, EntryBudget budget) {
-        List<Told> all = items(snapshot, KINDS, period, whereabouts, budget);
+        List<Told> all = items(snapshot, period, whereabouts, budget);
         Set<String> ofOthers = snapshot.ofOthers(
                 all.stream().map(told -> told.entry().source()).toList());
         all.removeIf(told -> ofOthers.contains(told.entry().source()));
@@ -71,9 +73,14 @@ final class Things {
                 .toList();
     }
 
-    /** The plays that start in a period, in no order, each with its most exact record first. */
-    static List<List<Told>> plays(LakeSnapshot snapshot, Period period, Whereabouts whereabouts, EntryBudget budget) {
-        List<Told> all = items(snapshot, List.of(ObservationKind.WATCH.code()), period, whereabouts, budget);
+    /** The plays of audio that start in a period, in no order, each with its most exact record first. */
+    static List<List<Told>> audio(LakeSnapshot snapshot, Period period, Whereabouts whereabouts, EntryBudget budget) {
+        List<Told> all = new ArrayList<>();
+        AudioScan.read(snapshot, widened(period), row -> {
+            Told told = Told.of(row).converted(whereabouts);
+            budget.add(told.length());
+            all.add(told);
+        });
         removeAmbiguousCopies(all);
         return matchPlays(all)
                 .filter(play -> period.contains(play.getFirst().entry().start()))
@@ -81,9 +88,16 @@ final class Things {
     }
 
     private static Stream<List<Told>> matchPlays(List<Told> all) {
-        Map<Play, Told> records = new HashMap<>();
-        all.forEach(told -> told.play().ifPresent(play -> records.put(play, told)));
-        return PlayMatcher.match(records.keySet()).stream()
+        Map<Play, Told> records = new IdentityHashMap<>();
+        // The rows are nearly in order already, which makes sorting them cheap.
+        List<Play> plays = new ArrayList<>();
+        for (Told told : all) {
+            told.play().ifPresent(play -> {
+                records.put(play, told);
+                plays.add(play);
+            });
+        }
+        return PlayMatcher.match(plays).stream()
                 .map(play -> play.stream()
                         .map(record -> Objects.requireNonNull(records.get(record)))
                         .toList());
@@ -144,13 +158,12 @@ final class Things {
                 .toList();
     }
 
-    private static List<Told> items(
-            LakeSnapshot snapshot, List<String> kinds, Period period, Whereabouts whereabouts, EntryBudget budget) {
+    private static List<Told> items(LakeSnapshot snapshot, Period period, Whereabouts whereabouts, EntryBudget budget) {
         List<Told> all = new ArrayList<>();
         Optional<Cursor> after = Optional.empty();
         RowSet<Row> page;
         do {
-            page = ItemScan.begin(snapshot, Wanted.brief(widened(period), kinds, after, EntryBudget.PAGE))
+            page = ItemScan.begin(snapshot, Wanted.brief(widened(period), KINDS, after, EntryBudget.PAGE))
                     .get();
             for (Row row : page) {
                 after = Optional.of(Cursor.of(row));
