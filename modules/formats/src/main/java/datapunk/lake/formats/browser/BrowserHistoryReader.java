@@ -36,7 +36,7 @@ public final class BrowserHistoryReader implements FormatReader {
                 "Browser history databases",
                 "the browser's profile folder: `History` (Chrome, Edge, Brave, Vivaldi, Opera), `places.sqlite`"
                         + " (Firefox) or `History.db` (Safari)",
-                "all page visits, also those in a `-wal` file in the same folder or zip",
+                "all page visits, also those in a `-wal` file in the same folder or zip (Edge and Opera were not tested on a real file)",
                 "bookmarks, downloads, search terms, page descriptions and counters");
     }
 

@@ -48,11 +48,10 @@ enum CsvSeries {
                 .map(cell -> cell.strip().toLowerCase(Locale.ROOT))
                 .filter(cell -> !cell.isEmpty())
                 .toList();
-        if (!columns.contains(TIME) || columns.size() != (columns.contains(SOURCE) ? 3 : 2)) {
-            return Optional.empty();
-        }
+        boolean hasOthers = columns.size() > (columns.contains(SOURCE) ? 3 : 2);
         return Arrays.stream(values())
-                .filter(series -> columns.contains(series.column))
+                .filter(series -> columns.contains(TIME) && columns.contains(series.column))
+                .filter(series -> !hasOthers || series.isOriginal(name))
                 .findFirst()
                 .map(series ->
                         series == HEART_RATE && name.toLowerCase(Locale.ROOT).contains("resting") ? RESTING : series);
@@ -60,10 +59,13 @@ enum CsvSeries {
 
     /** Whether the column or the name of the file is Fitbit's own. Anybody may have a table of times and steps. */
     boolean isDistinct(String name) {
-        return column.indexOf(' ') > 0
-                || Pattern.compile(file + "[-_]\\d{4}-\\d\\d-\\d\\d")
-                        .matcher(name)
-                        .find();
+        return column.indexOf(' ') > 0 || isOriginal(name);
+    }
+
+    private boolean isOriginal(String name) {
+        return Pattern.compile("(?<![a-z]_)" + file + "[-_]\\d{4}-\\d\\d-\\d\\d")
+                .matcher(name)
+                .find();
     }
 
     /** Reads the rows of a table whose columns are known. */
@@ -71,6 +73,14 @@ enum CsvSeries {
         int timeColumn = table.column(TIME);
         int valueColumn = table.column(column);
         int sourceColumn = table.column(SOURCE);
+        for (int i = 0; i < table.columns().size(); i++) {
+            if (i != timeColumn
+                    && i != valueColumn
+                    && i != sourceColumn
+                    && !table.columns().get(i).isBlank()) {
+                sink.assumed("The column “" + StatedValues.clean(table.columns().get(i)) + "” was not read.");
+            }
+        }
         var parser = new TimestampParser();
         var cell = new CsvCell();
         while (table.next()) {

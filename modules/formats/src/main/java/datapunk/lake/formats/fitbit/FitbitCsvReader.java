@@ -27,7 +27,7 @@ public final class FitbitCsvReader implements FormatReader {
                 "Fitbit (CSV)",
                 "Google Takeout, “Fitbit” or “Google Health”, folders ending in “_GoogleData”",
                 "steps, distance, calories, floors, heart rate, resting heart rate, weight and body fat with their"
-                        + " device; sleep with its stages, and workouts",
+                        + " device; sleep with its stages, and workouts (body fat was not tested on a real file)",
                 "workouts that are marked as deleted (only counted); other series are kept as documents");
     }
 

@@ -42,7 +42,7 @@ public final class FitbitJsonReader implements FormatReader {
                 "Fitbit (JSON)",
                 "Google Takeout, “Fitbit” or “Google Health”, folder “Global Export Data”",
                 "steps, distance, calories, heart rate, resting heart rate, weight, body fat, sleep with its stages,"
-                        + " and workouts",
+                        + " and workouts (body fat was not tested on a real file)",
                 "body mass index, and the confidence of heart rates; other series are kept as documents");
     }
 

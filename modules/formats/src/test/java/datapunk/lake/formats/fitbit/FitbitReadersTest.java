@@ -109,6 +109,14 @@ final class FitbitReadersTest {
     }
 
     @Test
+    void aNewColumnInAnOriginalFileIsReported() throws IOException {
+        CollectingSink sink = read("steps_2024-02-01.csv", "timestamp,steps,mood\n2024-02-29T12:00:00Z,5,x\n", BERLIN);
+
+        assertEquals(1, sink.records.size());
+        assertEquals(List.of("The column “mood” was not read."), sink.assumptions);
+    }
+
+    @Test
     void olderSleepTablesHaveLocalTimesThatAreLabelledAsUtc() throws IOException {
         CollectingSink sink = read(
                 "UserSleeps.csv",
