@@ -101,7 +101,7 @@
   {#if facts.length || people.length}
     <table class="facts"><tbody>
       {#each facts as [name, value] (name)}<tr><th>{name}</th><td>{value}</td></tr>{/each}
-      {#if people.length}<tr><th>{w.entries.people}</th><td>{people.join(', ')}</td></tr>{/if}
+      {#if people.length}<tr><th>{entry.medium === 'music' ? w.listening.artist : w.entries.people}</th><td>{people.join(', ')}</td></tr>{/if}
     </tbody></table>
   {/if}
   {#each links as link (link)}

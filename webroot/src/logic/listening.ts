@@ -10,16 +10,17 @@ export type ListeningScope = Pick<SearchOptions, 'from' | 'to' | 'place'>
 
 const NAMED_IN_SESSION = 2
 
-/** A session in one line: its length, its number of plays, and who was played most. */
+/** A session in one line: its length, its number of plays, and who was played longest. */
 export function sessionText(plays: Entry[]): string {
-  const counts = new Map<string, number>()
+  const times = new Map<string, number>()
   let [start, end] = [Infinity, -Infinity]
   for (const play of plays) {
     const name = play.medium === 'music' ? play.artist : play.text
-    if (name) counts.set(name, (counts.get(name) ?? 0) + 1)
+    // Scrobbles have no length, so among them the number of plays decides.
+    if (name) times.set(name, (times.get(name) ?? 0) + (play.end ?? play.start + 1) - play.start)
     ;[start, end] = [Math.min(start, play.start), Math.max(end, play.end ?? play.start)]
   }
-  const names = [...counts].sort((a, b) => b[1] - a[1]).map(([name]) => name)
+  const names = [...times].sort((a, b) => b[1] - a[1]).map(([name]) => name)
   return w.listening.session(end - start, plays.length, names.slice(0, NAMED_IN_SESSION), Math.max(0, names.length - NAMED_IN_SESSION))
 }
 

@@ -15,6 +15,7 @@ export const listening: typeof import('./en-listening').listening = {
   session: (ms, n, names, others) =>
     `${plays(n)} in ${spanText(ms)}${names.length ? `: ${names.join(', ')}` : ''}${others ? ` und ${plural(others, 'weiterer', 'weitere')}` : ''}`,
   example: (town) => [`was habe ich in ${town} gehört`, 'Deine Top-Künstler und -Titel dort'],
+  artist: 'Künstler',
   preview: 'Vorschau',
   profile: (name) => `Profil ${name}`,
 }

@@ -14,6 +14,7 @@ export const listening = {
   session: (ms: number, plays: number, names: string[], others: number) =>
     `${plural(plays, 'play')} in ${spanText(ms)}${names.length ? `: ${names.join(', ')}` : ''}${others ? ` and ${count(others)} more` : ''}`,
   example: (town: string): [query: string, meaning: string] => [`what did I listen to in ${town}`, 'Your top artists and tracks there'],
+  artist: 'Artist',
   preview: 'preview',
   profile: (name: string) => `profile ${name}`,
 }
