@@ -31,7 +31,10 @@ public record Play(Entry entry, Medium medium, String artist) {
 
     /** A name without differences of case, character width and the style of apostrophes and hyphens. */
     public static String fold(String name) {
-        boolean isAscii = name.chars().allMatch(c -> c < 128);
+        boolean isAscii = true;
+        for (int i = 0; i < name.length(); i++) {
+            isAscii &= name.charAt(i) < 128;
+        }
         return (isAscii ? name : Normalizer.normalize(name, Normalizer.Form.NFKC))
                 .toLowerCase(Locale.ROOT)
                 .replace('\u2019', '\'')

@@ -40,11 +40,8 @@ public final class PlayMatcher {
         for (Play record : records.stream().sorted(ORDER).toList()) {
             var title = new Title(record.medium().isAudio(), record.titleKey());
             Deque<List<Play>> candidates = recent.computeIfAbsent(title, _ -> new ArrayDeque<>(1));
-            Optional<List<Play>> same = title.key().isEmpty()
-                    ? Optional.empty()
-                    : candidates.stream()
-                            .filter(play -> belongsTo(record, play))
-                            .findFirst();
+            candidates.removeIf(play -> isOver(play, record.entry().start()));
+            Optional<List<Play>> same = title.key().isEmpty() ? Optional.empty() : findSame(record, candidates);
             if (same.isPresent()) {
                 same.get().add(record);
             } else {
@@ -59,16 +56,31 @@ public final class PlayMatcher {
         return plays;
     }
 
-    private static boolean belongsTo(Play record, List<Play> play) {
-        Entry entry = record.entry();
-        boolean isNear = false;
+    private static boolean isOver(List<Play> play, long time) {
         for (Play known : play) {
-            if (known.entry().source().equals(entry.source())) {
+            if (time - known.entry().end() <= TOLERANCE) {
                 return false;
             }
-            isNear |= entry.start() - known.entry().end() <= TOLERANCE;
         }
-        return isNear && haveSameArtist(record, play.getFirst());
+        return true;
+    }
+
+    private static Optional<List<Play>> findSame(Play record, Deque<List<Play>> candidates) {
+        for (List<Play> play : candidates) {
+            if (!hasSource(play, record.entry().source()) && haveSameArtist(record, play.getFirst())) {
+                return Optional.of(play);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean hasSource(List<Play> play, String source) {
+        for (Play known : play) {
+            if (known.entry().source().equals(source)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Some services name only the first artist of a track, and others all. */

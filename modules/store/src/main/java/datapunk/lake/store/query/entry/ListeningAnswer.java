@@ -18,7 +18,7 @@ import java.util.TreeMap;
 /** The top artists, tracks and shows of some periods. It counts the plays that the days show, a few months at a time. */
 public final class ListeningAnswer {
     private static final String[] KINDS = {ObservationKind.WATCH.code()};
-    private static final int ITEMS_AT_ONCE = 10_000;
+    private static final int ITEMS_AT_ONCE = 4_000;
 
     /** Reading a few days that are not needed costs less than another query. */
     private static final int MAX_GAP_DAYS = 30;

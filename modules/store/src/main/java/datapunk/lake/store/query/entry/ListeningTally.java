@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -113,8 +114,16 @@ final class ListeningTally {
             throws IOException {
         out.writeNumberField("total_" + name, counts.size());
         out.writeArrayFieldStart(name);
-        for (Count count :
-                counts.values().stream().sorted(MOST_FIRST).limit(limit).toList()) {
+        var top = new PriorityQueue<>(MOST_FIRST.reversed());
+        for (Count count : counts.values()) {
+            if (top.size() < limit || MOST_FIRST.compare(count, top.element()) < 0) {
+                top.add(count);
+            }
+            if (top.size() > limit) {
+                top.remove();
+            }
+        }
+        for (Count count : top.stream().sorted(MOST_FIRST).toList()) {
             out.writeStartObject();
             out.writeStringField("name", count.name);
             if (!count.artist.isEmpty()) {
