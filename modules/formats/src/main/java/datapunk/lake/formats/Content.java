@@ -10,7 +10,7 @@ import java.util.function.Predicate;
  * @param bytes from the first byte; the reader does not close it
  * @param size number of bytes, or -1 when it is unknown
  * @param path where it lies in what was handed in, for instance {@code Takeout/Keep/Shopping.json}. It may tell a reader
- *     something that the bytes do not say, but never what the bytes mean
+ *     something that the bytes do not say; see {@link ContentHead#name}
  * @param siblings whether a file of this name lies in the same folder; always false where that is not known
  * @param isAlone whether it was handed in by itself, without a folder or an archive around it
  * @param options how the user wants it read; see {@link FormatReader#options}
