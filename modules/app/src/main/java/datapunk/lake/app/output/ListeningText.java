@@ -22,7 +22,7 @@ public final class ListeningText {
         String time = listening.getLong("plays_without_length") > 0 ? ", at least " : ", ";
         long seconds = listening.getLong("seconds");
         lines.add(TextFormat.number(plays, "play")
-                + (seconds > 0 ? time + DayText.hoursAndMinutes(seconds) : "")
+                + (seconds > 0 ? time + DayText.hoursAndMinutes((double) seconds) : "")
                 + (skipped > 0
                         ? ". Not counted: " + TextFormat.number(skipped, "play") + " of under 30 seconds."
                         : "."));

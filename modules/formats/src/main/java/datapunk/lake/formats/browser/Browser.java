@@ -2,7 +2,6 @@ package datapunk.lake.formats.browser;
 
 import datapunk.lake.formats.sqlite.ReadOnlyDatabase;
 import datapunk.lake.formats.sqlite.SqliteHead;
-import datapunk.lake.model.Feed;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +18,7 @@ enum Browser {
     /** March 1973 in microseconds. Firefox for Android writes milliseconds, which are smaller. */
     private static final long MIN_MICROS = 100_000_000_000_000L;
 
-    final Feed feed;
+    final String feed;
     final String visits;
     final String pages;
     /** The column of a visit that has the ID of its page. */
@@ -28,7 +27,7 @@ enum Browser {
     final String time;
 
     Browser(String feed, String visits, String pages, String page, String time) {
-        this.feed = Feed.measured(feed);
+        this.feed = feed;
         this.visits = visits;
         this.pages = pages;
         this.page = page;

@@ -4,6 +4,7 @@ import datapunk.lake.formats.AttributesBuilder;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.health.StatedValues;
 import datapunk.lake.formats.sqlite.ReadOnlyDatabase;
+import datapunk.lake.model.Feed;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.ObservationKind;
 import java.sql.SQLException;
@@ -19,12 +20,14 @@ final class Visits {
     private static final Pattern PLAIN_NAME = Pattern.compile("\\w{1,64}");
 
     private final Browser browser;
+    private final Feed feed;
     private final Sink sink;
     private final AttributesBuilder attributes = new AttributesBuilder();
     private boolean isDamaged;
 
     Visits(Browser browser, Sink sink) {
         this.browser = browser;
+        this.feed = Feed.measured(browser.feed);
         this.sink = sink;
     }
 
@@ -74,7 +77,7 @@ final class Visits {
             row.remove(TITLE);
             row.forEach(this::put);
             long micros = browser.micros(time);
-            sink.record(ItemRecord.of(browser.feed, ObservationKind.WEB_VISIT, 0)
+            sink.record(ItemRecord.of(feed, ObservationKind.WEB_VISIT, 0)
                     .at(Math.floorDiv(micros, 1000L))
                     .key(micros, url)
                     .title(title)

@@ -10,7 +10,6 @@ import datapunk.lake.model.Span;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -21,7 +20,7 @@ final class SpotifyPlays {
     private static final Pattern URI = Pattern.compile("spotify:(track|episode|chapter|show|audiobook):(\\w+)");
 
     private final Sink sink;
-    private final Map<Export.Names, Set<String>> read = new IdentityHashMap<>();
+    private final IdentityHashMap<Export.Names, Set<String>> read = new IdentityHashMap<>();
     private Export export = Export.EXTENDED;
 
     SpotifyPlays(Sink sink) {

@@ -24,13 +24,22 @@ public final class SqliteCopy implements Closeable {
     private boolean isCut;
     private boolean usesLog;
 
-    /** An empty copy. @throws IOException with a sentence for the user */
+    /**
+     * An empty copy.
+     *
+     * @throws IOException with a sentence for the user
+     */
     public SqliteCopy(TemporaryFolders temporary) throws IOException {
         NativeLibrary.load(temporary);
         folder = temporary.create();
     }
 
-    /** Copies the database. @param size in bytes, or -1 @throws IOException if the copy cannot be written */
+    /**
+     * Copies the database.
+     *
+     * @param size in bytes, or -1
+     * @throws IOException if the copy cannot be written
+     */
     public void addDatabase(InputStream in, long size) throws IOException {
         Path path = copy(in, size, NAME);
         try (var file = new RandomAccessFile(path.toFile(), "rw")) {

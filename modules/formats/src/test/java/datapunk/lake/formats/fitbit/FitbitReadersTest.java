@@ -118,11 +118,10 @@ final class FitbitReadersTest {
 
     @Test
     void olderSleepTablesHaveLocalTimesThatAreLabelledAsUtc() throws IOException {
-        CollectingSink sink = read(
-                "UserSleeps.csv",
-                "sleep_id,sleep_type,sleep_start,sleep_end,sleep_created\n"
-                        + "1,STAGES,2024-02-29 00:00:00+0000,2024-02-29 07:00:00+0000,2024-02-29 06:05:00+0000\n",
-                BERLIN);
+        CollectingSink sink = read("UserSleeps.csv", """
+sleep_id,sleep_type,sleep_start,sleep_end,sleep_created
+1,STAGES,2024-02-29 00:00:00+0000,2024-02-29 07:00:00+0000,2024-02-29 06:05:00+0000
+""", BERLIN);
 
         assertEquals(
                 Instant.parse("2024-02-28T23:00:00Z").toEpochMilli(),

@@ -88,7 +88,7 @@ final class Things {
     }
 
     private static Stream<List<Told>> matchPlays(List<Told> all) {
-        Map<Play, Told> records = new IdentityHashMap<>();
+        var records = new IdentityHashMap<Play, Told>();
         // The rows are nearly in order already, which makes sorting them cheap.
         List<Play> plays = new ArrayList<>();
         for (Told told : all) {

@@ -50,7 +50,11 @@ final class FitbitSleep {
         return feed.startsWith(JSON);
     }
 
-    /** Adds a night or one of its stages. @param offset from UTC in milliseconds */
+    /**
+     * Adds a night or one of its stages.
+     *
+     * @param offset from UTC in milliseconds
+     */
     void add(String feed, UUID night, boolean isStage, Nights.Span span, long offset) {
         Log log = logs.computeIfAbsent(night, _ -> new Log(night, feed.equals(JSON)));
         if (span.start() < log.start) {

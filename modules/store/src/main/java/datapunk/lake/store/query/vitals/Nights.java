@@ -40,7 +40,11 @@ final class Nights {
         }
     }
 
-    /** A sleep record. Times are UTC milliseconds. @param awake waking time at unknown moments within it */
+    /**
+     * A sleep record. Times are UTC milliseconds.
+     *
+     * @param awake waking time at unknown moments within it
+     */
     record Span(long start, long end, State state, long awake) {
         Span(long start, long end, State state) {
             this(start, end, state, 0);
@@ -50,7 +54,11 @@ final class Nights {
     /** The states that only a device with sleep phases reports. */
     static final List<State> PHASES = List.of(State.LIGHT, State.DEEP, State.REM, State.AWAKE);
 
-    /** A night or nap. Its spans are in order and do not overlap. @param awake see {@link Span} */
+    /**
+     * A night or nap. Its spans are in order and do not overlap.
+     *
+     * @param awake see {@link Span}
+     */
     record Night(long start, long end, List<Span> spans, long awake) {
         long millis(State state) {
             long placed = spans.stream()
