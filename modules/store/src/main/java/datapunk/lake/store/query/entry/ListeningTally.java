@@ -1,6 +1,7 @@
 package datapunk.lake.store.query.entry;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import datapunk.lake.bus.Fault;
 import datapunk.lake.model.kind.Medium;
 import datapunk.lake.timeline.entry.Play;
 import java.io.IOException;
@@ -16,6 +17,9 @@ import java.util.TreeSet;
 final class ListeningTally {
     /** A shorter play was skipped. Spotify counts a stream, and Last.fm takes a track, from the same length. */
     private static final long MIN_MILLIS = 30_000;
+
+    /** So many rows leave room for the plays that are being read, with the default heap. */
+    private static final int MAX_ROWS = 200_000;
 
     /** Bytes of a row beside its texts. */
     private static final int ROW_BYTES = 200;
@@ -91,6 +95,12 @@ final class ListeningTally {
             return name;
         }
         Count count = counts.computeIfAbsent(key, _ -> {
+            if (artists.size() + tracks.size() + shows.size() >= MAX_ROWS) {
+                throw Fault.user(
+                                "too-many-entries",
+                                "This period has more than 200,000 different tracks, artists and shows. Choose a shorter one.")
+                        .exception();
+            }
             budget.reserve(ROW_BYTES + (2L * (key.length() + name.length())));
             return new Count(name, artist);
         });
