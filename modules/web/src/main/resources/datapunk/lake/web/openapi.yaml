@@ -2242,7 +2242,7 @@ paths:
         - {$ref: '#/components/parameters/To'}
         - {name: place, in: query, description: 'A country, region, town or named place where the user was at the time.', schema: {type: string, maxLength: 200}}
         - {name: limit, in: query, description: Rows in each list., schema: {type: integer, minimum: 1, maximum: 200, default: 10}}
-        - {name: zone, in: query, description: 'Time zone of plays without one, on days when the user''s zone is unknown.', schema: {type: string, default: UTC}}
+        - {name: zone, in: query, description: Time zone of plays without one., schema: {type: string, default: UTC}}
         - {$ref: '#/components/parameters/IfNoneMatch'}
         - {$ref: '#/components/parameters/LakeGeneration'}
       responses:

@@ -1,6 +1,5 @@
 package datapunk.lake.bus.store;
 
-import datapunk.lake.model.Fix;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import java.util.ArrayList;
@@ -62,13 +61,11 @@ public final class EntryQuestions {
      *
      * @param periods disjoint; a play counts if it starts in one
      * @param limit the length of each list, 1 to {@link #MAX_LIMIT}
-     * @param zone as for {@link Entries}
+     * @param zone of the rare play without one. Taking it from positions would let every live point invalidate the result
      */
     public record Listening(Owner owner, List<Period> periods, int limit, String zone) implements Question {
         /** The longest list. */
         public static final int MAX_LIMIT = 200;
-
-        private static final long MARGIN = 7 * Fix.DAY;
 
         public Listening {
             periods = List.copyOf(periods);
@@ -87,16 +84,9 @@ public final class EntryQuestions {
             return new Listening(owner, shared, limit, zone);
         }
 
-        /** Positions decide the zone of a play without one. Those of other days cannot change the result. */
         @Override
         public Scope scope() {
-            long from = periods.stream().mapToLong(Period::from).min().orElse(0);
-            long to = periods.stream().mapToLong(Period::to).max().orElse(0);
-            return Scope.of(
-                    new Period(
-                            Math.max(from, Long.MIN_VALUE + MARGIN) - MARGIN,
-                            Math.min(to, Long.MAX_VALUE - MARGIN) + MARGIN),
-                    Set.of(ObservationKind.WATCH, ObservationKind.STAY, ObservationKind.FIX));
+            return Scope.of(Period.ALWAYS, Set.of(ObservationKind.WATCH));
         }
 
         @Override

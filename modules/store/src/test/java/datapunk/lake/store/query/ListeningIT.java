@@ -71,6 +71,20 @@ class ListeningIT {
         for (int i = 0; i < 12_000; i++) {
             play("spotify", (10 * 1_440) + (i * 7L), 100, "Artist " + (i % 3) + "/Track " + (i % 30) + "/", MUSIC);
         }
+        // One play in two exports, of which one has only the time in Berlin.
+        play("google.activity", -14_400, 0, "Sade - Topic/Cherish/", "{\"header\":\"YouTube Music\"}");
+        Item exact = ITEMS.getLast();
+        ITEMS.add(new Item(
+                exact.id(),
+                new UUID(1, 1),
+                exact.feed(),
+                exact.kind(),
+                Span.at(DAY - (14_280 * MINUTE)),
+                exact.shape(),
+                exact.texts(),
+                "{\"header\":\"YouTube Music\",\"utcAssumed\":true}",
+                exact.parent(),
+                0));
         lake = new KnownLake();
         for (List<Item> feed :
                 ITEMS.stream().collect(Collectors.groupingBy(Item::feed)).values()) {
@@ -133,8 +147,15 @@ class ListeningIT {
     }
 
     @Test
+    void aPlayThatOneExportHasWithoutAZoneCountsOnce() {
+        var question =
+                new EntryQuestions.Listening(OWNER, List.of(new Period(Long.MIN_VALUE, DAY)), 1, "Europe/Berlin");
+        assertEquals(1, lake.json(question).getInteger("plays"));
+    }
+
+    @Test
     void countsEachPlayInOneBatchAndOnlyInThePeriods() {
-        JsonObject all = listening(Period.ALWAYS);
+        JsonObject all = listening(new Period(DAY, Long.MAX_VALUE));
         assertEquals(List.of(12_004, 32), List.of(all.getInteger("plays"), all.getInteger("total_tracks")));
         assertEquals(2, all.getJsonArray("tracks").size());
         long start = DAY + (10 * Fix.DAY);

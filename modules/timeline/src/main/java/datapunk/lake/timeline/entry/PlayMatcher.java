@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the records of one play in several sources, such as Spotify's two exports and a scrobble. Two records of the
- * same source are always two plays. The order of the records does not matter.
+ * Finds the records of one play in several sources, such as Spotify's two exports and a scrobble. Two different
+ * records of one source are always two plays. The order of the records does not matter.
  */
 public final class PlayMatcher {
     /** Spotify's start is too late by the length of any pause, and a scrobble may have the start or the end. */
@@ -37,7 +37,12 @@ public final class PlayMatcher {
     public static List<List<Play>> match(Collection<Play> records) {
         List<List<Play>> plays = new ArrayList<>();
         Map<Title, Deque<List<Play>>> recent = new HashMap<>();
+        Entry previous = null;
         for (Play record : records.stream().sorted(ORDER).toList()) {
+            if (record.entry().equals(previous)) {
+                continue;
+            }
+            previous = record.entry();
             var title = new Title(record.medium().isAudio(), record.titleKey());
             Deque<List<Play>> candidates = recent.computeIfAbsent(title, _ -> new ArrayDeque<>(1));
             candidates.removeIf(play -> isOver(play, record.entry().start()));

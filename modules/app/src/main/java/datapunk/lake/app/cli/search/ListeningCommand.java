@@ -43,7 +43,10 @@ public final class ListeningCommand implements Callable<Integer> {
             throw new UsageException(
                     "Invalid --limit \"" + limit + "\". Use 1 to " + EntryQuestions.Listening.MAX_LIMIT + ".");
         }
-        JsonObject parameters = days.parameters().put("place", place).put("limit", limit);
+        JsonObject parameters = days.parameters()
+                .put("zone", days.zone().getId())
+                .put("place", place)
+                .put("limit", limit);
         try (var lake = options.requireRunning()) {
             JsonObject listening = new SearchClient(lake).listening(parameters);
             if (options.json) {

@@ -32,9 +32,8 @@ public final class ListeningAnswer {
         try (var budget = new EntryBudget()) {
             var tally = new ListeningTally(budget);
             for (Period batch : batches(snapshot, wanted)) {
-                var whereabouts = new Whereabouts(snapshot, batch, ZoneId.of(question.zone()));
                 try (var batchBudget = new EntryBudget()) {
-                    for (List<Told> play : Things.audio(snapshot, batch, whereabouts, batchBudget)) {
+                    for (List<Told> play : Things.audio(snapshot, batch, ZoneId.of(question.zone()), batchBudget)) {
                         long start = play.getFirst().entry().start();
                         if (overlaps(wanted, start, start + 1)) {
                             tally.add(play);

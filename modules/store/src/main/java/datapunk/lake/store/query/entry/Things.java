@@ -74,10 +74,10 @@ final class Things {
     }
 
     /** The plays of audio that start in a period, in no order, each with its most exact record first. */
-    static List<List<Told>> audio(LakeSnapshot snapshot, Period period, Whereabouts whereabouts, EntryBudget budget) {
+    static List<List<Told>> audio(LakeSnapshot snapshot, Period period, ZoneId zone, EntryBudget budget) {
         List<Told> all = new ArrayList<>();
         AudioScan.read(snapshot, widened(period), row -> {
-            Told told = Told.of(row).converted(whereabouts);
+            Told told = Told.of(row).convertedFrom(zone);
             budget.add(told.length());
             all.add(told);
         });

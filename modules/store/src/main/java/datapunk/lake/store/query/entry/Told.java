@@ -87,8 +87,14 @@ record Told(Entry entry, OptionalLong stored, Details details, boolean wholeDay)
         if (!details.isWallClock() || !hasTime()) {
             return this;
         }
-        ZoneId zone = details.zoneOfPoint().orElseGet(() -> whereabouts.zoneOf(entry.start()));
-        return at(WallClock.toInstant(entry.start(), zone), WallClock.toInstant(entry.end(), zone), wholeDay);
+        return convertedFrom(details.zoneOfPoint().orElseGet(() -> whereabouts.zoneOf(entry.start())));
+    }
+
+    /** The same with a wall-clock time read in this zone. */
+    Told convertedFrom(ZoneId zone) {
+        return details.isWallClock()
+                ? at(WallClock.toInstant(entry.start(), zone), WallClock.toInstant(entry.end(), zone), wholeDay)
+                : this;
     }
 
     /** Number of characters in its texts. */
