@@ -6,6 +6,7 @@ import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.csv.CsvAttributes;
 import datapunk.lake.formats.csv.CsvHead;
 import datapunk.lake.formats.csv.CsvTable;
 import datapunk.lake.formats.playback.Play;
@@ -71,7 +72,7 @@ public final class NetflixActivityReader implements FormatReader {
                 table.column(DURATION),
                 table.column(TITLE),
                 table.column(SUPPLEMENTAL));
-        Set<Integer> read = columns.all();
+        CsvAttributes others = Play.otherColumns(table.columns(), columns.all());
         int device = table.column("Device Type");
         while (table.nextComplete(table.columns().size())) {
             sink.count("plays");
@@ -94,8 +95,7 @@ public final class NetflixActivityReader implements FormatReader {
                         .named(table.get(columns.title()), "", "")
                         .put("profile", profile)
                         .put("supplemental", table.get(columns.supplemental()))
-                        .putOthers(table, read)
-                        .write(sink, profile, table.get(device), millis);
+                        .writeRow(sink, table, others, profile, table.get(device), millis);
             }
         }
     }

@@ -8,6 +8,7 @@ import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.ReadOptions.DateOrder;
 import datapunk.lake.formats.Sink;
 import datapunk.lake.formats.chat.RecentCounts;
+import datapunk.lake.formats.csv.CsvAttributes;
 import datapunk.lake.formats.csv.CsvHead;
 import datapunk.lake.formats.csv.CsvTable;
 import datapunk.lake.formats.health.CalendarDay;
@@ -71,7 +72,7 @@ public final class NetflixHistoryReader implements FormatReader {
     private static void write(CsvTable table, DateOrder order, Sink sink) throws IOException {
         int title = table.column(TITLE);
         int date = table.column(DATE);
-        Set<Integer> read = Set.copyOf(List.of(title, date));
+        CsvAttributes others = Play.otherColumns(table.columns(), Set.copyOf(List.of(title, date)));
         var ordinals = new RecentCounts();
         while (table.nextComplete(2)) {
             sink.count("plays");
@@ -87,8 +88,7 @@ public final class NetflixHistoryReader implements FormatReader {
                 new Play(FEED, Medium.VIDEO, Span.between(start, start + DAY), table.position())
                         .named(name, "", "")
                         .allDay()
-                        .putOthers(table, read)
-                        .write(sink, name, ordinals.add(start, name));
+                        .writeRow(sink, table, others, name, ordinals.add(start, name));
             }
         }
     }

@@ -2,6 +2,7 @@ package datapunk.lake.formats.playback;
 
 import datapunk.lake.formats.AttributesBuilder;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.csv.CsvAttributes;
 import datapunk.lake.formats.csv.CsvTable;
 import datapunk.lake.formats.json.JsonTree;
 import datapunk.lake.formats.json.OtherFields;
@@ -14,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** One play of a track, episode or film while it is read. What is not stated stays empty. */
+/** One play of a track, episode or film while it is read. Missing values stay empty. */
 public final class Play {
     /** Longer plays are errors of the source. */
     public static final long MAX_MILLIS = 366 * 86_400_000L;
@@ -79,17 +80,19 @@ public final class Play {
         return this;
     }
 
-    /** Adds the cells of a row under the names of their columns, except those that were read or are empty. */
-    public Play putOthers(CsvTable row, Set<Integer> read) {
-        for (int i = 0; i < row.size(); i++) {
-            if (!read.contains(i)) {
-                String name = i < row.columns().size() ? row.columns().get(i) : "";
-                put(
-                        name.isEmpty() ? "column" + (i + 1) : RESERVED.contains(name) ? "source_" + name : name,
-                        row.get(i));
-            }
-        }
-        return this;
+    /** The columns of a table that become attributes: all but those that were read. */
+    public static CsvAttributes otherColumns(List<String> names, Set<Integer> read) {
+        return new CsvAttributes(
+                names.stream()
+                        .map(name -> RESERVED.contains(name) ? "source_" + name : name)
+                        .toList(),
+                read);
+    }
+
+    /** Writes the play of a row, with its {@link #otherColumns}. */
+    public void writeRow(Sink sink, CsvTable row, CsvAttributes others, Object... key) {
+        sink.record(
+                item.key(key).attributes(others.json(row, attributes.build())).build());
     }
 
     /** Writes the play, which its start and this key identify. */

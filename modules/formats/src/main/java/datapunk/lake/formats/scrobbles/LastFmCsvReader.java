@@ -6,6 +6,7 @@ import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.ReadOptions;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.csv.CsvAttributes;
 import datapunk.lake.formats.csv.CsvHead;
 import datapunk.lake.formats.csv.CsvTable;
 import datapunk.lake.formats.playback.Play;
@@ -107,16 +108,17 @@ public final class LastFmCsvReader implements FormatReader {
         Columns columns = header.orElse(Columns.WITHOUT_HEADER);
         Set<Integer> read = Set.copyOf(
                 List.of(columns.artist(), columns.album(), columns.track(), columns.time(), table.column("utc_time")));
+        CsvAttributes others = Play.otherColumns(table.columns(), read);
         Feed feed = header.isEmpty() || columns.time() == table.column("utc_time") ? MINUTES : LastFm.FEED;
         if (header.isEmpty()) {
-            write(table, columns, read, feed, sink);
+            write(table, columns, others, feed, sink);
         }
         while (table.nextComplete(columns.count())) {
-            write(table, columns, read, feed, sink);
+            write(table, columns, others, feed, sink);
         }
     }
 
-    private static void write(CsvTable row, Columns columns, Set<Integer> read, Feed feed, Sink sink) {
+    private static void write(CsvTable row, Columns columns, CsvAttributes others, Feed feed, Sink sink) {
         sink.count("scrobbles");
         OptionalLong time = LastFm.time(row.get(columns.time()));
         if (time.isEmpty()) {
@@ -127,7 +129,6 @@ public final class LastFmCsvReader implements FormatReader {
         String artist = row.get(columns.artist());
         new Play(feed, Medium.MUSIC, Span.at(time.getAsLong()), row.position())
                 .named(title, row.get(columns.album()), artist)
-                .putOthers(row, read)
-                .write(sink, artist, title);
+                .writeRow(sink, row, others, artist, title);
     }
 }
