@@ -89,8 +89,11 @@ public final class Play {
                 read);
     }
 
-    /** Writes the play of a row, with its {@link #otherColumns}. */
+    /** Writes the play of a row, with its {@link #otherColumns} and any cells beyond the header. */
     public void writeRow(Sink sink, CsvTable row, CsvAttributes others, Object... key) {
+        for (int i = row.columns().size(); i < row.size(); i++) {
+            put("column" + (i + 1), row.get(i));
+        }
         sink.record(
                 item.key(key).attributes(others.json(row, attributes.build())).build());
     }

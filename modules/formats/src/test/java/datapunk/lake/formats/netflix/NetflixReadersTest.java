@@ -51,6 +51,18 @@ class NetflixReadersTest {
     }
 
     @Test
+    void repeatedColumnsAndSurplusCellsAreKept() {
+        CollectingSink sink = activity("""
+                Profile Name,Start Time,Duration,Title,Note,Note
+                Ada,2023-04-02 19:00:00,00:10:00,Roma,one,two,three
+                """);
+
+        assertEquals(List.of("one"), attribute(sink, "Note"));
+        assertEquals(List.of("two"), attribute(sink, "Note.2"));
+        assertEquals(List.of("three"), attribute(sink, "column7"));
+    }
+
+    @Test
     void aTruncatedRowIsReported() {
         CollectingSink sink = activity(ACTIVITY.substring(0, ACTIVITY.indexOf("Tales")));
 
