@@ -16,7 +16,7 @@ public record Workspace(TemporaryFolders temporary, FileOpener files) {
     /** Opens other files of the same import. */
     @FunctionalInterface
     public interface FileOpener {
-        /** For files that were handed in alone or that come from a stream, such as a tgz archive. */
+        /** For files that were imported alone or that come from a stream, such as a tgz archive. */
         FileOpener NONE = _ -> Optional.empty();
 
         /** The bytes of a file, which the caller closes; empty if it is missing or out of reach. */

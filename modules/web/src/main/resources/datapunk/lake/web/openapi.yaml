@@ -8091,7 +8091,7 @@ components:
       required: [id, service, title, addresses, contact, last]
       properties:
         id: {type: string, format: uuid}
-        service: {type: string, description: '`whatsapp`, `messenger`, `instagram`, `sms` or `telegram`. More may be added.'}
+        service: {type: string, description: '`whatsapp`, `messenger`, `instagram`, `sms`, `telegram` or `x`. More may be added.'}
         title: {type: string}
         addresses: {type: array, items: {type: string}, description: The phone numbers or email addresses of the other side.}
         contact: {$ref: '#/components/schemas/LinkedContact'}

@@ -42,7 +42,7 @@ enum CsvSeries {
         this.divisor = divisor;
     }
 
-    /** The series of a file. Only its name tells resting heart rates from others. */
+    /** The series of a file. Only its name distinguishes resting heart rates from others. */
     static Optional<CsvSeries> of(List<String> header, String name) {
         List<String> columns = header.stream()
                 .map(cell -> cell.strip().toLowerCase(Locale.ROOT))

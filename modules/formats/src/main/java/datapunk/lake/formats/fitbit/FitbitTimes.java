@@ -121,7 +121,7 @@ final class FitbitTimes {
             return new MeasurementRecord(
                     CONVERTED, kind, span(kind, inSeries(time, zone.get())), value, null, position);
         }
-        report("Calories and weight have local times without a zone, and count on the dates that the files state. Use"
+        report("Calories and weight have local times without a zone, and count on the dates in the files. Use"
                 + " --zone to convert them.");
         return new MeasurementRecord(LOCAL, kind, span(kind, time), value, null, position);
     }

@@ -13,7 +13,7 @@ public final class OtherFields {
     /**
      * Adds the values of an object under their own names, except those that are false or empty.
      *
-     * @param read names whose values are stated elsewhere
+     * @param read names whose values are stored elsewhere
      * @param reserved attributes that the lake gives a meaning; such a name gets the prefix {@code source_}
      * @param decode applied to the JSON text of each value
      */

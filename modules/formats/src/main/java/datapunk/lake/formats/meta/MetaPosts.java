@@ -82,7 +82,7 @@ final class MetaPosts {
     /**
      * Writes a post. Posts have no ID and their texts can be edited, so those with the same time are numbered.
      *
-     * @param section tells apart the posts of files that never overlap
+     * @param section distinguishes the posts of files that never overlap
      */
     void write(Post post, long time, String section) {
         post.write(sink, section, ordinals.add(time, section));

@@ -54,7 +54,7 @@ final class DateSurvey {
         candidates.forEach(candidate -> candidate.add(date));
     }
 
-    /** The order to read the file in. Tells the sink if that is a guess, or not what the user asked for. */
+    /** The order to read the file in. Reports it if that is a guess, or not what the user asked for. */
     DateOrder decide(Optional<DateOrder> requested, Sink sink) {
         long fewest = candidates.stream().mapToLong(one -> one.invalid).min().orElseThrow();
         List<Candidate> possible =

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** One post while it is read. What is not stated stays empty. */
+/** One post while it is read. Missing values stay empty. */
 public final class Post {
     /** Attributes that have the same meaning for all services. */
     private static final Set<String> RESERVED =

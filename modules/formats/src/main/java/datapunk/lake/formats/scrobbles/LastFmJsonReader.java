@@ -19,7 +19,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Reads the answers of Last.fm's {@code user.getRecentTracks} as tools save them, and the JSON of lastfmstats.com. */
+/** Reads the responses of Last.fm's {@code user.getRecentTracks} as tools save them, and the JSON of lastfmstats.com. */
 public final class LastFmJsonReader implements FormatReader {
     /** One page, an array of pages, or the file of lastfmstats.com. Pages are opened, because they can be large. */
     private static final Set<String> PAGES =

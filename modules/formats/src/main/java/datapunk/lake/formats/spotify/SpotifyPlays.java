@@ -31,7 +31,7 @@ final class SpotifyPlays {
         sink.count("plays");
         JsonTree row = element.tree();
         if (row.firstOf("latitude", "city").isPresent()) {
-            // Tells the deletion of locations that the original file has more than the items.
+            // When a period is deleted, this shows that the original file has more than the items.
             sink.count("elements_left_out");
         }
         if (!row.get(export.end()).isPresent()) {

@@ -49,7 +49,8 @@ public final class SqliteCopy implements Closeable {
             if (pageSize > 0) {
                 usesLog = header.get(VERSION_OFFSET) == 2;
                 if (file.length() % pageSize != 0 || file.length() / pageSize < header.getInt(PAGES_OFFSET)) {
-                    // SQLite refuses a file that is shorter than stated, and would fill a partial page with zeros.
+                    // SQLite refuses a file that is shorter than its header says, and would fill a partial page with
+                    // zeros.
                     isCut = true;
                     file.setLength(file.length() / pageSize * pageSize);
                     file.seek(PAGES_OFFSET);

@@ -49,7 +49,7 @@ public record SqliteHead(String schema, boolean isComplete) {
         return Optional.of(new SqliteHead(schema.toString(), isComplete));
     }
 
-    /** The page size that a header states, or 0 if it is invalid. */
+    /** The page size in a header, or 0 if it is invalid. */
     static int pageSize(ByteBuffer header) {
         int stated = header.limit() < HEADER_LENGTH ? 0 : header.getChar(16);
         int size = stated == 1 ? 1 << 16 : stated;

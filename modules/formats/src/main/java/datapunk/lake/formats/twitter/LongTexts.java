@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 
 /**
  * Joins the whole texts of long posts with the posts, which are in other files and have only the beginning. The IDs differ,
- * so they are matched by time and first letters. The result has the key of the post and states more, so it is the version
+ * so they are matched by time and first letters. The result has the key of the post and more fields, so it is the version
  * that is shown.
  */
 final class LongTexts {
