@@ -149,6 +149,8 @@ final class ContentDispatcher {
             if (trackingSink.damage().isEmpty() && !reader.readsWholeArchives()) {
                 in.drain();
             }
+        } catch (WorkspaceException e) {
+            return new Outcome.Failed(String.valueOf(e.getMessage()));
         } catch (IOException e) {
             return in.bytesRead() == 0
                     ? new Outcome.Failed(damage(in.bytesRead(), e))

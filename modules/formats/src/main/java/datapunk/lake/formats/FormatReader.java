@@ -102,7 +102,7 @@ public interface FormatReader {
      * Reads to the end and sends everything to the sink. The sink blocks when it is full; a reader needs no other
      * back-pressure. Damage that ends the reading early is reported to {@link Sink#partial}.
      *
-     * @throws IOException only when the bytes themselves cannot be read
+     * @throws IOException only when the bytes themselves cannot be read, or a {@link WorkspaceException}
      */
     void read(Content content, Sink sink) throws IOException;
 }

@@ -5,6 +5,7 @@ import datapunk.lake.formats.ContentHead;
 import datapunk.lake.formats.FormatDescription;
 import datapunk.lake.formats.FormatReader;
 import datapunk.lake.formats.Sink;
+import datapunk.lake.formats.WorkspaceException;
 import datapunk.lake.formats.sqlite.ReadOnlyDatabase;
 import datapunk.lake.formats.sqlite.SqliteCopy;
 import datapunk.lake.formats.sqlite.SqliteHead;
@@ -81,7 +82,7 @@ public final class BrowserHistoryReader implements FormatReader {
         } catch (SQLException e) {
             sink.partial("This database is too damaged to be read." + COPY_AGAIN);
         } catch (IOException e) {
-            sink.partial("Cannot open a temporary copy of this database. " + e.getMessage());
+            throw new WorkspaceException("Cannot open a temporary copy of this database. " + e.getMessage(), e);
         }
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.formats.CollectingSink;
+import datapunk.lake.formats.ContentVisitor.Outcome;
 import datapunk.lake.formats.FileWalker;
 import datapunk.lake.formats.FormatReaders;
 import datapunk.lake.formats.RecordingVisitor;
@@ -198,7 +199,7 @@ final class BrowserHistoryReaderTest {
     }
 
     @Test
-    void aFullDiskIsReportedAndTheCopyIsDeleted() throws IOException {
+    void aFullDiskFailsTheFileAndTheCopyIsDeleted() throws IOException {
         Path place = Files.createDirectory(folder.resolve("copy"));
         walk(SampleFiles.of("browser-history")); // Loads the library.
         TemporaryFolders full = () -> new TemporaryFolders.Folder() {
@@ -218,11 +219,11 @@ final class BrowserHistoryReaderTest {
             }
         };
 
-        CollectingSink sink = new RecordingVisitor()
+        Outcome outcome = new RecordingVisitor()
                 .walk(new FileWalker(READERS, ArchiveLimits.DEFAULT, full), SampleFiles.of("browser-history"))
-                .all();
+                .outcome("in.bin");
 
-        assertEquals(List.of("Cannot open a temporary copy of this database. Free up space."), sink.partial);
+        assertEquals(new Outcome.Failed("Cannot open a temporary copy of this database. Free up space."), outcome);
         assertFalse(Files.exists(place));
     }
 }
