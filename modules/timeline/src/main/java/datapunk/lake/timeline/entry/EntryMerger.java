@@ -19,6 +19,9 @@ public final class EntryMerger {
     /** Who sleeps again within this time has had one night. */
     private static final long AWAKE = 3_600_000;
 
+    /** Bounds the work for a flood of entries with one address at one time. */
+    private static final int MAX_CANDIDATES = 200;
+
     private static final long QUARTER = 900_000;
     /** Clocks on earth differ from UTC by at most 14 hours; what is farther apart is never one thing. */
     private static final long FAR = 14 * 4 * QUARTER;
@@ -47,7 +50,8 @@ public final class EntryMerger {
 
     private void add(Entry entry) {
         List<List<Entry>> candidates = alike.computeIfAbsent(likeness(entry), _ -> new ArrayList<>());
-        for (int i = candidates.size() - 1; i >= 0 && isNear(candidates.get(i), entry); i--) {
+        int oldest = Math.max(0, candidates.size() - MAX_CANDIDATES);
+        for (int i = candidates.size() - 1; i >= oldest && isNear(candidates.get(i), entry); i--) {
             if (candidates.get(i).stream().anyMatch(known -> isSame(known, entry))) {
                 candidates.get(i).add(entry);
                 return;
