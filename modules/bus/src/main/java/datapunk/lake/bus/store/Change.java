@@ -4,7 +4,6 @@ import datapunk.lake.bus.BusMessage;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Set;
 
 /** What a commit changed in one owner's lake, precise enough to invalidate only the answers that it affects. */
@@ -27,13 +26,13 @@ public final class Change implements BusMessage {
     private final Set<ObservationKind> kinds;
     private final int[] days;
     private final long[] cells;
+    private final Set<TimelineScope.Part> unchanged;
 
     private Change(
             Owner owner,
             long generation,
             boolean everything,
             boolean emptied,
-            boolean erased,
             Set<ObservationKind> kinds,
             int[] days,
             long[] cells) {
@@ -41,10 +40,23 @@ public final class Change implements BusMessage {
         this.generation = generation;
         this.everything = everything;
         this.emptied = emptied;
-        this.erased = erased;
+        this.erased = false;
         this.kinds = Set.copyOf(kinds);
         this.days = days;
         this.cells = cells;
+        this.unchanged = Set.of();
+    }
+
+    private Change(Change change, boolean erased, Set<TimelineScope.Part> unchanged) {
+        this.owner = change.owner;
+        this.generation = change.generation;
+        this.everything = change.everything;
+        this.emptied = change.emptied;
+        this.erased = erased;
+        this.kinds = change.kinds;
+        this.days = change.days;
+        this.cells = change.cells;
+        this.unchanged = Set.copyOf(unchanged);
     }
 
     /** A change of observations whose kinds are unknown; see {@link #of(Owner, long, Set, int[], long[])}. */
@@ -64,22 +76,32 @@ public final class Change implements BusMessage {
         long[] c = cells.clone();
         Arrays.sort(d);
         Arrays.sort(c);
-        return new Change(owner, generation, false, false, false, kinds, d, c);
+        return new Change(owner, generation, false, false, kinds, d, c);
     }
 
     /** A change whose content is unknown, for instance of a commit whose answer was lost. It affects every question. */
     public static Change everything(Owner owner, long generation) {
-        return new Change(owner, generation, true, false, false, ALL_KINDS, new int[0], new long[0]);
+        return new Change(owner, generation, true, false, ALL_KINDS, new int[0], new long[0]);
     }
 
     /** The last observation was removed: nothing that was derived from this lake may be kept anywhere. */
     public static Change emptied(Owner owner, long generation) {
-        return new Change(owner, generation, true, true, false, ALL_KINDS, new int[0], new long[0]);
+        return new Change(owner, generation, true, true, ALL_KINDS, new int[0], new long[0]);
     }
 
     /** The same change, as a permanent deletion or not. */
     public Change withErased(boolean isErased) {
-        return new Change(owner, generation, everything, emptied, isErased, kinds, days, cells);
+        return new Change(this, isErased, unchanged);
+    }
+
+    /** The same change, of which it is known that it has left these parts and the timeline of other days alone. */
+    public Change withUnchanged(Set<TimelineScope.Part> parts) {
+        return new Change(this, erased, parts);
+    }
+
+    /** The parts of the timeline that are known to be the same as before. */
+    public Set<TimelineScope.Part> unchanged() {
+        return unchanged;
     }
 
     /** Whether data was deleted permanently, so that copies of earlier answers must be removed instead of left to expire. */
@@ -129,13 +151,28 @@ public final class Change implements BusMessage {
 
     /** Whether the answer to a question may differ after this change. If in doubt, it says yes. */
     public boolean affects(Question question) {
-        return owner.shard() == question.owner().shard() && (everything || touches(question.scope()));
+        return owner.shard() == question.owner().shard() && (everything || touches(question));
     }
 
-    private boolean touches(Scope scope) {
-        return touches(scope.period())
-                && (scope.everywhere() || touches(scope.firstCell(), scope.lastCell()))
-                && !Collections.disjoint(kinds, scope.kinds());
+    private boolean touches(Question question) {
+        Scope scope = question.scope();
+        if (!touches(scope.period()) || !(scope.everywhere() || touches(scope.firstCell(), scope.lastCell()))) {
+            return false;
+        }
+        for (ObservationKind kind : kinds) {
+            if (scope.kinds().contains(kind) && touches(kind, question.timelineScope())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean touches(ObservationKind kind, TimelineScope read) {
+        return switch (kind) {
+            case FIX -> touches(read.period());
+            case STAY, MOVE -> touches(read.period()) || !unchanged.contains(read.part());
+            default -> true;
+        };
     }
 
     /** Whether any changed day lies in the period. */

@@ -33,6 +33,11 @@ public final class EntryQuestions {
         }
 
         @Override
+        public TimelineScope timelineScope() {
+            return TimelineScope.around(period);
+        }
+
+        @Override
         public String words() {
             return "entries, " + period.words();
         }

@@ -20,6 +20,11 @@ public interface Question extends BusMessage {
     /** What the answer can depend on. It stays true until a commit touches this. */
     Scope scope();
 
+    /** What the result reads of the points and the timeline within that scope. */
+    default TimelineScope timelineScope() {
+        return TimelineScope.ALL;
+    }
+
     /** The question in a few words, for people, such as {@code tile 5/16/10, all time}. */
     String words();
 
@@ -61,6 +66,11 @@ public interface Question extends BusMessage {
         @Override
         public Scope scope() {
             return LifePart.SCOPE;
+        }
+
+        @Override
+        public TimelineScope timelineScope() {
+            return TimelineScope.ROUTES;
         }
 
         @Override
@@ -223,6 +233,15 @@ public interface Question extends BusMessage {
         }
 
         @Override
+        public TimelineScope timelineScope() {
+            return switch (part) {
+                case STAYS, MOVES, DIARY, NIGHTS, OUTLIERS -> TimelineScope.around(period);
+                case YEARS, PLACES, UNNAMED -> TimelineScope.TOTALS;
+                default -> TimelineScope.ALL;
+            };
+        }
+
+        @Override
         public String words() {
             return part.code() + ", " + period.words();
         }
@@ -237,6 +256,11 @@ public interface Question extends BusMessage {
         @Override
         public Scope scope() {
             return zone.isPresent() ? LifePart.YEARS.scope() : LifePart.SCOPE;
+        }
+
+        @Override
+        public TimelineScope timelineScope() {
+            return TimelineScope.TOTALS;
         }
 
         @Override

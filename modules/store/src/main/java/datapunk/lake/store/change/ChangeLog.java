@@ -1,6 +1,7 @@
 package datapunk.lake.store.change;
 
 import datapunk.lake.bus.store.Change;
+import datapunk.lake.bus.store.TimelineScope;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.Sql;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the change log, one statement for all owners. Failures are faults. */
@@ -97,7 +99,15 @@ public final class ChangeLog {
         for (int i = 0; i < c.length; i++) {
             c[i] = cells[i];
         }
-        return Change.of(owner, generation, kinds(row.getArrayOfStrings(8)), d, c);
+        return Change.of(owner, generation, kinds(row.getArrayOfStrings(8)), d, c)
+                .withUnchanged(parts(row.getArrayOfStrings(10)));
+    }
+
+    private static Set<TimelineScope.Part> parts(String @Nullable [] names) {
+        List<String> listed = names == null ? List.of() : List.of(names);
+        return TimelineScope.Part.ALL.stream()
+                .filter(part -> listed.contains(part.name()))
+                .collect(Collectors.toSet());
     }
 
     /** All kinds if the row names none, or one that only a newer version of the lake knows. */

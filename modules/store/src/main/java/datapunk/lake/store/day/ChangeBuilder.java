@@ -1,6 +1,7 @@
 package datapunk.lake.store.day;
 
 import datapunk.lake.bus.store.Change;
+import datapunk.lake.bus.store.TimelineScope;
 import datapunk.lake.geo.ZOrder;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.ObservationKind;
@@ -29,11 +30,13 @@ public final class ChangeBuilder {
     private final LongList cells = new LongList();
     private final Map<Long, TreeSet<Integer>> streams = new TreeMap<>();
     private final Set<Integer> photoDays = new TreeSet<>();
+    private final Set<TimelineScope.Part> untouched = EnumSet.allOf(TimelineScope.Part.class);
     private int firstOfLong = Integer.MAX_VALUE;
     private int lastOfLong = Integer.MIN_VALUE;
     private int cellLimit = 1 << 14;
     private boolean everything;
     private boolean erased;
+    private boolean isComplete;
 
     /** Marks the change as a permanent deletion; see {@link Change#isErased}. */
     public void erase() {
@@ -69,6 +72,16 @@ public final class ChangeBuilder {
     public void derived(Set<ObservationKind> shownLike, int first, int last) {
         kinds.addAll(shownLike);
         days(first, last);
+    }
+
+    /** Adds a part of the timeline that has changed. */
+    public void part(TimelineScope.Part part) {
+        untouched.remove(part);
+    }
+
+    /** Declares that the timeline has changed only on the added days and in the added parts. */
+    public void completeTimeline() {
+        isComplete = true;
     }
 
     /** All days of an interval, both ends included. */
@@ -121,7 +134,7 @@ public final class ChangeBuilder {
 
     /** The change. */
     public Change build(Owner owner, long generation) {
-        return extent(owner, generation).withErased(erased);
+        return extent(owner, generation).withErased(erased).withUnchanged(isComplete ? untouched : Set.of());
     }
 
     private Change extent(Owner owner, long generation) {

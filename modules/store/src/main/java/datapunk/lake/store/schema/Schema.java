@@ -68,7 +68,8 @@ public final class Schema {
             "V053_audit_log",
             "V054_privacy_zones",
             "V055_share_links",
-            "V056_conversations");
+            "V056_conversations",
+            "V057_unchanged_parts");
 
     private Schema() {}
 

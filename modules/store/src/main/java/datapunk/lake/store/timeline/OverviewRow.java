@@ -2,6 +2,7 @@ package datapunk.lake.store.timeline;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import datapunk.lake.bus.store.TimelineScope;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.store.day.ChangeBuilder;
 import datapunk.lake.store.ways.PlaceId;
@@ -52,6 +53,7 @@ final class OverviewRow {
         Map<TownName, Integer> hues = TownHues.give(visited, kept);
         if (!hues.equals(known)) {
             keep(hues);
+            TimelineScope.Part.ALL.forEach(shown::part);
         }
         try (var s = connection.prepareStatement(Sql.of(OverviewRow.class, "overview"))) {
             s.setInt(1, Countries.of(life).size());

@@ -1,16 +1,21 @@
 package datapunk.lake.store.timeline;
 
+import datapunk.lake.bus.store.TimelineScope;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.correction.Correction;
 import datapunk.lake.pg.CopyReader;
 import datapunk.lake.pg.CopyWriter;
+import datapunk.lake.pg.Sql;
 import datapunk.lake.store.day.ChangeBuilder;
+import datapunk.lake.store.ways.WayRows;
 import datapunk.lake.timeline.life.Life;
+import datapunk.lake.timeline.life.Position;
 import datapunk.lake.timeline.life.VisitedPlace;
 import datapunk.lake.timeline.life.VisitedPlace.StatedName;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +42,7 @@ final class PlaceRows {
         Set<VisitedPlace> known = Set.copyOf(gone);
         gone.removeAll(now);
         now.removeAll(known);
+        List<List<Integer>> weights = readWeights();
         delete(gone);
         var copy = new CopyWriter(
                 connection,
@@ -55,6 +61,30 @@ final class PlaceRows {
             copy.bool(p.isNamed()).text(p.address());
         }
         copy.end();
+        if (!weights.equals(readWeights())) {
+            shown.part(TimelineScope.Part.ROUTES);
+        }
+        if (isAnyRenamed(gone, now)) {
+            shown.part(TimelineScope.Part.NAMES);
+        }
+    }
+
+    private static boolean isAnyRenamed(Set<VisitedPlace> before, Set<VisitedPlace> after) {
+        Map<Position, String> names = new HashMap<>();
+        before.forEach(p -> names.put(new Position(p.lon(), p.lat()), p.name()));
+        return after.stream()
+                .anyMatch(p -> !names.getOrDefault(new Position(p.lon(), p.lat()), p.name())
+                        .equals(p.name()));
+    }
+
+    /** The places as the route map reads them to choose its hues. */
+    private List<List<Integer>> readWeights() throws SQLException {
+        List<List<Integer>> weights = new ArrayList<>();
+        CopyReader.read(
+                connection,
+                Sql.of(WayRows.class, "place_minutes").replace("$1", Integer.toString(shard)),
+                row -> weights.add(List.of(row.int4(), row.int4(), row.int4())));
+        return weights;
     }
 
     private List<VisitedPlace> read() throws SQLException {

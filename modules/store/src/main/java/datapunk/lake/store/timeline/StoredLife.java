@@ -1,5 +1,6 @@
 package datapunk.lake.store.timeline;
 
+import datapunk.lake.bus.store.TimelineScope;
 import datapunk.lake.geo.Gazetteer;
 import datapunk.lake.model.Fix;
 import datapunk.lake.model.ObservationKind;
@@ -113,7 +114,7 @@ final class StoredLife {
             workOutSome(new TreeSet<>(List.of(day)), true);
         } else if (rows.hasNews()) {
             Set<Integer> months = new HashSet<>(List.of(Months.ofDay(day - CONTEXT), Months.ofDay(day + 1)));
-            new WayRows(connection, shard).replace(updatePlaces(corrections), months);
+            updateWays(corrections, months);
         }
         return true;
     }
@@ -215,6 +216,7 @@ final class StoredLife {
             }
         }
         tracks.dropCache();
+        TimelineScope.Part.ALL.forEach(shown::part);
         Locks.consumer(connection, shard, ROWS);
         for (Window window : derived) {
             windows.store(window);
@@ -289,7 +291,13 @@ final class StoredLife {
             first = days.higher(last);
         }
         if (!isSent || rows.hasNews()) {
-            new WayRows(connection, shard).replace(updatePlaces(corrections), months);
+            updateWays(corrections, months);
+        }
+    }
+
+    private void updateWays(List<Correction> corrections, Set<Integer> months) throws SQLException {
+        if (new WayRows(connection, shard).replace(updatePlaces(corrections), months)) {
+            shown.part(TimelineScope.Part.ROUTES);
         }
     }
 
@@ -306,6 +314,7 @@ final class StoredLife {
     private Life updatePlaces(List<Correction> corrections) throws SQLException {
         Timeline whole = rows.read(TimelineRows.FIRST, TimelineRows.LAST);
         Life life = Life.of(whole.stays(), whole.moves(), new Localities(Gazetteer.load()));
+        shown.part(TimelineScope.Part.TOTALS);
         new PlaceRows(connection, shard, shown).update(life, statements.names(), corrections);
         new OverviewRow(connection, shard, shown).update(life);
         return life;

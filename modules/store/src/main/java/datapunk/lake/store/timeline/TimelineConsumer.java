@@ -85,6 +85,7 @@ public final class TimelineConsumer implements ChangeConsumer {
         long before = isLive ? life.size() : 0;
         if (isLive && !isRenewed && !isDue && before >= shortLife / TINY_SHARE && life.append(changed)) {
             life.beDue(before < shortLife ? WHILE_STARTING : WHILE_SENDING);
+            shown.completeTimeline();
             return false;
         }
         TreeSet<Integer> touched = life.update(changed);
@@ -96,8 +97,17 @@ public final class TimelineConsumer implements ChangeConsumer {
             boolean isSent = isLive && life.size() >= before;
             life.workOutSome(touched, isSent);
             life.beDue(isSent ? WHILE_SENDING : StoredLife.SOON);
+            if (isSent && addsOnlyPoints(changed, touched)) {
+                shown.completeTimeline();
+            }
         }
         return false;
+    }
+
+    /** Whether only points have changed, and no other day has got another device because of them. */
+    private static boolean addsOnlyPoints(Map<Stream, List<Integer>> changed, Set<Integer> touched) {
+        return changed.keySet().stream().allMatch(stream -> stream.kind() == ObservationKind.FIX)
+                && touched.stream().allMatch(day -> changed.values().stream().anyMatch(days -> days.contains(day)));
     }
 
     /** Adds corrections. @return their ids */

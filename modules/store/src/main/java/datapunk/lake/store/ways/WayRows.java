@@ -39,10 +39,14 @@ public final class WayRows {
         copy.end();
     }
 
-    /** Brings some {@link Months} up to date. A phone does that with each point, so only rows that differ are written. */
-    public void replace(Life life, Set<Integer> months) throws SQLException {
+    /**
+     * Brings some {@link Months} up to date. A phone does that with each point, so only rows that differ are written.
+     *
+     * @return whether there were any
+     */
+    public boolean replace(Life life, Set<Integer> months) throws SQLException {
         if (months.isEmpty()) {
-            return;
+            return false;
         }
         Set<Row> gone = new HashSet<>();
         CopyReader.read(
@@ -62,6 +66,7 @@ public final class WayRows {
             row.write(copy, shard);
         }
         copy.end();
+        return !gone.isEmpty() || !added.isEmpty();
     }
 
     private void delete(Set<Row> rows) throws SQLException {

@@ -106,6 +106,7 @@ public final class Statements {
                 kinds(change),
                 change.days(),
                 change.cells(),
+                Optional.of(change.unchanged().stream().map(Enum::name).toArray(String[]::new)),
                 shard,
                 generation - ChangeLog.KEPT_CHANGES,
                 hint,

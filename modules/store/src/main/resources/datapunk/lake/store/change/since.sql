@@ -1,5 +1,5 @@
 select lake.id, asked.shard, coalesce(g.gen, 0), c.gen, c.everything, c.days, c.cells, c.emptied, c.kinds,
-       c.erased
+       c.erased, c.unchanged
 from lake
 left join unnest($1::int[], $2::bigint[]) as asked(shard, known) on true
 left join generation g on g.shard_key = asked.shard

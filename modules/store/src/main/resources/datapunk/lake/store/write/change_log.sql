@@ -1,6 +1,6 @@
 with written as (
-    insert into change (shard_key, gen, everything, emptied, erased, kinds, days, cells)
-    values (?, ?, ?, ?, ?, ?, ?, ?) returning gen
+    insert into change (shard_key, gen, everything, emptied, erased, kinds, days, cells, unchanged)
+    values (?, ?, ?, ?, ?, ?, ?, ?, ?) returning gen
 ), forgotten as (
     delete from change where shard_key = ? and gen <= ?
 )

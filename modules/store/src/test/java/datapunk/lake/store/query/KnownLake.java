@@ -56,7 +56,7 @@ public final class KnownLake implements AutoCloseable {
     public final Writes writes;
     public final String url;
     public final StoreWriter writer;
-    private final WriteConnections writeConnections;
+    final WriteConnections writeConnections;
     private final QuestionHandler questionHandler;
 
     public KnownLake() throws SQLException {

@@ -4,6 +4,7 @@ import datapunk.lake.bus.Fault;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.Scope;
+import datapunk.lake.bus.store.TimelineScope;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import java.util.Set;
@@ -30,6 +31,12 @@ public final class GalleryQuestions {
         @Override
         default Scope scope() {
             return filter().place().isPresent() ? WITH_PLACES : PHOTOS;
+        }
+
+        /** A filter by place reads the list of places. */
+        @Override
+        default TimelineScope timelineScope() {
+            return TimelineScope.TOTALS;
         }
     }
 

@@ -3,6 +3,7 @@ package datapunk.lake.bus.store.vitals;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.Scope;
+import datapunk.lake.bus.store.TimelineScope;
 import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import java.util.Arrays;
@@ -84,6 +85,11 @@ public final class VitalQuestions {
         }
 
         @Override
+        public TimelineScope timelineScope() {
+            return TimelineScope.around(dates);
+        }
+
+        @Override
         public String words() {
             return kind.map(ObservationKind::code).orElse("health data") + " by local "
                     + by.name().toLowerCase(Locale.ROOT) + ", " + dates.words();
@@ -105,6 +111,11 @@ public final class VitalQuestions {
         @Override
         public Scope scope() {
             return SCOPE;
+        }
+
+        @Override
+        public TimelineScope timelineScope() {
+            return TimelineScope.around(dates);
         }
 
         @Override

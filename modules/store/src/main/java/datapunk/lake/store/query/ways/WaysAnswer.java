@@ -9,6 +9,7 @@ import datapunk.lake.store.ways.Detail;
 import datapunk.lake.store.ways.PlaceId;
 import datapunk.lake.store.ways.TraceCells;
 import datapunk.lake.store.ways.Traffic;
+import datapunk.lake.store.ways.WayRows;
 import datapunk.lake.timeline.life.Localities;
 import datapunk.lake.timeline.life.TownName;
 import io.vertx.sqlclient.Row;
@@ -96,7 +97,7 @@ public final class WaysAnswer {
             hues.put(new TownName(row.getString(0), row.getString(1)), row.getInteger(2));
         }
         List<Hues.Town> towns = new ArrayList<>();
-        for (Row row : snapshot.rows("place_minutes")) {
+        for (Row row : snapshot.rows(WayRows.class, "place_minutes")) {
             int lon = row.getInteger(0);
             int lat = row.getInteger(1);
             int hue = hues.getOrDefault(TownName.of(localities.at(lon, lat)), 0);
