@@ -219,7 +219,10 @@ final class ContentDispatcher {
         }
 
         private String path(String name) {
-            boolean safe = !name.endsWith("*") && name.chars().noneMatch(Character::isISOControl);
+            boolean safe = !name.endsWith("*");
+            for (int i = 0; i < name.length(); i++) {
+                safe &= !Character.isISOControl(name.charAt(i));
+            }
             return path + "!/" + (safe ? name : UNSAFE.matcher(name).replaceAll("?"));
         }
 

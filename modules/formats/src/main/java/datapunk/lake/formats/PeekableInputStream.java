@@ -42,8 +42,32 @@ final class PeekableInputStream extends InputStream {
     /** The same for a content of this stated size in bytes, or -1 when it is unknown. */
     static PeekableInputStream of(InputStream in, long size) throws IOException {
         var peeked = new PeekableInputStream(in);
-        peeked.readAhead(size < SMALL ? Math.max((int) size + 1, FIRST_READ) : FIRST_READ);
+        if (size > 0 && size < SMALL) {
+            peeked.readAhead((int) size);
+            peeked.checkEnd();
+        }
+        if (!peeked.headComplete && peeked.head.length < FIRST_READ) {
+            peeked.readAhead(FIRST_READ);
+        }
         return peeked;
+    }
+
+    /** Reads one more byte, so that a content of its stated size needs no second array. */
+    private void checkEnd() {
+        if (headComplete) {
+            return;
+        }
+        try {
+            int next = in.read();
+            wholeContent = next < 0;
+            if (!wholeContent) {
+                head = Arrays.copyOf(head, head.length + 1);
+                head[head.length - 1] = (byte) next;
+            }
+        } catch (IOException e) {
+            damage = e;
+        }
+        headComplete = wholeContent || damage != null;
     }
 
     private void readAhead(int length) throws IOException {
@@ -175,7 +199,7 @@ final class PeekableInputStream extends InputStream {
         if (!wholeContent || head.length - position > len) {
             return super.readNBytes(len);
         }
-        byte[] rest = Arrays.copyOfRange(head, position, head.length);
+        byte[] rest = position == 0 ? head : Arrays.copyOfRange(head, position, head.length);
         position = head.length;
         bytesRead += rest.length;
         return rest;

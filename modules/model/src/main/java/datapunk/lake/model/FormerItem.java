@@ -19,8 +19,11 @@ public record FormerItem(UUID id, OptionalLong time) {
 
     /** The former item that these attributes name, if any. */
     public static Optional<FormerItem> find(String attributes) {
+        if (!attributes.contains(ATTRIBUTE)) {
+            return Optional.empty();
+        }
         Matcher found = JSON.matcher(attributes);
-        if (!attributes.contains(ATTRIBUTE) || !found.find()) {
+        if (!found.find()) {
             return Optional.empty();
         }
         return Optional.of(new FormerItem(

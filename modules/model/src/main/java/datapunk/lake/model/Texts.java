@@ -33,8 +33,8 @@ public record Texts(String title, String body, List<String> people, List<String>
 
     private static int length(List<String> texts) {
         int length = 0;
-        for (String text : texts) {
-            length += text.length();
+        for (int i = 0; i < texts.size(); i++) {
+            length += texts.get(i).length();
         }
         return length;
     }

@@ -2,7 +2,9 @@ package datapunk.lake.pg;
 
 import datapunk.lake.bus.trace.TraceSpan;
 import datapunk.lake.model.CleanJson;
+import datapunk.lake.model.Utf8Encoder;
 import datapunk.lake.model.work.BackgroundWork;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -27,6 +29,7 @@ public final class CopyWriter {
     private final CopyIn copy;
     private final TraceSpan span;
     private byte[] buffer = new byte[FLUSH_BYTES + (1 << 16)];
+    private final Utf8Encoder encoder = new Utf8Encoder();
     private int at;
     private long rows;
 
@@ -139,23 +142,23 @@ public final class CopyWriter {
 
     /** A {@code text}. */
     public CopyWriter text(String value) throws SQLException {
-        byte[] utf8 = utf8(value);
-        return bytes(utf8, utf8.length);
+        ByteBuffer utf8 = encoder.encode(withoutNul(value));
+        return bytes(utf8.array(), utf8.limit());
     }
 
     /** Searching is much faster than replacing nothing. */
-    private static byte[] utf8(String value) {
-        return (value.indexOf(0) < 0 ? value : value.replace('\u0000', '\ufffd')).getBytes(StandardCharsets.UTF_8);
+    private static String withoutNul(String value) {
+        return value.indexOf(0) < 0 ? value : value.replace('\u0000', '\ufffd');
     }
 
     /** A {@code jsonb}; what PostgreSQL cannot hold is replaced, see {@link CleanJson}. */
     public CopyWriter jsonb(String value) throws SQLException {
-        byte[] utf8 = CleanJson.of(value).getBytes(StandardCharsets.UTF_8);
-        ensureCapacity(5 + utf8.length);
-        int4Raw(utf8.length + 1);
+        ByteBuffer utf8 = encoder.encode(CleanJson.of(value));
+        ensureCapacity(5 + utf8.limit());
+        int4Raw(utf8.limit() + 1);
         buffer[at++] = 1;
-        System.arraycopy(utf8, 0, buffer, at, utf8.length);
-        at += utf8.length;
+        utf8.get(buffer, at, utf8.limit());
+        at += utf8.limit();
         return this;
     }
 
@@ -256,7 +259,7 @@ public final class CopyWriter {
         for (int i = 0; i < values.length; i++) {
             String value = values[i];
             nulls |= value == null;
-            utf8[i] = value == null ? new byte[0] : utf8(value);
+            utf8[i] = value == null ? new byte[0] : withoutNul(value).getBytes(StandardCharsets.UTF_8);
             length += 4 + utf8[i].length;
         }
         int4Raw(length);

@@ -14,7 +14,7 @@ final class EntryNameCheck {
                         && path.charAt(1) == ':'
                         && path.charAt(2) == '/'
                         && Character.isLetter(path.charAt(0));
-        boolean climbs = ("/" + path + "/").contains("/../");
+        boolean climbs = path.contains("..") && ("/" + path + "/").contains("/../");
         if (absolute || climbs || path.indexOf('\0') >= 0) {
             return Optional.of("Skipped because its path points outside the archive.");
         }

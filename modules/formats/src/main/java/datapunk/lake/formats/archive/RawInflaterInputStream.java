@@ -5,13 +5,14 @@ import java.io.InputStream;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 
-/** Inflates raw deflated bytes. The inflater can be used again once the stream was read or given up. */
+/** Inflates raw deflated bytes. The inflater and its buffer can be used again once the stream was read or given up. */
 final class RawInflaterInputStream extends InflaterInputStream {
     private boolean padded;
 
     /** @param inflater one for raw bytes, which this stream resets and does not end */
-    RawInflaterInputStream(InputStream in, Inflater inflater, int buffer) {
-        super(in, inflater, buffer);
+    RawInflaterInputStream(InputStream in, Inflater inflater, byte[] buffer) {
+        super(in, inflater, 1);
+        buf = buffer;
         inflater.reset();
     }
 

@@ -32,14 +32,26 @@ public final class Zip {
             "There is other data before this archive, as if two files were concatenated. Only the last"
                     + " archive was read. Import the others as separate files.";
     private static final int BUFFER = 128 * 1024;
-    private static final int MIN_BUFFER = 512;
     private static final Set<ZipMethod> METHODS =
             EnumSet.of(ZipMethod.STORED, ZipMethod.DEFLATED, ZipMethod.ENHANCED_DEFLATED, ZipMethod.BZIP2);
     private static final int LOCAL_HEADER_LENGTH = 30;
     private final SteadyFile file;
     private final ZipDirectory directory;
-    private final Inflater inflater = new Inflater(true);
+    private final Decompressor decompressor = new Decompressor();
     private long @Nullable [] names;
+
+    /** What inflates one entry after another. */
+    private static final class Decompressor {
+        private final Inflater inflater = new Inflater(true);
+        private byte[] buffer = new byte[512];
+
+        InputStream inflate(InputStream packed, long size) {
+            if (buffer.length < Math.min(size, BUFFER)) {
+                buffer = new byte[(int) Math.min(size, BUFFER)];
+            }
+            return new RawInflaterInputStream(packed, inflater, buffer);
+        }
+    }
 
     private Zip(SteadyFile file, ZipDirectory directory) {
         this.file = file;
@@ -55,7 +67,7 @@ public final class Zip {
     public static Zip open(SteadyFile file, LongConsumer progress) throws IOException {
         ZipDirectory directory = ZipDirectory.find(file);
         ZipDirectory.Entries entries = directory.entries();
-        while (entries.next().isPresent()) {
+        while (entries.advance()) {
             progress.accept(0);
         }
         return new Zip(file, directory);
@@ -82,7 +94,7 @@ public final class Zip {
             if (entry.name().equals(name) && refusal(entry).isEmpty()) {
                 // The inflater is freed by its cleaner.
                 InputStream content = UnpackGuard.wrapFailures(() ->
-                        new ChecksumInputStream(plain(entry, new Inflater(true), _ -> {}), entry.crc(), entry.size()));
+                        new ChecksumInputStream(plain(entry, new Decompressor(), _ -> {}), entry.crc(), entry.size()));
                 return Optional.of(guard.watch(content, Math.max(entry.packedSize(), 1)));
             }
         }
@@ -97,8 +109,8 @@ public final class Zip {
      */
     public Optional<String> unpack(UnpackGuard guard, LongConsumer progress, EntryVisitor visitor) {
         boolean empty = true;
-        var aheadInflater = new Inflater(true);
-        try (var entries = new EntryReadAhead(directory.entries(), entry -> unpackAhead(entry, aheadInflater))) {
+        var ahead = new Decompressor();
+        try (var entries = new EntryReadAhead(directory.entries(), entry -> unpackAhead(entry, ahead))) {
             for (Optional<UnpackedEntry> next = entries.next(); next.isPresent(); next = entries.next()) {
                 empty = false;
                 guard.countEntry();
@@ -113,8 +125,8 @@ public final class Zip {
         } catch (IOException e) {
             return Optional.of("The rest of the archive's directory is unreadable. Everything before it was kept.");
         } finally {
-            inflater.end();
-            aheadInflater.end();
+            decompressor.inflater.end();
+            ahead.inflater.end();
         }
         if (empty) {
             return Optional.of(StreamUnpacker.EMPTY);
@@ -122,12 +134,12 @@ public final class Zip {
         return directory.isAppended() ? Optional.of(APPENDED) : Optional.empty();
     }
 
-    private InputStream unpackAhead(ZipDirectory.Entry entry, Inflater aheadInflater) throws IOException {
+    private InputStream unpackAhead(ZipDirectory.Entry entry, Decompressor ahead) throws IOException {
         boolean usual = entry.method() == ZipMethod.DEFLATED.getCode() || entry.method() == ZipMethod.STORED.getCode();
         if (!usual || refusal(entry).isPresent()) {
             throw new ZipException("not unpacked ahead");
         }
-        return new ChecksumInputStream(plain(entry, aheadInflater, bytes -> {}), entry.crc(), entry.size());
+        return new ChecksumInputStream(plain(entry, ahead, bytes -> {}), entry.crc(), entry.size());
     }
 
     private static Optional<String> refusal(ZipDirectory.Entry entry) {
@@ -152,8 +164,8 @@ public final class Zip {
         try {
             content = next.content().isPresent()
                     ? new ByteArrayInputStream(next.content().get())
-                    : UnpackGuard.wrapFailures(
-                            () -> new ChecksumInputStream(plain(entry, inflater, progress), entry.crc(), entry.size()));
+                    : UnpackGuard.wrapFailures(() ->
+                            new ChecksumInputStream(plain(entry, decompressor, progress), entry.crc(), entry.size()));
         } catch (IOException e) {
             visitor.visitRefused(entry.name(), entry.size(), "This file is damaged. Download the archive again.");
             return;
@@ -172,7 +184,8 @@ public final class Zip {
         }
     }
 
-    private InputStream plain(ZipDirectory.Entry entry, Inflater inflater, LongConsumer progress) throws IOException {
+    private InputStream plain(ZipDirectory.Entry entry, Decompressor decompressor, LongConsumer progress)
+            throws IOException {
         ByteBuffer header = ZipDirectory.read(file, entry.offset(), LOCAL_HEADER_LENGTH);
         if (header.getInt(0) != ZipDirectory.LOCAL_HEADER) {
             throw new ZipException("no such entry");
@@ -183,8 +196,7 @@ public final class Zip {
                 new FilePart(file, start, entry.packedSize()), offset -> progress.accept(start + offset));
         return switch (ZipMethod.getMethodByCode(entry.method())) {
             case STORED -> packed;
-            case DEFLATED ->
-                new RawInflaterInputStream(packed, inflater, Math.clamp(entry.packedSize(), MIN_BUFFER, BUFFER));
+            case DEFLATED -> decompressor.inflate(packed, entry.packedSize());
             case ENHANCED_DEFLATED -> new Deflate64CompressorInputStream(packed);
             case BZIP2 -> new BZip2CompressorInputStream(packed);
             default -> throw new ZipException("unknown compression method");

@@ -32,6 +32,7 @@ final class ZipDirectory {
     private static final int HEADER_LENGTH = 46;
     private static final long MAX_INT = 0xffff_ffffL;
     private static final int MAX_SHORT = 0xffff;
+    private static final ByteBuffer NO_NUMBERS = ByteBuffer.allocate(0);
 
     private final SteadyFile file;
     private final long start;
@@ -157,7 +158,7 @@ final class ZipDirectory {
 
     private static long nextHash(Entries entries) {
         try {
-            return entries.next().map(entry -> Hash64.of(entry.name())).orElse(0L);
+            return entries.advance() ? Hash64.of(entries.entry().name()) : 0;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -171,44 +172,52 @@ final class ZipDirectory {
     /** The entries, one after another. */
     final class Entries {
         private final InputStream in = new BufferedInputStream(new FilePart(file, start, end - start), 1 << 16);
+        private final ByteBuffer header = ByteBuffer.allocate(HEADER_LENGTH).order(ByteOrder.LITTLE_ENDIAN);
+        /** The name of the current entry, its extra fields and its comment. */
+        private byte[] rest = new byte[256];
+
         private int count;
 
         /** The next entry, or empty at the end. @throws IOException when the directory is damaged */
         Optional<Entry> next() throws IOException {
-            byte[] bytes = in.readNBytes(HEADER_LENGTH);
-            var header = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-            if (bytes.length < HEADER_LENGTH || header.getInt(0) != HEADER) {
-                if ((count & MAX_SHORT) != statedCount && bytes.length > 0) {
+            return advance() ? Optional.of(entry()) : Optional.empty();
+        }
+
+        /** The same without decoding the entry. @return whether there is one */
+        boolean advance() throws IOException {
+            int read = in.readNBytes(header.array(), 0, HEADER_LENGTH);
+            if (read < HEADER_LENGTH || header.getInt(0) != HEADER) {
+                if ((count & MAX_SHORT) != statedCount && read > 0) {
                     throw new ZipException("the directory is damaged");
                 }
-                return Optional.empty();
+                return false;
             }
             count++;
-            byte[] name = bytes(header.getShort(28) & MAX_SHORT);
-            byte[] extra = bytes(header.getShort(30) & MAX_SHORT);
-            in.skipNBytes(header.getShort(32) & MAX_SHORT);
-            return Optional.of(entry(header, new String(name, StandardCharsets.UTF_8), extra));
-        }
-
-        private byte[] bytes(int length) throws IOException {
-            byte[] bytes = in.readNBytes(length);
-            if (bytes.length < length) {
+            int length = number(28) + number(30) + number(32);
+            rest = length > rest.length ? new byte[length] : rest;
+            if (in.readNBytes(rest, 0, length) < length) {
                 throw new EOFException("an entry extends past the end of the directory");
             }
-            return bytes;
+            return true;
         }
 
-        private Entry entry(ByteBuffer header, String name, byte[] extra) {
+        private int number(int offset) {
+            return header.getShort(offset) & MAX_SHORT;
+        }
+
+        private Entry entry() {
+            String name = new String(rest, 0, number(28), StandardCharsets.UTF_8);
             boolean dos = header.get(5) == 0;
             boolean unix = (header.get(5) & 15) == 3;
-            ByteBuffer large = zip64(extra);
+            boolean anyLarge = header.getInt(20) == -1 || header.getInt(24) == -1 || header.getInt(42) == -1;
+            ByteBuffer large = anyLarge ? zip64(ByteBuffer.wrap(rest, number(28), number(30))) : NO_NUMBERS;
             long size = wide(header.getInt(24), large);
             long packedSize = wide(header.getInt(20), large);
             long offset = wide(header.getInt(42), large);
             return new Entry(
                     dos && name.indexOf('/') < 0 ? name.replace('\\', '/') : name,
-                    header.getShort(10) & MAX_SHORT,
-                    (header.getShort(8) & 1) != 0,
+                    number(10),
+                    (number(8) & 1) != 0,
                     unix && (header.getInt(38) >>> 28) == 10,
                     header.getInt(16) & MAX_INT,
                     packedSize,
@@ -217,8 +226,8 @@ final class ZipDirectory {
         }
 
         /** The numbers that need 64 bits, in the order size, packed size, offset; only those that do. */
-        private static ByteBuffer zip64(byte[] extra) {
-            var fields = ByteBuffer.wrap(extra).order(ByteOrder.LITTLE_ENDIAN);
+        private static ByteBuffer zip64(ByteBuffer extra) {
+            var fields = extra.order(ByteOrder.LITTLE_ENDIAN);
             while (fields.remaining() >= 4) {
                 int id = fields.getShort();
                 int length = Math.min(fields.getShort() & MAX_SHORT, fields.remaining());
@@ -227,7 +236,7 @@ final class ZipDirectory {
                 }
                 fields.position(fields.position() + length);
             }
-            return ByteBuffer.allocate(0);
+            return NO_NUMBERS;
         }
 
         private static long wide(int value, ByteBuffer large) {

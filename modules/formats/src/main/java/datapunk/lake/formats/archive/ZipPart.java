@@ -35,7 +35,7 @@ public record ZipPart(long offset, long packedBytes, boolean deflated, long crc)
             return in;
         }
         var inflater = new Inflater(true);
-        return new FilterInputStream(new RawInflaterInputStream(in, inflater, BUFFER)) {
+        return new FilterInputStream(new RawInflaterInputStream(in, inflater, new byte[BUFFER])) {
             @Override
             public void close() throws IOException {
                 inflater.end();

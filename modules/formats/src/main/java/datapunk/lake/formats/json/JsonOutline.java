@@ -1,8 +1,7 @@
 package datapunk.lake.formats.json;
 
 import datapunk.lake.formats.ContentHead;
-import java.util.Collections;
-import java.util.HashSet;
+import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
 /**
@@ -26,7 +25,8 @@ public record JsonOutline(Root root, Set<String> names) {
     public static JsonOutline of(ContentHead head) {
         boolean object = head.startsWith('{');
         return object || head.startsWith('[')
-                ? head.look(JsonOutline.class, h -> read(h.text(), object ? Root.OBJECT : Root.ARRAY))
+                ? head.look(
+                        JsonOutline.class, h -> read(h.latin1(ContentHead.LENGTH), object ? Root.OBJECT : Root.ARRAY))
                 : NONE;
     }
 
@@ -35,19 +35,21 @@ public record JsonOutline(Root root, Set<String> names) {
         if (!of(head).names.contains(name)) {
             return NONE;
         }
-        String text = head.text();
-        int begin = text.indexOf('[', text.indexOf('"' + name + '"'));
+        String text = head.latin1(ContentHead.LENGTH);
+        byte[] quoted = ('"' + name + '"').getBytes(StandardCharsets.UTF_8);
+        int begin = text.indexOf('[', text.indexOf(new String(quoted, StandardCharsets.ISO_8859_1)));
         return begin < 0 ? NONE : read(text.substring(begin), Root.ARRAY);
     }
 
+    /** The text has one character for each byte: the structure of JSON is ASCII, so it need not be decoded. */
     private static JsonOutline read(String text, Root root) {
-        var names = new HashSet<String>();
+        var names = new OutlineNames(text);
         collect(text, root == Root.OBJECT ? 1 : 2, names);
-        return new JsonOutline(root, Collections.unmodifiableSet(names));
+        return new JsonOutline(root, names);
     }
 
     /** This is done for every content, so it is several times faster than a parser. */
-    private static void collect(String text, int wantedDepth, Set<String> names) {
+    private static void collect(String text, int wantedDepth, OutlineNames names) {
         int depth = 0;
         for (int i = 0; i < text.length(); i++) {
             switch (text.charAt(i)) {
@@ -56,7 +58,7 @@ public record JsonOutline(Root root, Set<String> names) {
                 case '"' -> {
                     int end = endOfString(text, i + 1);
                     if (depth == wantedDepth && isName(text, end + 1)) {
-                        names.add(text.substring(i + 1, end));
+                        names.addRange(i + 1, end);
                     }
                     i = end;
                 }

@@ -10,12 +10,14 @@ import java.util.Set;
 public final class JsonTreeWriter {
     private static final int MAX_NUMBER_LENGTH = 200;
     private static final double MAX_EXPONENT = 400;
-    private static final int USUAL_LENGTH = 500;
+    private static final int USUAL_NESTED_LENGTH = 200;
+    private static final int USUAL_SCALAR_LENGTH = 18;
 
-    private final StringBuilder out = new StringBuilder(USUAL_LENGTH);
+    private final StringBuilder out;
     private final int limit;
 
-    private JsonTreeWriter(int limit) {
+    private JsonTreeWriter(int capacity, int limit) {
+        this.out = new StringBuilder(capacity);
         this.limit = limit;
     }
 
@@ -31,13 +33,33 @@ public final class JsonTreeWriter {
 
     /** The first {@code limit} characters of the text. */
     public static String toText(JsonTree tree, int limit) {
-        var text = new JsonTreeWriter(limit);
+        var text = new JsonTreeWriter(Math.min(estimateLength(tree), limit), limit);
         text.write(tree);
         if (text.out.length() > limit) {
             boolean split = Character.isHighSurrogate(text.out.charAt(limit - 1));
             text.out.setLength(split ? limit - 1 : limit);
         }
         return text.out.toString();
+    }
+
+    /** Looks only at the top level. A buffer that fits saves more than that costs. */
+    private static int estimateLength(JsonTree tree) {
+        if (!(tree instanceof JsonTree.ObjectNode object)) {
+            return estimateValueLength(tree);
+        }
+        int length = 2;
+        for (int i = 0; i < object.fieldNames().size(); i++) {
+            length += object.fieldNames().written(i).length() + estimateValueLength(object.value(i)) + 1;
+        }
+        return length;
+    }
+
+    private static int estimateValueLength(JsonTree value) {
+        if (value instanceof JsonTree.TextNode text) {
+            return text.value().length() + 2;
+        }
+        boolean nested = value instanceof JsonTree.ObjectNode || value instanceof JsonTree.ArrayNode;
+        return nested ? USUAL_NESTED_LENGTH : USUAL_SCALAR_LENGTH;
     }
 
     private void write(JsonTree tree) {

@@ -99,18 +99,20 @@ public final class KeepReader implements FormatReader {
         OptionalLong created = time(note, CREATED);
         OptionalLong edited = time(note, EDITED);
         OptionalLong time = created.isPresent() ? created : edited;
-        String name = content.name();
-        String stem = name.substring(0, name.lastIndexOf('.') < 0 ? name.length() : name.lastIndexOf('.'));
         sink.record(new ItemRecord(
                 FEED,
                 ObservationKind.NOTE,
                 time.isPresent() ? Span.at(Math.floorDiv(time.getAsLong(), 1000L)) : Span.TIMELESS,
                 Optional.empty(),
-                created.isPresent() ? ItemRecord.key(created) : ItemRecord.key(stem, edited),
+                created.isPresent() ? ItemRecord.key(created) : ItemRecord.key(stem(content.name()), edited),
                 texts(note, content, sink),
                 JsonTreeWriter.toText(note, TEXTS),
                 Optional.empty(),
                 0));
+    }
+
+    private static String stem(String name) {
+        return name.substring(0, name.lastIndexOf('.') < 0 ? name.length() : name.lastIndexOf('.'));
     }
 
     /** A time in microseconds, of which 0 stands for none. */
@@ -120,21 +122,31 @@ public final class KeepReader implements FormatReader {
     }
 
     private static Texts texts(JsonTree note, Content content, Sink sink) {
-        var body = new StringBuilder(note.get("textContent").text().orElse(""));
-        for (JsonTree item : counted(note, "listContent", "listItems", sink)) {
+        String body = body(note.get("textContent").text().orElse(""), counted(note, "listContent", "listItems", sink));
+        counted(note, "labels", "labels", sink);
+        List<String> media = values(counted(note, "attachments", "attachments", sink), "filePath");
+        if (!media.isEmpty()) {
+            media.replaceAll(file -> Attachments.find(file, content.siblings()));
+        }
+        return new Texts(
+                note.get("title").text().orElse(""),
+                body,
+                values(note.get("sharees").items(), "email"),
+                values(counted(note, "annotations", "annotations", sink), "url"),
+                media);
+    }
+
+    private static String body(String text, List<JsonTree> items) {
+        if (items.isEmpty()) {
+            return text;
+        }
+        var body = new StringBuilder(text);
+        for (JsonTree item : items) {
             body.append(body.isEmpty() ? "" : "\n")
                     .append(item.get("isChecked").booleanValue().orElse(false) ? "[x] " : "[ ] ")
                     .append(item.get("text").text().orElse(""));
         }
-        counted(note, "labels", "labels", sink);
-        List<String> media = values(counted(note, "attachments", "attachments", sink), "filePath");
-        media.replaceAll(file -> Attachments.find(file, content.siblings()));
-        return new Texts(
-                note.get("title").text().orElse(""),
-                body.toString(),
-                values(note.get("sharees").items(), "email"),
-                values(counted(note, "annotations", "annotations", sink), "url"),
-                media);
+        return body.toString();
     }
 
     private static List<JsonTree> counted(JsonTree note, String name, String countedAs, Sink sink) {
@@ -146,6 +158,9 @@ public final class KeepReader implements FormatReader {
     }
 
     private static List<String> values(List<JsonTree> items, String name) {
+        if (items.isEmpty()) {
+            return List.of();
+        }
         var values = new ArrayList<String>(items.size());
         for (JsonTree item : items) {
             item.get(name).nonBlankText().ifPresent(values::add);

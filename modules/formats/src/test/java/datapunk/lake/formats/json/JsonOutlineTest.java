@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import datapunk.lake.formats.ContentHead;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class JsonOutlineTest {
@@ -21,6 +23,21 @@ class JsonOutlineTest {
         assertEquals(
                 new JsonOutline(JsonOutline.Root.ARRAY, Set.of("a", "b")),
                 of("[[{\"x\":1}],{\"a\":{\"c\":1}},{\"b\":{"));
+    }
+
+    @Test
+    void namesAreFoundInAnyScriptAndNumber() {
+        for (int others : new int[] {0, 20, 100}) {
+            String text = "{" + "\"x\":\"密\\\"\",".repeat(others) + "\"größe\":[{\"é\":1}],\"size\":2}";
+            JsonOutline outline = of(text);
+            assertEquals(
+                    List.of("größe", "size"),
+                    Stream.of("größe", "grÃ¶Ã\u009fe", "siz", "size", "sizes", "é")
+                            .filter(outline::hasAny)
+                            .toList());
+            var head = new ContentHead(text.getBytes(StandardCharsets.UTF_8));
+            assertEquals(Set.of("é"), JsonOutline.ofArray(head, "größe").names());
+        }
     }
 
     @Test

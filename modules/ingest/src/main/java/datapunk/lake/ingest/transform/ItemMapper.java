@@ -4,10 +4,10 @@ import datapunk.lake.model.Feed;
 import datapunk.lake.model.Item;
 import datapunk.lake.model.ItemRecord;
 import datapunk.lake.model.Texts;
+import datapunk.lake.model.Utf8Encoder;
 import datapunk.lake.model.hash.KnownItem;
 import datapunk.lake.model.hash.Sha256;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Converts item records into items, whose ids are hashes. Not thread-safe. */
 final class ItemMapper {
     private final Sha256 sha256 = new Sha256();
+    private final Utf8Encoder encoder = new Utf8Encoder();
     private ByteBuffer hashed = ByteBuffer.allocate(1 << 12);
     private @Nullable Parent lastParent;
 
@@ -61,7 +62,8 @@ final class ItemMapper {
         text(r.kind().code());
         instant(r.span().start());
         instant(r.span().end());
-        bytes(r.shape().isPresent() ? r.shape().get().ewkb() : new byte[0]);
+        byte[] shape = r.shape().isPresent() ? r.shape().get().ewkb() : new byte[0];
+        bytes(shape, shape.length);
         text(r.attributes());
         text(r.parent().orElse(""));
         if (!r.texts().equals(Texts.NONE)) {
@@ -80,9 +82,15 @@ final class ItemMapper {
     private void texts(Texts texts) {
         text(texts.title());
         text(texts.body());
-        for (List<String> list : List.of(texts.people(), texts.links(), texts.media())) {
-            number(list.size());
-            list.forEach(this::text);
+        list(texts.people());
+        list(texts.links());
+        list(texts.media());
+    }
+
+    private void list(List<String> list) {
+        number(list.size());
+        for (int i = 0; i < list.size(); i++) {
+            text(list.get(i));
         }
     }
 
@@ -92,13 +100,14 @@ final class ItemMapper {
     }
 
     private void text(String text) {
-        bytes(text.getBytes(StandardCharsets.UTF_8));
+        ByteBuffer utf8 = encoder.encode(text);
+        bytes(utf8.array(), utf8.limit());
     }
 
     /** Adds the length first, so that no two lists of parts give the same bytes. */
-    private void bytes(byte[] bytes) {
-        number(bytes.length);
-        room(bytes.length).put(bytes);
+    private void bytes(byte[] bytes, int length) {
+        number(length);
+        room(length).put(bytes, 0, length);
     }
 
     private void number(long value) {

@@ -75,6 +75,14 @@ public final class SecretFilter {
         return counted(stated, SecretMask.text(stated));
     }
 
+    private List<String> texts(List<String> stated) {
+        return switch (stated.size()) {
+            case 0 -> stated;
+            case 1 -> List.of(text(stated.getFirst()));
+            default -> stated.stream().map(this::text).toList();
+        };
+    }
+
     /** The record without secrets; the same object when there are none. */
     ItemRecord without(ItemRecord r) {
         if (!enabled) {
@@ -83,9 +91,7 @@ public final class SecretFilter {
         Texts texts = r.texts();
         String title = text(texts.title());
         String body = counted(texts.body(), SecretMask.body(texts.title(), texts.body()));
-        List<String> links = texts.links().isEmpty()
-                ? texts.links()
-                : texts.links().stream().map(this::text).toList();
+        List<String> links = texts(texts.links());
         String attributes = counted(r.attributes(), SecretMask.json(r.attributes()));
         boolean same = title.equals(texts.title()) && body.equals(texts.body()) && links.equals(texts.links());
         return same && attributes.equals(r.attributes())

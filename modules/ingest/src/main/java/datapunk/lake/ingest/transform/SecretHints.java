@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Rules out secrets in most texts with one quick pass. Every secret has a name, starts like a token, is a card number or
+ * Rules out secrets in most texts quickly. Every secret has a name, starts like a token, is a card number or
  * stands before the host of an address.
  */
 final class SecretHints {
@@ -27,26 +27,26 @@ final class SecretHints {
 
     /** Whether a text certainly holds no secret. @param isJson whether it is JSON, in which only strings hold cards */
     static boolean excludeSecrets(String text, boolean isJson) {
-        return !hasWordOrCard(text, isJson) && !hasLogin(text) && !hasEncodedName(text);
+        return !WORDS.occursIn(text) && !hasCard(text, isJson) && !hasLogin(text) && !hasEncodedName(text);
     }
 
-    private static boolean hasWordOrCard(String text, boolean isJson) {
-        int state = WordAutomaton.START;
-        int digits = 0;
-        for (int i = 0; i < text.length(); i++) {
-            int symbol = WORDS.symbol(text.charAt(i));
-            state = WORDS.next(state, symbol);
-            digits = WordAutomaton.countDigits(digits, symbol);
-            if (state == WordAutomaton.FOUND) {
-                return true;
+    /** The digits of a card have no letter between them, so from a letter the search jumps by the length of a card. */
+    static boolean hasCard(String text, boolean isJson) {
+        for (int at = MIN_CARD_DIGITS - 1; at < text.length(); at += MIN_CARD_DIGITS) {
+            while (at > 0 && !WORDS.isLetter(text.charAt(at)) && !WORDS.isLetter(text.charAt(at - 1))) {
+                at--;
             }
-            if (digits >= MIN_CARD_DIGITS) {
-                int end = isJson ? endOfJsonNumber(text, i) : i;
-                if (end == i) {
-                    return true;
+            int digits = 0;
+            for (; at < text.length() && !WORDS.isLetter(text.charAt(at)); at++) {
+                char c = text.charAt(at);
+                if (c >= '0' && c <= '9' && ++digits == MIN_CARD_DIGITS) {
+                    int end = isJson ? endOfJsonNumber(text, at) : at;
+                    if (end == at) {
+                        return true;
+                    }
+                    digits = 0;
+                    at = end - 1;
                 }
-                digits = 0;
-                i = end - 1;
             }
         }
         return false;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Random;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -96,6 +97,19 @@ class SecretHintsTest {
     void wordsThatOnlyResembleNamesAreExcluded() {
         assertTrue(SecretHints.excludeSecrets("A passage about keyboards, signs and the secretary", false));
         assertTrue(SecretHints.excludeSecrets("{\"isPinned\":false,\"createdUsec\":4111111111111111}", true));
+    }
+
+    @Test
+    void fourteenDigitsWithoutALetterAreFoundAnywhere() {
+        var plain = Pattern.compile("(?:\\d[ -]*){14}");
+        var random = new Random(1);
+        for (int i = 0; i < 100_000; i++) {
+            var text = new StringBuilder();
+            for (int left = random.nextInt(60); left > 0; left--) {
+                text.append("aя -0123456789012345".charAt(random.nextInt(20)));
+            }
+            assertEquals(plain.matcher(text).find(), SecretHints.hasCard(text.toString(), false), text::toString);
+        }
     }
 
     @Test

@@ -2,7 +2,9 @@ package datapunk.lake.model.hash;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +16,7 @@ import java.util.UUID;
 /** Computes SHA-256 hashes. After each hash it starts with the next one. Not thread-safe. */
 public final class Sha256 {
     private static final int BUFFER_SIZE = 1 << 18;
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private final MessageDigest digest = newDigest();
 
     /** Starts the first hash. */
@@ -73,7 +76,7 @@ public final class Sha256 {
 
     /** The first half of the hash as an id. */
     public UUID id() {
-        ByteBuffer hash = ByteBuffer.wrap(bytes());
-        return new UUID(hash.getLong(), hash.getLong());
+        byte[] hash = bytes();
+        return new UUID((long) LONGS.get(hash, 0), (long) LONGS.get(hash, Long.BYTES));
     }
 }

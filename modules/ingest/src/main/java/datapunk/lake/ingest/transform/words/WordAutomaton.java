@@ -2,6 +2,7 @@ package datapunk.lake.ingest.transform.words;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 
@@ -11,10 +12,10 @@ import java.util.Queue;
  */
 public final class WordAutomaton {
     /** The state before the first character. */
-    public static final int START = 0;
+    private static final int START = 0;
 
-    /** The state after a word. It has no successor. */
-    public static final int FOUND = -1;
+    /** The state after a word. It is never left. */
+    private static final int FOUND = 1;
 
     private static final int SEPARATOR = 0;
     private static final int DASH = 1;
@@ -28,6 +29,8 @@ public final class WordAutomaton {
     /** A state is the index of its row, which has the next state for each symbol. */
     private final int[] transitions;
 
+    private final int found;
+
     /** Builds the table. The words may have at most 120 different letters. */
     public WordAutomaton(List<String> words) {
         String letters = lettersOf(words);
@@ -35,29 +38,53 @@ public final class WordAutomaton {
             symbols[c] = (byte) classify((char) c, letters);
         }
         int width = OTHER_LETTER + 1 + letters.length();
-        List<int[]> rows = new ArrayList<>(List.of(new int[width]));
+        List<int[]> rows = new ArrayList<>(List.of(new int[width], new int[width]));
+        Arrays.fill(rows.get(FOUND), FOUND);
         words.forEach(word -> insert(word, rows));
         complete(rows);
         transitions = new int[rows.size() * width];
         for (int i = 0; i < transitions.length; i++) {
             int next = rows.get(i / width)[i % width];
-            transitions[i] = next == FOUND ? FOUND : (i % width == DASH ? i / width : next) * width;
+            transitions[i] = (next != FOUND && i % width == DASH ? i / width : next) * width;
         }
+        found = FOUND * width;
     }
 
-    /** The class of characters to which this one belongs. */
-    public int symbol(char c) {
+    /**
+     * Whether a text has one of the words. Each lookup must wait for the one before it, so the two halves of the text are
+     * read side by side, which the CPU does in the time of one.
+     */
+    public boolean occursIn(String text) {
+        int half = text.length() / 2;
+        int first = START;
+        int second = START;
+        for (int i = 0; i < half; i++) {
+            first = next(first, text.charAt(i));
+            second = next(second, text.charAt(half + i));
+        }
+        if (text.length() % 2 == 1) {
+            second = next(second, text.charAt(2 * half));
+        }
+        // A word may span the middle: the first half goes on until it is in the state that the second had there.
+        int replayed = START;
+        for (int i = half; i < text.length() && first != replayed && first != found; i++) {
+            first = next(first, text.charAt(i));
+            replayed = next(replayed, text.charAt(i));
+        }
+        return first == found || second == found;
+    }
+
+    /** The same as {@link Character#isLetter(char)}, with one lookup. */
+    public boolean isLetter(char c) {
+        return symbol(c) >= OTHER_LETTER;
+    }
+
+    private int symbol(char c) {
         return symbols[c];
     }
 
-    /** The state after a symbol. */
-    public int next(int state, int symbol) {
-        return transitions[state + symbol];
-    }
-
-    /** The number of digits since the last letter, after a symbol. It avoids branches, which the CPU would mispredict. */
-    public static int countDigits(int before, int symbol) {
-        return (before + symbol / DIGIT) & ((symbol - OTHER_LETTER) >> 31);
+    private int next(int state, char c) {
+        return transitions[state + symbol(c)];
     }
 
     private static String lettersOf(List<String> words) {
