@@ -34,8 +34,15 @@ final class RecordsBench extends ImportBench {
     @Option(names = "--web-pages", description = "Also add each note as a web page, as a real Takeout does.")
     private boolean webPages;
 
+    @Option(
+            names = "--new-lakes",
+            defaultValue = "3",
+            description = "Pairs of a cold import and the newer export; the median is used (${DEFAULT-VALUE}).")
+    private int newLakes = 3;
+
     @Override
     void measure(Path folder, PrivatePostgres postgres) throws IOException, InterruptedException {
+        check("--new-lakes", newLakes, 1, 99);
         Path zip = folder.resolve("takeout-first.zip");
         Path newer = folder.resolve("takeout-newer.zip");
         say("writing " + records + " records");
@@ -44,6 +51,10 @@ final class RecordsBench extends ImportBench {
         write(newer, out -> TextTakeout.writeWithOverlap(size, out));
         var reference = ReferenceTable.ofItems(postgres);
         Path rows = folder.resolve("rows.bin");
+        List<Double> overlapRatios = new ArrayList<>();
+        for (int i = 1; i < newLakes; i++) {
+            overlapRatios.add(overlapRatio(folder, postgres, size.records(), zip, newer));
+        }
         Cpu.Cost first;
         try (var lake = start(folder, postgres)) {
             first = timed("first import, cold", lake, postgres, size.records(), () -> lake.importFile(zip));
@@ -58,6 +69,7 @@ final class RecordsBench extends ImportBench {
                         overlapping.add(lake.importFile(newer));
                         return overlapping.getFirst();
                     });
+            overlapRatios.add(overlap.wall() / first.wall());
             Cpu.Cost undoNewer = Cpu.of(
                     postgres.pid(),
                     lake.pid(),
@@ -66,7 +78,7 @@ final class RecordsBench extends ImportBench {
             undoAll(lake, postgres, first);
             result.put("records", records);
             result.put("same_file_ratio", rounded(same.wall() / first.wall()));
-            result.put("overlap_ratio", rounded(overlap.wall() / first.wall()));
+            result.put("overlap_ratio", rounded(median(overlapRatios, ratio -> ratio)));
             result.put("peak_rss_mb", rounded(Cpu.peakMegabytes(lake.pid())));
         }
         try (var lake = startWithoutEmbedding(folder, postgres)) {
@@ -82,6 +94,21 @@ final class RecordsBench extends ImportBench {
             result.put(
                     "cold_cpu_ratio_to_copy", rounded(first.cpu() / warm.copy().cpu()));
         }
+    }
+
+    /** The time of the newer export ÷ that of the first import, in a lake of its own. */
+    private double overlapRatio(Path folder, PrivatePostgres postgres, long read, Path zip, Path newer)
+            throws IOException, InterruptedException {
+        double ratio;
+        try (var lake = startEmpty(folder, postgres, "new_lake", "", List.of())) {
+            Cpu.Cost first = timed("first import, cold", lake, postgres, read, () -> lake.importFile(zip));
+            new SearchClient(lake).awaitWords(records);
+            Cpu.Cost overlap =
+                    timed("a newer export, 90% duplicates", lake, postgres, read, () -> lake.importFile(newer));
+            ratio = overlap.wall() / first.wall();
+        }
+        ReferenceTable.ofItems(postgres).run("drop database new_lake with (force)");
+        return ratio;
     }
 
     /** Undoes the imports that are left; the last one removes everything. */
