@@ -65,21 +65,22 @@ public final class PackedTraces {
     public static int read(byte[] packed, int offset, Trace into) {
         var in = new Varint(packed);
         in.skip(offset);
-        into.clear();
         into.kind = (int) in.next();
         into.start = unzigzag(in.next());
         into.day = (int) (Math.floorDiv(into.start, DAY) + unzigzag(in.next()));
         into.days = (int) in.next();
         into.from = in.next();
         into.to = in.next();
-        int size = (int) in.next();
+        into.resize((int) in.next());
         int x = 0;
         int y = 0;
-        for (int i = 0; i < size; i++) {
+        for (int i = 0; i < into.size; i++) {
             long first = in.next();
             x += (int) unzigzag(first >>> 2);
             y += (int) unzigzag(in.next());
-            into.add(x, y, (byte) (first & 3));
+            into.x[i] = x;
+            into.y[i] = y;
+            into.gap[i] = (byte) (first & 3);
         }
         return in.position();
     }

@@ -36,6 +36,16 @@ public final class Trace {
         size = 0;
     }
 
+    /** Replaces the positions by so many that are yet to be set. */
+    void resize(int positions) {
+        if (positions > x.length) {
+            x = new int[2 * positions];
+            y = new int[2 * positions];
+            gap = new byte[2 * positions];
+        }
+        size = positions;
+    }
+
     void add(int column, int row, byte before) {
         if (size == x.length) {
             x = Arrays.copyOf(x, 2 * size);

@@ -39,6 +39,19 @@ public final class LakeSnapshot {
 
     private static final String PLAN_ONCE = "set local plan_cache_mode = force_generic_plan";
 
+    /** Statements that read a range of one index whatever their values. Planning them takes longer than running them. */
+    private static final Set<String> PLANNED_ONCE = Set.of(
+            "derived",
+            "entry_calendars",
+            "entry_photo_edits",
+            "entry_stays",
+            "outliers",
+            "series_own_days",
+            "town_hues",
+            "vital_extents",
+            "vital_sleep",
+            "vital_totals");
+
     private final SqlConnection connection;
     private final Owner owner;
     private final Map<Long, String> feeds = new TreeMap<>();
@@ -119,7 +132,7 @@ public final class LakeSnapshot {
 
     /** Starts the statement of this name; {@code get} waits for its rows. */
     public Supplier<RowSet<Row>> begin(String name, @Nullable Object... more) {
-        return beginText(Sql.of(LakeSnapshot.class, name), more);
+        return start(PLANNED_ONCE.contains(name) ? PLAN_ONCE : PLAN_EACH_TIME, Sql.of(LakeSnapshot.class, name), more);
     }
 
     /**

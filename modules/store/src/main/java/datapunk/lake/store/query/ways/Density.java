@@ -1,6 +1,8 @@
 package datapunk.lake.store.query.ways;
 
 import datapunk.lake.store.ways.Trace;
+import java.util.Arrays;
+import java.util.List;
 
 /**
  * How many journeys are known to have passed each cell of a sheet. Only what lies close to a fix counts: between fixes
@@ -13,13 +15,18 @@ final class Density {
     /** What a journey counts whose fixes are very far apart. */
     private static final float GUESS = 0.1f;
 
+    /** Cells that follow each other and are skipped together if all are empty. It divides the width of every sheet. */
+    private static final int RUN = 16;
+
     private final int width;
+    private boolean[] isUsed;
     private final float[] weight;
     private final float[] columns;
     private final float[] rows;
 
     Density(int width) {
         this.width = width;
+        isUsed = new boolean[width * width / RUN];
         weight = new float[width * width];
         columns = new float[width * width];
         rows = new float[width * width];
@@ -54,6 +61,7 @@ final class Density {
     private void add(float x, float y, float by) {
         if (x >= 0 && y >= 0 && x < width && y < width) {
             int cell = (int) y * width + (int) x;
+            isUsed[cell / RUN] = true;
             weight[cell] += by;
             columns[cell] += by * x;
             rows[cell] += by * y;
@@ -63,14 +71,37 @@ final class Density {
     /** Spreads everything over the neighbouring cells, so that the noise of single fixes goes. */
     void blur() {
         float[] between = new float[weight.length];
-        blur(weight, between);
-        blur(columns, between);
-        blur(rows, between);
+        boolean[] across = widen(isUsed, 1, 1);
+        isUsed = widen(across, width / RUN, 2);
+        for (float[] values : List.of(weight, columns, rows)) {
+            spread(values, between, 1, across);
+            spread(between, values, width, isUsed);
+        }
     }
 
-    private void blur(float[] values, float[] between) {
-        spread(values, between, 1, 2, values.length - 2);
-        spread(between, values, width, 2 * width, values.length - 2 * width);
+    private static boolean[] widen(boolean[] runs, int step, int steps) {
+        boolean[] wider = new boolean[runs.length];
+        for (int run = 0; run < runs.length; run++) {
+            for (int to = run - (steps * step); runs[run] && to <= run + (steps * step); to += step) {
+                if (to >= 0 && to < runs.length) {
+                    wider[to] = true;
+                }
+            }
+        }
+        return wider;
+    }
+
+    private static void spread(float[] from, float[] to, int step, boolean[] runs) {
+        for (int run = 0; run < runs.length; run++) {
+            if (runs[run]) {
+                spread(
+                        from,
+                        to,
+                        step,
+                        Math.max(run * RUN, 2 * step),
+                        Math.min((run + 1) * RUN, to.length - (2 * step)));
+            }
+        }
     }
 
     private static void spread(float[] from, float[] to, int step, int first, int end) {
@@ -78,6 +109,23 @@ final class Density {
             to[i] = (from[i - 2 * step] + from[i + 2 * step] + 4 * (from[i - step] + from[i + step]) + 6 * from[i])
                     / 16;
         }
+    }
+
+    /** The cells that some journey passed, ascending. */
+    int[] cells() {
+        int[] cells = new int[1024];
+        int size = 0;
+        for (int run = 0; run < isUsed.length; run++) {
+            if (size + RUN > cells.length) {
+                cells = Arrays.copyOf(cells, 2 * cells.length);
+            }
+            for (int cell = run * RUN; isUsed[run] && cell < (run + 1) * RUN; cell++) {
+                if (weight[cell] > 0) {
+                    cells[size++] = cell;
+                }
+            }
+        }
+        return Arrays.copyOf(cells, size);
     }
 
     int width() {

@@ -6,7 +6,7 @@ import datapunk.lake.store.query.tile.TileLayer;
 import datapunk.lake.store.ways.Detail;
 import datapunk.lake.store.ways.Trace;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -19,7 +19,7 @@ final class Flights {
 
     private final Hues hues;
     private final List<Airport> airports = new ArrayList<>();
-    private final Map<List<Airport>, Route> routes = new HashMap<>();
+    private final Map<List<Airport>, Route> routes = new LinkedHashMap<>();
 
     Flights(Hues hues) {
         this.hues = hues;

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntSupplier;
 
 /** The hue of the town that a way belongs to. */
 final class Hues {
@@ -29,6 +30,7 @@ final class Hues {
     private final List<Town> places;
     private final Map<Long, Integer> near = new HashMap<>();
     private final Map<End, Town> ends = new HashMap<>();
+    private final Map<Ends, Integer> leading = new HashMap<>();
 
     /**
      * A place and the town where it lies.
@@ -36,9 +38,9 @@ final class Hues {
      * @param lon degrees
      * @param lat degrees
      * @param minutes how long the person was there
-     * @param hue of the town, 0 to 9
+     * @param hue of the town, 0 to 9. It is looked up on demand, because a tile needs few of them
      */
-    record Town(double lon, double lat, long minutes, int hue) {}
+    record Town(double lon, double lat, long minutes, IntSupplier hue) {}
 
     /** @param places all places of a person */
     Hues(List<Town> places) {
@@ -57,17 +59,18 @@ final class Hues {
     /** The hue of the place that is nearest to a position in degrees; 0 if there are no places. */
     int nearest(double lon, double lat) {
         double least = Double.MAX_VALUE;
-        int hue = 0;
+        double shrinks = Math.cos(Math.toRadians(lat));
+        IntSupplier hue = () -> 0;
         for (Town place : places) {
             double right = Math.abs(place.lon - lon);
-            right = Math.min(right, 360 - right) * Math.cos(Math.toRadians(lat));
+            right = Math.min(right, 360 - right) * shrinks;
             double far = right * right + (place.lat - lat) * (place.lat - lat);
             if (far < least) {
                 least = far;
                 hue = place.hue;
             }
         }
-        return hue;
+        return hue.getAsInt();
     }
 
     /** The hue of the town that a move leads to, or {@link Tally#LOCAL} if it does not lead far. */
@@ -80,7 +83,9 @@ final class Hues {
             return Tally.LOCAL;
         }
         double shrinks = Math.cos(Math.toRadians(ZOrder.lat(trace.y(0), detail.level())));
-        return Math.hypot(right, down) * unit * shrinks < LONG ? Tally.LOCAL : leading(trace.from(), trace.to());
+        return Math.hypot(right, down) * unit * shrinks < LONG
+                ? Tally.LOCAL
+                : leading.computeIfAbsent(new Ends(trace.from(), trace.to()), e -> leading(e.from, e.to));
     }
 
     /**
@@ -103,8 +108,10 @@ final class Hues {
         double around = Math.clamp(length * AROUND, LONG, WIDEST);
         Town there = most(from, around);
         Town here = most(to, around);
-        return there.minutes < here.minutes ? there.hue : here.hue;
+        return (there.minutes < here.minutes ? there : here).hue.getAsInt();
     }
+
+    private record Ends(long from, long to) {}
 
     private record End(long place, int doublings) {}
 
@@ -119,10 +126,10 @@ final class Hues {
                             && Geodesy.distanceMetres(at[0], at[1], p.lon, p.lat) <= metres)
                     .toList();
             long minutes = near.stream().mapToLong(Town::minutes).sum();
-            int hue = near.stream()
+            IntSupplier hue = near.stream()
                     .max(Comparator.comparingLong(Town::minutes))
                     .map(Town::hue)
-                    .orElse(0);
+                    .orElse(() -> 0);
             return new Town(at[0], at[1], minutes, hue);
         });
     }

@@ -20,7 +20,7 @@ final class Journeys {
 
     private final List<byte[]> packs = new ArrayList<>();
     private final List<Traffic> traffics = new ArrayList<>();
-    private final Trace trace = new Trace();
+    private final Trace added = new Trace();
     private long[] order = new long[1024];
     private int size;
 
@@ -29,19 +29,23 @@ final class Journeys {
         int before = size;
         int next;
         for (int offset = 0; offset < packed.length; offset = next) {
-            next = PackedTraces.read(packed, offset, trace);
-            if (isWanted.test(trace)) {
+            next = PackedTraces.read(packed, offset, added);
+            if (isWanted.test(added)) {
                 if (size == order.length) {
                     order = Arrays.copyOf(order, 2 * size);
                 }
                 order[size++] =
-                        (long) (trace.day() + FIRST_DAY) << OFFSET + PACK | (long) packs.size() << OFFSET | offset;
+                        (long) (added.day() + FIRST_DAY) << OFFSET + PACK | (long) packs.size() << OFFSET | offset;
             }
         }
         if (size > before) {
             packs.add(packed);
             traffics.add(traffic);
         }
+    }
+
+    boolean isEmpty() {
+        return size == 0;
     }
 
     /** Brings all traces into the order of their days. */
@@ -60,6 +64,7 @@ final class Journeys {
     }
 
     private void each(Consumer<Trace> visitor, Predicate<Traffic> isWanted) {
+        var trace = new Trace();
         for (int i = 0; i < size; i++) {
             int pack = (int) (order[i] >>> OFFSET) & (1 << PACK) - 1;
             if (isWanted.test(traffics.get(pack))) {

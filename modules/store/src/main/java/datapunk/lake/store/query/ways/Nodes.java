@@ -69,8 +69,9 @@ final class Nodes {
         distance = new float[width * width];
         Arrays.fill(nearest, NONE);
         Arrays.fill(distance, Float.MAX_VALUE);
-        find();
-        rank();
+        int[] passed = density.cells();
+        find(passed);
+        rank(passed);
     }
 
     /** How far a node of this row reaches, cells. */
@@ -90,10 +91,10 @@ final class Nodes {
         return skirt;
     }
 
-    private void find() {
-        long[] cells = new long[width * width];
+    private void find(int[] passed) {
+        long[] cells = new long[passed.length];
         int n = 0;
-        for (int cell = 0; cell < cells.length; cell++) {
+        for (int cell : passed) {
             if (density.at(cell) > FAINTEST) {
                 cells[n++] = (long) Float.floatToIntBits(density.at(cell)) << 32 | cell;
             }
@@ -150,10 +151,10 @@ final class Nodes {
     }
 
     /** Finds out how busy the surroundings of each node are. */
-    private void rank() {
+    private void rank(int[] passed) {
         int blocks = width / BLOCK + 2;
         float[] most = new float[blocks * blocks];
-        for (int cell = 0; cell < width * width; cell++) {
+        for (int cell : passed) {
             int block = block(cell % width, cell / width, blocks);
             most[block] = Math.max(most[block], density.at(cell));
         }

@@ -14,8 +14,11 @@ final class Trail {
     private static final double MOST_DOUBT = 12;
 
     private final Sheet sheet;
-    private final int width;
-    private final int shift;
+    /** The sheet in the units of a trace. */
+    private final int left;
+
+    private final int top;
+    private final int side;
     private final double scale;
     private float[] x = new float[64];
     private float[] y = new float[64];
@@ -25,8 +28,10 @@ final class Trail {
 
     Trail(Sheet sheet) {
         this.sheet = sheet;
-        this.width = sheet.width();
-        this.shift = sheet.detail().level() - sheet.level();
+        int shift = sheet.detail().level() - sheet.level();
+        this.left = (int) (sheet.left() << shift);
+        this.top = (int) (sheet.top() << shift);
+        this.side = sheet.width() << shift;
         this.scale = 1.0 / (1 << shift);
     }
 
@@ -39,58 +44,74 @@ final class Trail {
         size = 0;
         boolean isOpen = false;
         for (int i = 1; i < trace.size(); i++) {
+            if (!touches(trace, i)) {
+                isOpen = false;
+                continue;
+            }
             double x0 = column(trace.x(i - 1));
             double y0 = row(trace.y(i - 1));
             double x1 = column(trace.x(i));
             double y1 = row(trace.y(i));
-            if (trace.gap(i) == Trace.SILENT || !touches(x0, x1) || !touches(y0, y1)) {
-                isOpen = false;
-                continue;
-            }
             if (!isOpen) {
                 add(x0, y0, Trace.SILENT, 0);
                 isOpen = true;
             }
-            double length = Math.sqrt((x1 - x0) * (x1 - x0) + (y1 - y0) * (y1 - y0));
-            int parts = (int) Math.ceil(length / LONGEST);
-            for (int part = 1; part < parts; part++) {
-                double share = (double) part / parts;
-                add(x0 + (x1 - x0) * share, y0 + (y1 - y0) * share, trace.gap(i), DOUBT * length);
+            double squared = (x1 - x0) * (x1 - x0) + (y1 - y0) * (y1 - y0);
+            if (squared > LONGEST * LONGEST) {
+                double length = Math.sqrt(squared);
+                int parts = (int) Math.ceil(length / LONGEST);
+                float around = (float) Math.min(DOUBT * length, MOST_DOUBT);
+                for (int part = 1; part < parts; part++) {
+                    double share = (double) part / parts;
+                    add(x0 + (x1 - x0) * share, y0 + (y1 - y0) * share, trace.gap(i), around);
+                }
             }
             add(x1, y1, trace.gap(i), 0);
         }
         return size > 0;
     }
 
-    /** Whether a position of a trace lies on the sheet. */
-    boolean has(Trace trace, int i) {
-        double column = column(trace.x(i));
-        double row = row(trace.y(i));
-        return column >= 0 && row >= 0 && column < width && row < width;
+    /** Whether a stay lies on the sheet, or a piece of a move touches it. */
+    boolean touches(Trace trace) {
+        if (trace.isStay()) {
+            return touches(trace.x(0), trace.x(0), left) && touches(trace.y(0), trace.y(0), top);
+        }
+        for (int i = 1; i < trace.size(); i++) {
+            if (touches(trace, i)) {
+                return true;
+            }
+        }
+        return false;
     }
 
-    private boolean touches(double a, double b) {
-        return Math.max(a, b) >= 0 && Math.min(a, b) < width;
+    private boolean touches(Trace trace, int end) {
+        return touches(trace.x(end - 1), trace.x(end), left)
+                && touches(trace.y(end - 1), trace.y(end), top)
+                && trace.gap(end) != Trace.SILENT;
+    }
+
+    private boolean touches(int a, int b, int first) {
+        return Math.max(a, b) >= first && Math.min(a, b) < first + side;
     }
 
     /** Column on the sheet of a position of a trace. */
     double column(int position) {
-        return (position - (sheet.left() << shift)) * scale;
+        return (position - left) * scale;
     }
 
     /** Row on the sheet of a position of a trace. */
     double row(int position) {
-        return (position - (sheet.top() << shift)) * scale;
+        return (position - top) * scale;
     }
 
-    private void add(double column, double row, byte before, double around) {
+    private void add(double column, double row, byte before, float around) {
         if (size == x.length) {
             x = Arrays.copyOf(x, 2 * size);
             y = Arrays.copyOf(y, 2 * size);
             gap = Arrays.copyOf(gap, 2 * size);
             doubt = Arrays.copyOf(doubt, 2 * size);
         }
-        doubt[size] = (float) Math.min(around, MOST_DOUBT);
+        doubt[size] = around;
         x[size] = (float) column;
         y[size] = (float) row;
         gap[size++] = before;

@@ -19,6 +19,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /** Answers a tile with the ways of a life. */
 public final class WaysAnswer {
@@ -47,12 +49,19 @@ public final class WaysAnswer {
         int x = question.x();
         int y = question.y();
         var selection = new Selection(question.period(), question.place().map(PlaceId::cell));
+        var journeys = new Journeys();
+        Sheet streets = Sheet.of(Traffic.STREET, z, x, y);
+        Sheet rails = Sheet.of(Traffic.RAIL, z, x, y);
+        Supplier<RowSet<Row>> onStreets = begin(snapshot, Traffic.STREET, streets.detail(), cells(streets));
+        Supplier<RowSet<Row>> onRails = begin(snapshot, Traffic.RAIL, rails.detail(), cells(rails));
+        add(journeys, Traffic.STREET, streets, onStreets.get());
+        add(journeys, Traffic.RAIL, rails, onRails.get());
+        if (journeys.isEmpty() && z > LAST_WITH_PLANES) {
+            return new byte[0];
+        }
+        journeys.sort();
         var hues = new Hues(towns(snapshot));
         var tile = new WaysTile(z, x, y, hues);
-        var journeys = new Journeys();
-        add(journeys, Traffic.STREET, Sheet.of(Traffic.STREET, z, x, y), snapshot);
-        add(journeys, Traffic.RAIL, Sheet.of(Traffic.RAIL, z, x, y), snapshot);
-        journeys.sort();
         tile.draw(journeys, selection);
         if (z <= LAST_WITH_PLANES) {
             tile.draw(flights(snapshot, hues, selection));
@@ -60,28 +69,33 @@ public final class WaysAnswer {
         return tile.bytes();
     }
 
-    /** Reads what touches a sheet. */
-    private static void add(Journeys journeys, Traffic traffic, Sheet sheet, LakeSnapshot snapshot) {
-        var trail = new Trail(sheet);
+    /** The cells with traces that may touch a sheet. */
+    private static List<Integer> cells(Sheet sheet) {
         int shift = sheet.detail().level() - sheet.level();
-        List<Integer> cells = TraceCells.around(
+        return TraceCells.around(
                 sheet.detail(),
                 sheet.left() << shift,
                 sheet.top() << shift,
                 sheet.left() + sheet.width() << shift,
                 sheet.top() + sheet.width() << shift);
-        for (Row row : rows(snapshot, traffic, sheet.detail(), cells)) {
-            journeys.add(traffic, LakeSnapshot.bytes(row, 0), t -> t.isStay() ? trail.has(t, 0) : trail.take(t));
+    }
+
+    private static void add(Journeys journeys, Traffic traffic, Sheet sheet, RowSet<Row> rows) {
+        var trail = new Trail(sheet);
+        for (Row row : rows) {
+            journeys.add(traffic, LakeSnapshot.bytes(row, 0), trail::touches);
         }
     }
 
-    private static RowSet<Row> rows(LakeSnapshot snapshot, Traffic traffic, Detail detail, List<Integer> cells) {
-        return snapshot.rows("ways", traffic.ordinal(), detail.zoom(), LakeSnapshot.ints(cells));
+    private static Supplier<RowSet<Row>> begin(
+            LakeSnapshot snapshot, Traffic traffic, Detail detail, List<Integer> cells) {
+        return snapshot.begin("ways", traffic.ordinal(), detail.zoom(), LakeSnapshot.ints(cells));
     }
 
     private static Flights flights(LakeSnapshot snapshot, Hues hues, Selection selection) {
         var journeys = new Journeys();
-        for (Row row : rows(snapshot, Traffic.AIR, Detail.FINEST, List.of(TraceCells.WORLD))) {
+        for (Row row : begin(snapshot, Traffic.AIR, Detail.FINEST, List.of(TraceCells.WORLD))
+                .get()) {
             journeys.add(Traffic.AIR, LakeSnapshot.bytes(row, 0), _ -> true);
         }
         journeys.sort();
@@ -100,7 +114,7 @@ public final class WaysAnswer {
         for (Row row : snapshot.rows(WayRows.class, "place_minutes")) {
             int lon = row.getInteger(0);
             int lat = row.getInteger(1);
-            int hue = hues.getOrDefault(TownName.of(localities.at(lon, lat)), 0);
+            IntSupplier hue = () -> hues.getOrDefault(TownName.of(localities.at(lon, lat)), 0);
             towns.add(new Hues.Town(lon / 1e7, lat / 1e7, row.getInteger(2), hue));
         }
         return towns;

@@ -4,6 +4,8 @@ import datapunk.lake.store.query.tile.TileLayer;
 import datapunk.lake.store.ways.Trace;
 import datapunk.lake.store.ways.Traffic;
 import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.Map;
 
 /** Draws a tile: the ways of a life, and on how many days somebody was where. */
 final class WaysTile {
@@ -39,8 +41,7 @@ final class WaysTile {
     /** Draws journeys on land and water. */
     void draw(Journeys journeys, Selection selection) {
         var squares = new DaySquares(z);
-        Gathered onStreets = gather(Traffic.STREET, journeys, squares);
-        Gathered onRails = gather(Traffic.RAIL, journeys, squares);
+        Map<Traffic, Gathered> nets = new EnumMap<>(Traffic.class);
         int[] number = {0};
         journeys.each(trace -> {
             number[0]++;
@@ -50,12 +51,11 @@ final class WaysTile {
             if (trace.isStay()) {
                 squares.add(square(trace, squares), selection.firstDay(trace), selection.lastDay(trace));
             } else {
-                boolean isOnStreets = Traffic.of(trace.mode()) == Traffic.STREET;
-                count(isOnStreets ? onStreets : onRails, trace, number[0], squares);
+                Gathered net = nets.computeIfAbsent(Traffic.of(trace.mode()), t -> gather(t, journeys, squares));
+                count(net, trace, number[0], squares);
             }
         });
-        onStreets.draw(hues, ways);
-        onRails.draw(hues, ways);
+        nets.values().forEach(net -> net.draw(hues, ways));
         squares.draw(days);
     }
 

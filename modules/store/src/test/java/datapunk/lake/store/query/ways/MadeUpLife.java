@@ -119,9 +119,9 @@ final class MadeUpLife {
 
     byte[] tile(int z, int x, int y, Selection selection) {
         var hues = new Hues(List.of(
-                new Hues.Town(5.1, 52.1, 1_000_000, 3),
-                new Hues.Town(-9.1, 38.7, 1000, 5),
-                new Hues.Town(6, 52.1, 10, 8)));
+                new Hues.Town(5.1, 52.1, 1_000_000, () -> 3),
+                new Hues.Town(-9.1, 38.7, 1000, () -> 5),
+                new Hues.Town(6, 52.1, 10, () -> 8)));
         var tile = new WaysTile(z, x, y, hues);
         var journeys = new Journeys();
         for (Traffic traffic : new Traffic[] {Traffic.STREET, Traffic.RAIL}) {
