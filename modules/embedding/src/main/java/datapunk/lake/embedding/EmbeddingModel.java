@@ -20,8 +20,14 @@ public interface EmbeddingModel extends AutoCloseable {
     /** ISO 639-1 codes of the languages that the model knows. */
     List<String> languages();
 
-    /** Embeds a stored text. Throws {@link ModelException} if the runtime or the weights cannot be loaded. */
+    /**
+     * Embeds a stored text. The bundled model condenses a long one. Throws {@link ModelException} if the runtime or
+     * the weights cannot be loaded.
+     */
     float[] embedDocument(String text);
+
+    /** Embeds every token of a stored text up to the limit, in the same space. The baseline for condensing. */
+    float[] embedUncondensed(String text);
 
     /** Embeds a query. Throws like {@link #embedDocument}. */
     float[] embedQuery(String text);

@@ -35,7 +35,7 @@ record LoadedModel(Tokenizer tokenizer, Encoder encoder, String location) implem
     /** Finds a token limit that is too high at once, rather than at the first long text. */
     private void tryLongestText(int maxTokens) {
         try {
-            embed("a ".repeat(maxTokens));
+            embed("a ".repeat(maxTokens), false);
         } catch (ModelException e) {
             close();
             throw e;
@@ -59,9 +59,9 @@ record LoadedModel(Tokenizer tokenizer, Encoder encoder, String location) implem
         }
     }
 
-    float[] embed(String text) {
+    float[] embed(String text, boolean condense) {
         try {
-            return encoder.encode(tokenizer.encode(text));
+            return encoder.encode(tokenizer.encode(text, condense));
         } catch (OrtException | IllegalArgumentException e) {
             throw new ModelException(
                     "Cannot run " + location + ": " + Messages.reason(e)

@@ -18,7 +18,7 @@ record Manifest(
     /** A file's name, and its SHA-256 in lower-case hexadecimal. */
     record HashedFile(String name, String sha256) {}
 
-    /** A hash of everything that affects a vector. Names and languages do not. */
+    /** A hash of everything that defines the vector space. Names and languages do not. */
     String id() {
         String definition = String.join(
                 "\n",

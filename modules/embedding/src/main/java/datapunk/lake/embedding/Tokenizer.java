@@ -1,6 +1,7 @@
 package datapunk.lake.embedding;
 
 import ai.djl.huggingface.tokenizers.jni.TokenizersLibrary;
+import java.util.Arrays;
 import java.util.function.LongSupplier;
 
 /**
@@ -23,12 +24,17 @@ final class Tokenizer implements AutoCloseable {
         LIBRARY.setTruncation(handle, maxTokens, "LONGEST_FIRST", 0);
     }
 
-    /** The token ids, including special tokens. */
-    long[] encode(String text) {
+    /** The token ids, including special tokens. {@code condense} is only for a WordPiece tokenizer. */
+    long[] encode(String text, boolean condense) {
         String prepared = prepare(text);
         long encoding = call(() -> LIBRARY.encode(handle, prepared, true));
         try {
-            return LIBRARY.getTokenIds(encoding);
+            long[] ids = LIBRARY.getTokenIds(encoding);
+            if (!condense || ids.length <= Condenser.MAX_TOKENS) {
+                return ids;
+            }
+            int[] kept = Condenser.select(LIBRARY.getTokens(encoding), Condenser.MAX_TOKENS);
+            return Arrays.stream(kept).mapToLong(position -> ids[position]).toArray();
         } finally {
             LIBRARY.deleteEncoding(encoding);
         }

@@ -62,9 +62,10 @@ class BundledModelTest {
                 "東京".repeat(2000),
                 "\u0301".repeat(4000),
                 everyChar.toString())) {
-            float[] vector = MODEL.embedQuery(text);
-            assertEquals(384, vector.length);
-            assertEquals(1, dot(vector, vector), 1e-5);
+            for (float[] vector : List.of(MODEL.embedQuery(text), MODEL.embedDocument(text))) {
+                assertEquals(384, vector.length);
+                assertEquals(1, dot(vector, vector), 1e-5);
+            }
         }
     }
 
@@ -78,6 +79,26 @@ class BundledModelTest {
         String first = "word ".repeat(253); // the start and end markers take two more
         assertFalse(Arrays.equals(MODEL.embedDocument(first + "cat"), MODEL.embedDocument(first + "dog")));
         assertArrayEquals(MODEL.embedDocument(first + "cat"), MODEL.embedDocument(first + "cat dog"));
+    }
+
+    @Test
+    void condensesOnlyLongDocuments() {
+        String fits = "a hotel, ".repeat(36) + "in town"; // 112 tokens with the markers
+        assertArrayEquals(MODEL.embedUncondensed(fits), MODEL.embedDocument(fits));
+        assertArrayEquals(MODEL.embedUncondensed(fits), MODEL.embedDocument(fits + "."));
+        assertArrayEquals(MODEL.embedUncondensed(fits + "."), MODEL.embedQuery(fits + "."));
+    }
+
+    /** Earlier releases stored uncondensed vectors, which are ranked together with new ones. */
+    @Test
+    void condensedAndUncondensedVectorsAreComparable() {
+        String start =
+                "Dear Ann, thank you for your message (of 4 May). We have looked into it, as you asked. ".repeat(6);
+        String hotel = start + "Your room at the hotel is booked for two nights, and breakfast is served until ten.";
+        String car = start + "The garage has replaced the brakes of your car, and the invoice is due next week.";
+        float[] query = MODEL.embedQuery("hotel booking");
+        assertTrue(dot(query, MODEL.embedDocument(hotel)) > dot(query, MODEL.embedUncondensed(car)) + 0.1);
+        assertTrue(dot(query, MODEL.embedUncondensed(hotel)) > dot(query, MODEL.embedDocument(car)) + 0.1);
     }
 
     @Test

@@ -22,7 +22,7 @@ class ReferenceIT {
         ModelFolder e5 = ModelFolder.e5(folder);
         List<float[]> actual = new ArrayList<>();
         try (EmbeddingModel bundled = EmbeddingModels.open(folder, "")) {
-            TEXTS.forEach(text -> actual.add(bundled.embedDocument(text)));
+            TEXTS.forEach(text -> actual.add(bundled.embedUncondensed(text)));
         }
         for (String pooling : List.of("mean", "cls")) {
             try (EmbeddingModel model = e5.open(e5.manifest().replace("mean", pooling))) {

@@ -28,7 +28,7 @@ public final class RelevancePart {
             lucene.index(texts.iterator());
             List<List<Integer>> words = lucene.search(queries, FUSED);
             List<float[]> vectors =
-                    texts.stream().map(run.model()::embedDocument).toList();
+                    texts.stream().map(run.model()::embedUncondensed).toList();
             List<List<Integer>> meaning = queries.stream()
                     .map(query -> Rankings.nearest(vectors, run.model().embedQuery(query), _ -> true, FUSED))
                     .toList();
