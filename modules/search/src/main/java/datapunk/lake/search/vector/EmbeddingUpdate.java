@@ -22,6 +22,9 @@ import java.util.function.BooleanSupplier;
 public record EmbeddingUpdate(AccountIndex index, AccountVectors vectors, Embedder embedder) {
     private static final Duration STEP = Duration.ofSeconds(1);
     private static final int STEP_DOCS = 256;
+    /** A step of long texts ends after a fraction of its documents, so they are loaded as needed. */
+    private static final int LOADED_AT_ONCE = 32;
+
     private static final int DELETED_AT_ONCE = 50_000;
 
     /** What is left after a step. */
@@ -62,7 +65,7 @@ public record EmbeddingUpdate(AccountIndex index, AccountVectors vectors, Embedd
             if (!mayEmbed.getAsBoolean() || !embed(snapshot, coverage.newestMissing(STEP_DOCS), isStopped)) {
                 return Outcome.WAIT;
             }
-            return snapshot.head().importing() ? Outcome.YIELD : Outcome.MORE;
+            return index.isImporting() ? Outcome.YIELD : Outcome.MORE;
         }
     }
 
@@ -74,11 +77,14 @@ public record EmbeddingUpdate(AccountIndex index, AccountVectors vectors, Embedd
 
     private boolean embed(IndexSnapshot snapshot, List<Integer> docs, BooleanSupplier isStopped) throws IOException {
         Map<Integer, String> texts = new HashMap<>();
-        snapshot.load(docs, false, (doc, item) -> texts.put(doc, Documents.embeddingText(item)));
         long deadline = System.nanoTime() + STEP.toNanos();
         Map<Long, float[]> embedded = new LinkedHashMap<>();
-        for (int doc : docs) {
-            String text = texts.getOrDefault(doc, "");
+        for (int i = 0; i < docs.size(); i++) {
+            if (i % LOADED_AT_ONCE == 0) {
+                List<Integer> next = docs.subList(i, Math.min(docs.size(), i + LOADED_AT_ONCE));
+                snapshot.load(next, false, (doc, item) -> texts.put(doc, Documents.embeddingText(item)));
+            }
+            String text = texts.getOrDefault(docs.get(i), "");
             long hash = EmbeddingText.hash(text);
             if (hash != EmbeddingText.NONE && !embedded.containsKey(hash)) {
                 Optional<float[]> vector = embedder.document(text);
