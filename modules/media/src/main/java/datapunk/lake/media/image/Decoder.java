@@ -10,11 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Runs a program on untrusted files, with limits on time and memory and without the lake's environment. */
@@ -24,6 +27,8 @@ final class Decoder {
     private static final int MAX_ERROR_BYTES = 4096;
 
     private static final List<String> INHERITED = List.of("PATH", "LD_LIBRARY_PATH", "LANG");
+
+    private static final Pattern ASSIGNMENT = Pattern.compile("([A-Z_]+)=(.*)");
 
     private Decoder() {}
 
@@ -54,7 +59,10 @@ final class Decoder {
         }
     }
 
-    /** Runs a command in a folder, at a low priority if nobody waits for it. */
+    /**
+     * Runs a command in a folder, at a low priority if nobody waits for it. As in a shell, words of the form
+     * {@code NAME=value} before the program set environment variables.
+     */
     static Exit run(List<String> command, Path folder, Duration limit, boolean background) throws IOException {
         return run(command, folder, limit, background, () -> false);
     }
@@ -74,13 +82,21 @@ final class Decoder {
                         cpuSeconds,
                         background ? 10 : 0),
                 "sh"));
-        words.addAll(command);
+        Map<String, String> variables = new HashMap<>();
+        int program = 0;
+        for (Matcher word = ASSIGNMENT.matcher("");
+                word.reset(command.get(program)).matches();
+                program++) {
+            variables.put(word.group(1), word.group(2));
+        }
+        words.addAll(command.subList(program, command.size()));
         Path log = folder.resolve("errors");
         var builder = new ProcessBuilder(words)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
         builder.environment().keySet().retainAll(INHERITED);
+        builder.environment().putAll(variables);
         builder.environment()
                 .putAll(Map.of(
                         "VIPS_BLOCK_UNTRUSTED", "1",

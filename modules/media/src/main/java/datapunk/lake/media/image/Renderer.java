@@ -30,6 +30,12 @@ public final class Renderer {
     private static final int BACKGROUND_PATIENCE = 4;
     private static final String BMP = "image/bmp";
 
+    /** Otherwise glibc returns the buffers of each photo to the kernel, and the next one faults them in again. */
+    private static final String KEEP_MEMORY = "MALLOC_TOP_PAD_=" + (16 << 20);
+
+    /** JPEG, PNG and WebP are built into libvips. It loads all other decoders at each start, if its home has them. */
+    private static final String NO_MODULES = "VIPSHOME=/dev/null";
+
     /** A file whose name has only letters and digits. Its JPEG is written beside it. */
     public record Input(Path file, String type) {
         /** Where its JPEG is. */
@@ -206,6 +212,10 @@ public final class Renderer {
     private List<String> thumbnails(List<Photo> photos, Target target) {
         List<String> command = new ArrayList<>();
         if (tools.vips().isPresent()) {
+            command.add(KEEP_MEMORY);
+            if (photos.stream().allMatch(photo -> ImageFile.knows(photo.input().type()))) {
+                command.add(NO_MODULES);
+            }
             command.addAll(List.of(
                     tools.vips().get().toString(),
                     "--size=" + target.pixels() + "x" + target.pixels() + ">",

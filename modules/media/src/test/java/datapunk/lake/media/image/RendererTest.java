@@ -215,6 +215,10 @@ class RendererTest {
         assertTrue(seen.contains("VIPS_BLOCK_UNTRUSTED=1"));
         assertTrue(
                 seen.stream().noneMatch(line -> line.startsWith("HOME=") || line.startsWith("DJL_")), seen::toString);
+        assertFalse(seen.contains("VIPSHOME=/dev/null"), "HEIC needs a module of libvips");
+        renderer.render(
+                List.of(input("b", "image/webp", "RIFF\4\0\0\0WEBP".getBytes(StandardCharsets.US_ASCII))), SMALL);
+        assertTrue(Files.readAllLines(folder.resolve("seen")).contains("VIPSHOME=/dev/null"));
     }
 
     @Test
