@@ -1,6 +1,7 @@
 package datapunk.lake.bench;
 
 import datapunk.lake.bench.process.LakeProcess;
+import datapunk.lake.bench.search.EmbeddingPart;
 import datapunk.lake.bench.search.RecallPart;
 import datapunk.lake.bench.search.RelevancePart;
 import datapunk.lake.bench.search.ScalePart;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -40,14 +42,15 @@ final class SearchBench extends ServerBench {
     enum Part {
         RELEVANCE,
         RECALL,
-        SCALE
+        SCALE,
+        EMBEDDING
     }
 
     @Option(
             names = "--parts",
             split = ",",
             paramLabel = "PART",
-            description = "Any of ${COMPLETION-CANDIDATES} (all; only SCALE if there is no collection).")
+            description = "Any of ${COMPLETION-CANDIDATES} (all whose input is there).")
     private List<Part> parts = List.of();
 
     @Option(
@@ -64,6 +67,12 @@ final class SearchBench extends ServerBench {
 
     @Option(names = "--model", paramLabel = "FOLDER", description = "A model to use instead of the bundled one.")
     private @Nullable Path modelFolder;
+
+    @Option(names = "--emails", paramLabel = "FOLDER", description = "Folder with *.mbox files for EMBEDDING.")
+    private @Nullable Path emailFolder;
+
+    @Option(names = "--baseline", paramLabel = "JAR", description = "The lake.jar that EMBEDDING compares with.")
+    private @Nullable Path baselineJar;
 
     @Option(names = "--texts", paramLabel = "N", description = "Texts and synthetic vectors for SCALE (1000000).")
     private @Nullable Integer texts;
@@ -87,8 +96,14 @@ final class SearchBench extends ServerBench {
         int embeddingCount = size("--embeddings", embeddings, quick ? 2_000 : 20_000, 100);
         int queryCount = size("--queries", queries, quick ? 40 : 200, 1);
         Optional<TestCollection> collection = collection();
+        List<Path> mailboxes = mailboxes();
         for (Part part : Part.values()) {
-            if (parts.isEmpty() ? part != Part.SCALE && collection.isEmpty() : !parts.contains(part)) {
+            boolean hasInput = switch (part) {
+                case RELEVANCE, RECALL -> collection.isPresent();
+                case SCALE -> true;
+                case EMBEDDING -> !mailboxes.isEmpty();
+            };
+            if (parts.isEmpty() ? !hasInput : !parts.contains(part)) {
                 continue;
             }
             String name = part.name().toLowerCase(Locale.ROOT);
@@ -100,6 +115,7 @@ final class SearchBench extends ServerBench {
                     case RELEVANCE -> RelevancePart.measure(run, collection.orElseThrow(), stemming);
                     case RECALL -> RecallPart.measure(run, collection.orElseThrow(), embeddingCount, queryCount);
                     case SCALE -> new ScalePart(run, textCount, queryCount).measure();
+                    case EMBEDDING -> EmbeddingPart.measure(run, mailboxes, Objects.requireNonNull(baselineJar));
                 }
             } catch (SQLException e) {
                 throw new IOException(e);
@@ -114,8 +130,26 @@ final class SearchBench extends ServerBench {
         return given == null ? otherwise : given;
     }
 
+    /** The input of EMBEDDING; empty if nothing asks for that part. */
+    private List<Path> mailboxes() throws IOException {
+        if (emailFolder == null && baselineJar == null && !parts.contains(Part.EMBEDDING)) {
+            return List.of();
+        }
+        if (emailFolder == null || baselineJar == null || modelFolder != null) {
+            throw invalid("EMBEDDING needs --emails FOLDER and --baseline JAR, and takes no --model.");
+        }
+        if (!Files.isRegularFile(baselineJar)) {
+            throw invalid("Invalid --baseline \"" + baselineJar + "\": no such file.");
+        }
+        List<Path> mailboxes = Files.isDirectory(emailFolder) ? TestCollection.mailboxes(emailFolder) : List.of();
+        if (mailboxes.isEmpty()) {
+            throw invalid("Invalid --emails \"" + emailFolder + "\": not a folder with *.mbox files.");
+        }
+        return mailboxes;
+    }
+
     private Optional<TestCollection> collection() {
-        if (!parts.isEmpty() && parts.stream().allMatch(Part.SCALE::equals)) {
+        if (!parts.isEmpty() && !parts.contains(Part.RELEVANCE) && !parts.contains(Part.RECALL)) {
             return Optional.empty();
         }
         Path folder = collectionFolder;
@@ -165,6 +199,13 @@ final class SearchBench extends ServerBench {
                 throws IOException, InterruptedException {
             settings.put("LAKE_SEARCH_MEANING", Boolean.toString(meaning));
             return startWithWholeHeap(folder, database);
+        }
+
+        @Override
+        public LakeProcess startBaseline(Path jar, Path folder, PrivatePostgres postgres)
+                throws IOException, InterruptedException {
+            ReferenceTable.ofPoints(postgres).run("create database baseline");
+            return startWithWholeHeap(jar, folder, postgres.url().replaceFirst("[^/]*$", "baseline"));
         }
 
         @Override

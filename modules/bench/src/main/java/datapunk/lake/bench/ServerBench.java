@@ -126,10 +126,25 @@ abstract class ServerBench implements Callable<Integer> {
 
     /** Starts the lake on this database. Its heap is taken from the machine at once, not as far as it was needed. */
     final LakeProcess startWithWholeHeap(Path folder, String database) throws IOException, InterruptedException {
-        return start(folder, database, "-Xmx" + heap, "-Xms" + heap, "-XX:+AlwaysPreTouch");
+        return startWithWholeHeap(lakeJar(), folder, database);
+    }
+
+    /** The same with any jar. */
+    final LakeProcess startWithWholeHeap(Path jar, Path folder, String database)
+            throws IOException, InterruptedException {
+        return start(jar, folder, database, "-Xmx" + heap, "-Xms" + heap, "-XX:+AlwaysPreTouch");
+    }
+
+    private static Path lakeJar() {
+        return Path.of(System.getProperty("lake.jar"));
     }
 
     private LakeProcess start(Path folder, String database, String... memory) throws IOException, InterruptedException {
+        return start(lakeJar(), folder, database, memory);
+    }
+
+    private LakeProcess start(Path jar, Path folder, String database, String... memory)
+            throws IOException, InterruptedException {
         List<String> flags = Stream.concat(
                         Stream.of(System.getProperty("lake.flags", "").split(" "))
                                 .filter(flag -> !flag.isEmpty() && !flag.startsWith("-Xmx")),
@@ -137,7 +152,7 @@ abstract class ServerBench implements Callable<Integer> {
                 .toList();
         Map<String, String> all = new HashMap<>(settings);
         all.put("LAKE_DATABASE_URL", database);
-        return LakeProcess.start(Path.of(System.getProperty("lake.jar")), flags, folder.resolve("data"), all);
+        return LakeProcess.start(jar, flags, folder.resolve("data"), all);
     }
 
     /** A value of the metrics page, 0 when it is absent. */

@@ -52,8 +52,22 @@ public record SearchClient(LakeProcess lake, String token) implements AutoClosea
 
     /** Waits until the model has embedded a record. */
     public void awaitFirstEmbedding() throws IOException, InterruptedException {
-        awaitMeaning(
-                status -> status.getJsonObject("meaning").getLong("embedded") > 0 || status.getLong("pending") == 0);
+        awaitEmbedded(1);
+    }
+
+    /** Waits until this many records are embedded, or all. */
+    void awaitEmbedded(long records) throws IOException, InterruptedException {
+        awaitMeaning(status ->
+                status.getJsonObject("meaning").getLong("embedded") >= records || status.getLong("pending") == 0);
+    }
+
+    /** Turns search by meaning on or off for the owner. */
+    void setMeaning(boolean enabled) {
+        String body = JsonObject.of("meaning", enabled).encode();
+        int status = lake.ask("PUT", "/api/search/settings", body).join().statusCode();
+        if (status != 200) {
+            throw new IllegalStateException("PUT /api/search/settings: " + status);
+        }
     }
 
     JsonObject status() throws IOException, InterruptedException {

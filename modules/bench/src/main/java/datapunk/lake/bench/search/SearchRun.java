@@ -25,12 +25,20 @@ public record SearchRun(String name, Path folder, PrivatePostgres postgres, Embe
         /** Starts the lake's jar, with search by meaning enabled or disabled. */
         LakeProcess start(Path folder, String database, boolean meaning) throws IOException, InterruptedException;
 
+        /** Starts another jar on a new database, with the same settings. */
+        LakeProcess startBaseline(Path jar, Path folder, PrivatePostgres postgres)
+                throws IOException, InterruptedException;
+
         /** Adds a field to the result. */
         void report(String field, Object value);
     }
 
     SearchClient startLake(boolean meaning) throws IOException, InterruptedException {
         return new SearchClient(host.start(folder, postgres.url().replaceFirst("[^/]*$", name), meaning));
+    }
+
+    SearchClient startBaseline(Path jar) throws IOException, InterruptedException {
+        return new SearchClient(host.startBaseline(jar, folder.resolve("baseline"), postgres));
     }
 
     Connection connect() throws SQLException {

@@ -33,15 +33,7 @@ public record TestCollection(Path folder, List<Path> mailboxes, List<Document> d
 
     /** Reads a folder. The message of an exception says what is wrong with it. */
     public static TestCollection read(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            throw new IOException("no such folder");
-        }
-        List<Path> mailboxes;
-        try (Stream<Path> files = Files.list(folder.toAbsolutePath())) {
-            mailboxes = files.filter(file -> file.toString().endsWith(".mbox"))
-                    .sorted()
-                    .toList();
-        }
+        List<Path> mailboxes = mailboxes(folder);
         List<Document> documents = new ArrayList<>();
         for (Path mailbox : mailboxes) {
             documents.addAll(Mailbox.read(mailbox));
@@ -57,6 +49,18 @@ public record TestCollection(Path folder, List<Path> mailboxes, List<Document> d
             }
         }
         return new TestCollection(folder, mailboxes, documents, queries(folder, judgements(folder, positions)));
+    }
+
+    /** The {@code *.mbox} files in a folder. */
+    public static List<Path> mailboxes(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            throw new IOException("no such folder");
+        }
+        try (Stream<Path> files = Files.list(folder.toAbsolutePath())) {
+            return files.filter(file -> file.toString().endsWith(".mbox"))
+                    .sorted()
+                    .toList();
+        }
     }
 
     private static Map<String, Set<Integer>> judgements(Path folder, Map<String, Integer> positions)
