@@ -17,6 +17,10 @@
     </dependency>
     <dependency>
       <groupId>datapunk.lake</groupId>
+      <artifactId>lake-geo</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
       <artifactId>lake-warming</artifactId>
     </dependency>
     <dependency>

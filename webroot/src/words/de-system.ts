@@ -131,6 +131,7 @@ export const system: typeof import('./en-system').system = {
       invalidated: ['Invalidierung', 'häufige Ergebnisse, die durch neue Daten ungültig wurden'],
       habit: ['Tageszeit', 'um diese Uhrzeit häufig angefragte Ergebnisse'],
       restart: ['Neustart', 'häufigste Ergebnisse des letzten Laufs'],
+      pages: ['Geöffnete Seite', 'benachbarte Tage, die Tage einer Reise und Routen in der Nähe'],
     },
     control: 'Gemessene Wirkung',
     warmed: 'Mit Vorladen',

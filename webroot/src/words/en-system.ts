@@ -132,6 +132,7 @@ export const system = {
       invalidated: ['Invalidation', 'popular results invalidated by new data'],
       habit: ['Time of day', 'results usually requested at this hour'],
       restart: ['Restart', 'the most requested results of the previous run'],
+      pages: ['Open page', 'adjacent days, the days of a trip and nearby routes'],
     } as Record<string, [string, string]>,
     control: 'Measured effect',
     warmed: 'With warming',

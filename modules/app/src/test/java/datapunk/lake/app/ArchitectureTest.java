@@ -48,7 +48,7 @@ class ArchitectureTest {
             Map.entry("store", Set.of("pg", "geo", "bus", "timeline", "model")),
             Map.entry("ingest", Set.of("objects", "bus", "formats", "geo", "model")),
             Map.entry("warming", Set.of()),
-            Map.entry("cache", Set.of("warming", "bus", "model")),
+            Map.entry("cache", Set.of("warming", "bus", "geo", "model")),
             Map.entry("simulator", Set.of("cache", "warming", "bus", "geo", "model")),
             Map.entry("monitor", Set.of("pg", "bus", "model")),
             Map.entry("edge", Set.of("bus", "model")),

@@ -17,17 +17,28 @@ final class BusyDetector {
     private final double[] p95ByMinute = new double[HOUR];
     private DatabaseLoad latest = new DatabaseLoad(0, 0, 0);
     private long updates;
+    private int saturatedSeconds;
 
     /** To be called once a second. */
     void update(DatabaseLoad databaseLoad) {
         latest = databaseLoad;
+        saturatedSeconds = isSaturated() ? saturatedSeconds + 1 : 0;
         if (updates++ % 60 == 0) {
             p95ByMinute[(int) (updates / 60 % HOUR)] = databaseLoad.p95Millis();
         }
     }
 
     boolean isBusy() {
-        return latest.waiting() > 0 || latest.busyShare() > MAX_BUSY_SHARE || isSlow();
+        return isSaturated() || isSlow();
+    }
+
+    /** Whether the connections have been busy for longer than the requests of one click take. */
+    boolean isOverloaded() {
+        return saturatedSeconds > 1;
+    }
+
+    private boolean isSaturated() {
+        return latest.waiting() > 0 || latest.busyShare() > MAX_BUSY_SHARE;
     }
 
     private boolean isSlow() {

@@ -56,7 +56,7 @@ final class CacheVerticle extends VerticleBase {
         /** Forgets what was derived from an owner's lake, outside of this memory too. */
         void forget(Owner owner) {
             coherence.redis().ifPresent(redis -> redis.forget(owner.shard()));
-            warmerAdapter.forget();
+            warmerAdapter.forget(owner);
         }
     }
 
@@ -74,7 +74,7 @@ final class CacheVerticle extends VerticleBase {
                 known -> bus.ask(StoreApi.CATCH_UP, known),
                 this::invalidate,
                 config.redis().map(url -> new Coherence.RedisAddress(vertx, url)));
-        var warmerAdapter = new WarmerAdapter(memory, coherence, config.warming());
+        var warmerAdapter = new WarmerAdapter(vertx, memory, coherence, config.warming());
         var loaders = new AnswerLoaders(
                 question -> bus.ask(StoreApi.ANSWER, question), question -> bus.ask(StoreApi.PREFETCH, question));
         Optional<RequestRecorder> recorder = openRequestLog(warmerAdapter);

@@ -94,7 +94,7 @@ final class QuestionKeys {
                 Optional.of(new Question.Tile(owner, key.z(), key.x(), key.y(), Period.days(key.day(), key.day() + 1)));
             case DAY -> Optional.of(new Question.Day(owner, key.day()));
             case SPAN -> span(owner, key.z(), key.x());
-            case OTHER -> Optional.empty();
+            case OTHER, PAGE -> Optional.empty();
         };
     }
 

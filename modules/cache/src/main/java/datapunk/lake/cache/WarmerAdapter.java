@@ -5,20 +5,26 @@ import datapunk.lake.bus.store.Answer;
 import datapunk.lake.bus.store.Change;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.StoreApi.DatabaseLoad;
+import datapunk.lake.bus.store.TimelineScope;
 import datapunk.lake.cache.coherence.Coherence;
 import datapunk.lake.cache.memory.MemoryTier;
 import datapunk.lake.cache.read.ReadListener;
 import datapunk.lake.cache.read.ReadPath;
+import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.warming.QuestionKey;
 import datapunk.lake.warming.Warmer;
 import datapunk.lake.warming.WarmerConfig;
 import datapunk.lake.warming.WarmerReport;
+import io.vertx.core.Vertx;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -30,16 +36,30 @@ import java.util.stream.Stream;
  * For one event loop.
  */
 final class WarmerAdapter implements ReadListener, Warmer.Cache {
+    /** A click has ended when no request has come or been running for this long. */
+    private static final long QUIET_MILLIS = 40;
+
+    private final Vertx vertx;
     private final MemoryTier memory;
+    private final PageFollower pages;
     private final Coherence coherence;
     private final Warmer warmer;
     private final BusyDetector busyDetector = new BusyDetector();
     private final Map<Owner, Change> pendingChanges = new HashMap<>();
+    /** The accounts that changed in the second before. Reloading waits for a second without changes. */
+    private final Set<Owner> lastChanged = new HashSet<>();
+
     private final byte[] blank;
     private Optional<ReadPath> readPath = Optional.empty();
     private long lastTime;
+    private long lastRequest;
+    private boolean isOn;
+    private boolean awaitsQuiet;
 
-    WarmerAdapter(MemoryTier memory, Coherence coherence, boolean on) {
+    WarmerAdapter(Vertx vertx, MemoryTier memory, Coherence coherence, boolean on) {
+        this.vertx = vertx;
+        this.isOn = on;
+        this.pages = new PageFollower(memory);
         this.memory = memory;
         this.coherence = coherence;
         this.warmer = new Warmer(WarmerConfig.DEFAULT.with(on, on), this, this::now);
@@ -47,17 +67,19 @@ final class WarmerAdapter implements ReadListener, Warmer.Cache {
         memory.warming(on);
     }
 
-    /** Forgets everything that was learned. */
-    void forget() {
+    /** Forgets everything that was learned, and the queries of an account. */
+    void forget(Owner owner) {
+        pages.purge(owner);
         warmer.restore(blank);
     }
 
     /** Forgets a deleted account. The models cannot forget one account's keys, so they start again if it has any. */
     void purge(Owner owner) {
         pendingChanges.remove(owner);
+        pages.purge(owner);
         warmer.forgetActivity(owner.shard());
         if (!warmer.knownKeys(owner.shard()).isEmpty()) {
-            forget();
+            forget(owner);
         }
     }
 
@@ -85,13 +107,17 @@ final class WarmerAdapter implements ReadListener, Warmer.Cache {
         pendingChanges.forEach((owner, change) -> {
             warmer.onIngest(owner.shard());
             for (QuestionKey key : warmer.knownKeys(owner.shard())) {
-                if (QuestionKeys.question(key)
+                if (pages.question(key)
                         .filter(question -> change.affects(question))
                         .isPresent()) {
                     warmer.onInvalidation(key);
                 }
             }
         });
+        lastChanged.removeAll(pendingChanges.keySet());
+        lastChanged.forEach(owner -> warmer.suggest(pages.afterChange(owner, now())));
+        lastChanged.clear();
+        lastChanged.addAll(pendingChanges.keySet());
         pendingChanges.clear();
         warmer.tick();
     }
@@ -106,37 +132,73 @@ final class WarmerAdapter implements ReadListener, Warmer.Cache {
             return Change.everything(b.owner(), b.generation());
         }
         return Change.of(
-                b.owner(),
-                b.generation(),
-                Stream.of(a, b).flatMap(change -> change.kinds().stream()).collect(Collectors.toSet()),
-                Stream.of(a, b)
-                        .flatMapToInt(change -> IntStream.of(change.days()))
-                        .distinct()
-                        .toArray(),
-                Stream.of(a, b)
-                        .flatMapToLong(change -> LongStream.of(change.cells()))
-                        .distinct()
-                        .toArray());
+                        b.owner(),
+                        b.generation(),
+                        Stream.of(a, b)
+                                .flatMap(change -> change.kinds().stream())
+                                .collect(Collectors.toSet()),
+                        Stream.of(a, b)
+                                .flatMapToInt(change -> IntStream.of(change.days()))
+                                .distinct()
+                                .toArray(),
+                        Stream.of(a, b)
+                                .flatMapToLong(change -> LongStream.of(change.cells()))
+                                .distinct()
+                                .toArray())
+                .withUnchanged(TimelineScope.Part.ALL.stream()
+                        .filter(part -> leavesAlone(a, part) && leavesAlone(b, part))
+                        .collect(Collectors.toSet()));
+    }
+
+    private static boolean leavesAlone(Change change, TimelineScope.Part part) {
+        return change.unchanged().contains(part)
+                || Collections.disjoint(change.kinds(), Set.of(ObservationKind.STAY, ObservationKind.MOVE));
+    }
+
+    /** Notes a user's query, and returns its key. */
+    private QuestionKey follow(Question question) {
+        if (!isOn) {
+            return PageFollower.key(question);
+        }
+        lastRequest = now();
+        if (!awaitsQuiet) {
+            awaitsQuiet = true;
+            vertx.setTimer(QUIET_MILLIS, _ -> suggestWhenQuiet());
+        }
+        return pages.add(question);
+    }
+
+    private void suggestWhenQuiet() {
+        if (hasUserLoads() || now() - lastRequest < QUIET_MILLIS) {
+            vertx.setTimer(QUIET_MILLIS / 2, _ -> suggestWhenQuiet());
+        } else {
+            awaitsQuiet = false;
+            warmer.suggest(pages.endSteps(now()));
+        }
+    }
+
+    private boolean hasUserLoads() {
+        return readPath.filter(ReadPath::isLoading).isPresent();
     }
 
     @Override
     public void fromHeap(Question question, Answer answer) {
-        warmer.onRequest(QuestionKeys.of(question), true, answer.body().size(), 0);
+        warmer.onRequest(follow(question), true, answer.body().size(), 0);
     }
 
     @Override
     public void fromRedis(Question question, Answer answer, double costMillis) {
-        warmer.onRequest(QuestionKeys.of(question), true, answer.body().size(), costMillis);
+        warmer.onRequest(follow(question), true, answer.body().size(), costMillis);
     }
 
     @Override
     public void fromStore(Question question, Answer answer, double costMillis) {
-        warmer.onRequest(QuestionKeys.of(question), false, answer.body().size(), costMillis, now() - (long) costMillis);
+        warmer.onRequest(follow(question), false, answer.body().size(), costMillis, now() - (long) costMillis);
     }
 
     @Override
     public boolean resident(QuestionKey key) {
-        return QuestionKeys.question(key)
+        return pages.question(key)
                 .map(question -> !memory.config(question).warming() || memory.contains(question))
                 .orElse(true);
     }
@@ -144,32 +206,46 @@ final class WarmerAdapter implements ReadListener, Warmer.Cache {
     /** Nothing is prefetched while Redis or the database is away either. */
     @Override
     public boolean busy() {
-        boolean away = coherence.redis().map(tier -> !tier.up()).orElse(false)
+        return isServerAway() || busyDetector.isBusy();
+    }
+
+    @Override
+    public boolean isIdle() {
+        return !isServerAway() && !hasUserLoads() && !busyDetector.isOverloaded();
+    }
+
+    private boolean isServerAway() {
+        return coherence.redis().map(tier -> !tier.up()).orElse(false)
                 || coherence.poller().failing();
-        return away || busyDetector.isBusy();
     }
 
     @Override
     public void load(QuestionKey key, Consumer<Warmer.LoadResult> done) {
-        Optional<Question> question = QuestionKeys.question(key);
+        Optional<Question> question = pages.question(key);
         if (question.isEmpty() || readPath.isEmpty()) {
             done.accept(new Warmer.LoadResult(Warmer.Outcome.FAILED, 0));
             return;
         }
         String why =
                 warmer.lastDecision(key).map(decision -> decision.sentence()).orElse("It was likely to be requested.");
-        readPath.get().prefetch(question.get(), why).onSuccess(done::accept);
+        readPath.get().prefetch(question.get(), why).onSuccess(result -> {
+            done.accept(result);
+            if (memory.contains(question.get())) {
+                warmer.suggest(pages.afterPrefetch(question.get()));
+            }
+        });
     }
 
     /** Switches warming on or off. */
     void switchOn(boolean on) {
+        isOn = on;
         warmer.configure(WarmerConfig.DEFAULT.with(on, on));
         memory.warming(on);
     }
 
     /** The last decision on a question, as a sentence. */
     Optional<String> explain(Question question) {
-        return warmer.lastDecision(QuestionKeys.of(question)).map(decision -> decision.sentence());
+        return warmer.lastDecision(PageFollower.key(question)).map(decision -> decision.sentence());
     }
 
     /** State of warming, for {@link CacheNode}. */

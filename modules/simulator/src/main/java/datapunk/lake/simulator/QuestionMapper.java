@@ -29,7 +29,7 @@ final class QuestionMapper {
             case DAY_TILE -> new Question.Tile(owner, key.z(), key.x(), key.y(), Period.days(key.day(), key.day() + 1));
             case DAY -> new Question.Day(owner, key.day());
             case SPAN -> new Question.Histogram(owner, key.z() < 3, span(key.z(), key.x()));
-            case OTHER ->
+            case OTHER, PAGE ->
                 new Question.Points(
                         owner,
                         Optional.empty(),

@@ -14,23 +14,16 @@ final class CandidateScorer {
     private static final int SPARED_ONE_IN = 20;
 
     private final FeatureExtractor extractor;
-    private final OnlineLearner<QuestionKey> moves;
-    private final OnlineLearner<QuestionKey> background;
+    private final Learners learners;
     private final UsefulnessGuard[] guards;
     private final Decisions decisions;
     private boolean movesOn;
     private boolean backgroundOn;
     private long scored;
 
-    CandidateScorer(
-            FeatureExtractor extractor,
-            OnlineLearner<QuestionKey> moves,
-            OnlineLearner<QuestionKey> background,
-            UsefulnessGuard[] guards,
-            Decisions decisions) {
+    CandidateScorer(FeatureExtractor extractor, Learners learners, UsefulnessGuard[] guards, Decisions decisions) {
         this.extractor = extractor;
-        this.moves = moves;
-        this.background = background;
+        this.learners = learners;
         this.guards = guards;
         this.decisions = decisions;
     }
@@ -51,24 +44,33 @@ final class CandidateScorer {
 
     /** Scores a candidate and queues it if its probability is high enough. @return the probability */
     double score(Candidate c, PrefetchScheduler scheduler, long now) {
-        boolean move = c.source() == CandidateSource.MOVES;
-        OnlineLearner<QuestionKey> learner = move ? moves : background;
-        Example example = extractor.extract(c, now);
+        return score(c.source(), c.key(), extractor.extract(c, now), scheduler, now);
+    }
+
+    /** Scores a suggestion and queues it if its probability is high enough. */
+    void score(Suggestion suggestion, PrefetchScheduler scheduler, long now) {
+        score(CandidateSource.PAGES, suggestion.key(), extractor.extract(suggestion), scheduler, now);
+    }
+
+    private double score(
+            CandidateSource source, QuestionKey key, Example example, PrefetchScheduler scheduler, long now) {
+        OnlineLearner<QuestionKey> learner = learners.of(source);
         double p = learner.predict(example);
-        learner.addPrediction(c.key(), example, p, now);
+        learner.addPrediction(key, example, p, now);
         scored++;
-        UsefulnessGuard guard = guards[c.source().ordinal()];
+        UsefulnessGuard guard = guards[source.ordinal()];
         CandidateState state;
         if (p < guard.threshold()) {
             state = CandidateState.BELOW_THRESHOLD;
-        } else if (spared(c.key())) {
+        } else if (spared(key)) {
             state = CandidateState.SPARED;
-        } else if (!(move ? movesOn : backgroundOn) || guard.isOff(now)) {
+        } else if (!(source.followsUser() ? movesOn : backgroundOn) || guard.isOff(now)) {
             state = CandidateState.SOURCE_OFF;
         } else {
-            state = scheduler.offer(c.key(), c.source(), p * extractor.cost(c.slot()), now);
+            double worth = source == CandidateSource.PAGES ? p : p * extractor.cost(extractor.slot(key));
+            state = scheduler.offer(key, source, worth, now);
         }
-        decisions.put(c.key(), new Decision(c.source(), p, guard.threshold(), state));
+        decisions.put(key, new Decision(source, p, guard.threshold(), state));
         return p;
     }
 

@@ -9,5 +9,12 @@ public enum CandidateSource {
     /** It is often read at this hour. */
     HABIT,
     /** It was one of the most popular before a restart. */
-    RESTART
+    RESTART,
+    /** The page that a user has open leads to it; see {@link Suggestion}. */
+    PAGES;
+
+    /** Whether its candidates come from what a user is doing, and not from the clock or from changes. */
+    boolean followsUser() {
+        return this == MOVES || this == PAGES;
+    }
 }

@@ -43,6 +43,7 @@ public record Decision(CandidateSource source, double probability, double thresh
             case INVALIDATED -> "after a change invalidated the cached result";
             case HABIT -> "because it is often read at this hour";
             case RESTART -> "as one of the most requested before the restart";
+            case PAGES -> "because the open page leads to it";
         };
         return String.format(
                 Locale.ROOT,

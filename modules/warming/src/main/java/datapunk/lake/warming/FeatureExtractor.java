@@ -70,6 +70,16 @@ final class FeatureExtractor {
         return example;
     }
 
+    /** The features of a suggestion; valid until the next call. */
+    Example extract(Suggestion suggestion) {
+        example.clear();
+        example.setPrior(suggestion.prior());
+        example.add(1, suggestion.rule());
+        example.add(2, suggestion.rule(), suggestion.key().user());
+        example.add(3, suggestion.rule(), slot(suggestion.key()) < 0 ? 0 : 1);
+        return example;
+    }
+
     private void addActivity(Candidate c, UserActivity activity, int kind, long now) {
         int idle = time(now - activity.lastActive());
         example.add(10, idle, c.source().ordinal());

@@ -51,7 +51,7 @@ final class KeyTemplates {
         int time = switch (key.kind()) {
             case DAY, DAY_TILE -> encodeTime(today, key.day());
             case SPAN -> encodeTime(current(key.z()), key.x());
-            case TILE, OTHER -> 0;
+            case TILE, OTHER, PAGE -> 0;
         };
         return (long) key.user() << 32 | (long) key.kind().ordinal() << 29 | (long) (key.z() & 31) << 24 | time;
     }
@@ -74,7 +74,7 @@ final class KeyTemplates {
         return switch (kind) {
             case SPAN -> new QuestionKey(user, kind, z, decodeTime(current(z), hi), 0, 0);
             case DAY, DAY_TILE -> new QuestionKey(user, kind, z, (int) (lo >>> 32), (int) lo, decodeTime(today, hi));
-            case TILE, OTHER -> new QuestionKey(user, kind, z, (int) (lo >>> 32), (int) lo, 0);
+            case TILE, OTHER, PAGE -> new QuestionKey(user, kind, z, (int) (lo >>> 32), (int) lo, 0);
         };
     }
 
@@ -91,7 +91,7 @@ final class KeyTemplates {
         return switch (key.kind()) {
             case DAY, DAY_TILE -> age(today - key.day());
             case SPAN -> age(current(key.z()) - key.x());
-            case TILE, OTHER -> AGES + 1;
+            case TILE, OTHER, PAGE -> AGES + 1;
         };
     }
 

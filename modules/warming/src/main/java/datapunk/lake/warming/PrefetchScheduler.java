@@ -10,6 +10,7 @@ import datapunk.lake.warming.guard.LoadQueue.QueuedLoad;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 
 /** Prefetches queued candidates, within the budget and while the database is not busy. */
 final class PrefetchScheduler {
@@ -26,6 +27,9 @@ final class PrefetchScheduler {
     private final Decisions decisions;
     private final PrefetchTracker tracker;
     private final LoadQueue<QuestionKey, CandidateSource> queue = new LoadQueue<>();
+    /** Suggestions by their probability. They have their own budget. */
+    private final LoadQueue<QuestionKey, CandidateSource> suggested = new LoadQueue<>();
+
     private final Map<QuestionKey, Boolean> inFlight = new HashMap<>();
     private final Map<QuestionKey, Long> tooLarge = new LinkedHashMap<>();
     private long loads;
@@ -49,13 +53,13 @@ final class PrefetchScheduler {
         if (inFlight.containsKey(key)) {
             return CandidateState.LOADING;
         }
-        Long until = tooLarge.get(key);
-        if (until != null && now < until) {
+        if (now < tooLarge.getOrDefault(key, now)) {
             return CandidateState.TOO_LARGE;
         }
         boolean move = source == CandidateSource.MOVES;
         double value = move ? 4 * worth : worth;
-        return queue.offer(key, source, value, now + (move ? MAX_WAIT_MOVES : MAX_WAIT), now)
+        long until = now + (source.followsUser() ? MAX_WAIT_MOVES : MAX_WAIT);
+        return (source == CandidateSource.PAGES ? suggested : queue).offer(key, source, value, until, now)
                 ? CandidateState.QUEUED
                 : CandidateState.QUEUE_FULL;
     }
@@ -67,9 +71,22 @@ final class PrefetchScheduler {
         }
         starting = true;
         try {
+            startSuggested(now);
             startAllowed(now);
         } finally {
             starting = false;
+        }
+    }
+
+    /** Loads one suggestion at a time, so that the next click does not have to share the processors with many. */
+    private void startSuggested(long now) {
+        while (now >= pausedUntil && inFlight.isEmpty() && !suggested.isEmpty() && cache.isIdle()) {
+            QueuedLoad<QuestionKey, CandidateSource> next = Objects.requireNonNull(suggested.poll());
+            if (next.until() < now || !tracker.waste().allows(next.value())) {
+                decisions.update(next.key(), CandidateState.EXPIRED);
+            } else if (!cache.resident(next.key())) {
+                begin(next, now);
+            }
         }
     }
 
@@ -94,19 +111,25 @@ final class PrefetchScheduler {
 
     private void begin(QueuedLoad<QuestionKey, CandidateSource> next, long now) {
         inFlight.put(next.key(), false);
-        limiter.begin(now);
+        if (next.note() != CandidateSource.PAGES) {
+            limiter.begin(now);
+        }
         decisions.update(next.key(), CandidateState.LOADING);
-        cache.load(next.key(), result -> onLoadEnd(next, result));
+        cache.load(next.key(), result -> onLoadEnd(next, result, now));
     }
 
-    private void onLoadEnd(QueuedLoad<QuestionKey, CandidateSource> load, LoadResult result) {
+    private void onLoadEnd(QueuedLoad<QuestionKey, CandidateSource> load, LoadResult result, long begun) {
         Boolean requested = inFlight.remove(load.key());
         if (requested == null) {
             return; // the result was already reported
         }
         long now = tracker.now();
         boolean query = result.outcome() != Outcome.FROM_REDIS && result.outcome() != Outcome.LOADING_ELSEWHERE;
-        limiter.end(query, result.bytes(), now);
+        long charged = load.note() == CandidateSource.PAGES ? now - begun : 0;
+        tracker.waste().countPrefetch(charged);
+        if (load.note() != CandidateSource.PAGES) {
+            limiter.end(query, result.bytes(), now);
+        }
         CandidateState state = switch (result.outcome()) {
             case LOADED -> CandidateState.LOADED;
             case FROM_REDIS -> CandidateState.FROM_REDIS;
@@ -125,7 +148,7 @@ final class PrefetchScheduler {
             addTooLarge(load.key(), now);
         } else if (result.outcome() == Outcome.LOADED || result.outcome() == Outcome.FROM_REDIS) {
             loads++;
-            tracker.onLoad(load.key(), load.note(), requested);
+            tracker.onLoad(load.key(), load.note(), requested, charged);
         }
         startLoads(now);
     }
@@ -139,7 +162,8 @@ final class PrefetchScheduler {
 
     /** A user requested a key. */
     void onRequest(QuestionKey key, long now) {
-        if (queue.remove(key)) {
+        boolean wasSuggested = suggested.remove(key);
+        if (queue.remove(key) || wasSuggested) {
             late++;
             decisions.update(key, CandidateState.TOO_LATE);
         } else if (Boolean.FALSE.equals(inFlight.get(key))) {

@@ -2,6 +2,7 @@ package datapunk.lake.warming;
 
 import datapunk.lake.warming.Decision.CandidateState;
 import datapunk.lake.warming.guard.UsefulnessGuard;
+import datapunk.lake.warming.guard.WasteBudget;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -18,6 +19,7 @@ final class PrefetchTracker {
     private final Warmer.Cache cache;
     private final UsefulnessGuard[] guards;
     private final Decisions decisions;
+    private final WasteBudget waste;
     private final LongSupplier millis;
     private final Map<QuestionKey, Prefetched> unread = new HashMap<>();
     private final Deque<Prefetched> dueMoves = new ArrayDeque<>();
@@ -31,16 +33,20 @@ final class PrefetchTracker {
         final QuestionKey key;
         final int source;
         final long loadedAt;
+        final long charged;
         boolean countedUnread;
 
-        Prefetched(QuestionKey key, int source, long loadedAt) {
+        Prefetched(QuestionKey key, int source, long loadedAt, long charged) {
+            this.charged = charged;
             this.key = key;
             this.source = source;
             this.loadedAt = loadedAt;
         }
     }
 
-    PrefetchTracker(Warmer.Cache cache, UsefulnessGuard[] guards, Decisions decisions, LongSupplier millis) {
+    PrefetchTracker(
+            Warmer.Cache cache, UsefulnessGuard[] guards, Decisions decisions, WasteBudget waste, LongSupplier millis) {
+        this.waste = waste;
         this.cache = cache;
         this.guards = guards;
         this.decisions = decisions;
@@ -51,14 +57,24 @@ final class PrefetchTracker {
         return millis.getAsLong();
     }
 
-    /** An answer was prefetched. @param requested whether a user requested it during the load */
-    void onLoad(QuestionKey key, CandidateSource source, boolean requested) {
+    WasteBudget waste() {
+        return waste;
+    }
+
+    /**
+     * An answer was prefetched.
+     *
+     * @param requested whether a user requested it during the load
+     * @param charged milliseconds that were taken from the {@link WasteBudget}
+     */
+    void onLoad(QuestionKey key, CandidateSource source, boolean requested, long charged) {
         loads[source.ordinal()]++;
         if (requested) {
+            waste.countRead(charged);
             guards[source.ordinal()].useful(now());
             return;
         }
-        var prefetched = new Prefetched(key, source.ordinal(), now());
+        var prefetched = new Prefetched(key, source.ordinal(), now(), charged);
         Prefetched before = unread.put(key, prefetched);
         if (before != null) {
             countWasted(before);
@@ -77,6 +93,7 @@ final class PrefetchTracker {
             return;
         }
         useful[prefetched.source]++;
+        waste.countRead(prefetched.charged);
         decisions.update(key, CandidateState.USEFUL);
         if (prefetched.countedUnread) {
             guards[prefetched.source].countLateRead();

@@ -23,7 +23,9 @@ public record QuestionKey(int user, Kind kind, int z, int x, int y, int day) {
         /** Sums over a period. */
         SPAN,
         /** Anything else; x and y are a hash. Requests are counted, but it is never prefetched. */
-        OTHER
+        OTHER,
+        /** Any query of the web interface, identified by a hash like {@link #OTHER}, that can be prefetched. */
+        PAGE
     }
 
     /** A tile of all time. */

@@ -63,7 +63,7 @@ final class UserActivity {
         if (key.isTile()) {
             return onTile(key, now);
         }
-        return key.kind() == Kind.OTHER ? Optional.empty() : onDay(key);
+        return key.kind() == Kind.DAY || key.kind() == Kind.SPAN ? onDay(key) : Optional.empty();
     }
 
     private Optional<Move> onTile(QuestionKey key, long now) {

@@ -7,10 +7,10 @@ import datapunk.lake.warming.guard.ControlComparison;
 import datapunk.lake.warming.guard.LoadLimiter;
 import datapunk.lake.warming.guard.TokenBucket;
 import datapunk.lake.warming.guard.UsefulnessGuard;
+import datapunk.lake.warming.guard.WasteBudget;
 import datapunk.lake.warming.model.Auc;
 import datapunk.lake.warming.model.KeyStats;
 import datapunk.lake.warming.model.KeyTable;
-import datapunk.lake.warming.model.OnlineLearner;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -26,8 +26,8 @@ import java.util.stream.IntStream;
  */
 public final class Warmer {
     private static final int MAX_KEYS = 50_000;
-    private static final double PRIOR_MOVES = .08;
-    private static final double PRIOR = .03;
+    private static final double THRESHOLD_PAGES = .15;
+    private static final double MIN_USEFUL_PAGES = .15;
     private static final double MIN_USEFUL_MOVES = .22;
     private static final double MIN_USEFUL = .35;
     private static final long REST_MILLIS = 6 * 3_600_000L;
@@ -41,8 +41,8 @@ public final class Warmer {
     private final KeyStats stats;
     private final FeatureExtractor extractor;
     private final Auc auc = new Auc();
-    private final OnlineLearner<QuestionKey> moves;
-    private final OnlineLearner<QuestionKey> background;
+    private final Learners learners;
+    private final WasteBudget waste = new WasteBudget();
     private final UsefulnessGuard[] guards = new UsefulnessGuard[CandidateSource.values().length];
     private final ControlComparison comparison = new ControlComparison(FeatureExtractor.strataCount());
     private final LoadLimiter limiter;
@@ -72,6 +72,11 @@ public final class Warmer {
 
         /** Whether nothing may be prefetched at the moment, because the database is busy. */
         boolean busy();
+
+        /** Whether no user is waiting for the database right now, so that suggestions may be loaded. */
+        default boolean isIdle() {
+            return !busy();
+        }
 
         /**
          * Loads an answer into the staging area.
@@ -110,20 +115,21 @@ public final class Warmer {
         WarmerConfig.Thresholds thresholds = config.thresholds();
         stats = new KeyStats(MAX_KEYS, config.seed());
         extractor = new FeatureExtractor(stats, templates);
-        moves = new OnlineLearner<>(PRIOR_MOVES, thresholds.movesHorizon().toMillis(), auc);
-        background = new OnlineLearner<>(PRIOR, thresholds.backgroundHorizon().toMillis(), auc);
+        learners = Learners.create(thresholds, auc);
         for (CandidateSource source : CandidateSource.values()) {
-            guards[source.ordinal()] = source == CandidateSource.MOVES
-                    ? new UsefulnessGuard(thresholds.moves(), MIN_USEFUL_MOVES)
-                    : new UsefulnessGuard(thresholds.background(), MIN_USEFUL);
+            guards[source.ordinal()] = switch (source) {
+                case MOVES -> new UsefulnessGuard(thresholds.moves(), MIN_USEFUL_MOVES);
+                case INVALIDATED, HABIT, RESTART -> new UsefulnessGuard(thresholds.background(), MIN_USEFUL);
+                case PAGES -> new UsefulnessGuard(THRESHOLD_PAGES, MIN_USEFUL_PAGES);
+            };
         }
         limiter = new LoadLimiter(
                 new TokenBucket(budget.perMinute(), budget.burst(), now),
                 new TokenBucket(budget.bytesPerMinute(), budget.bytesPerMinute(), now),
                 budget.demandShare());
-        tracker = new PrefetchTracker(cache, guards, decisions, millis);
+        tracker = new PrefetchTracker(cache, guards, decisions, waste, millis);
         scheduler = new PrefetchScheduler(cache, limiter, budget.inFlight(), decisions, tracker);
-        scorer = new CandidateScorer(extractor, moves, background, guards, decisions);
+        scorer = new CandidateScorer(extractor, learners, guards, decisions);
         moveCandidates = new MoveCandidates(activities, extractor);
         backgroundCandidates = new BackgroundCandidates(stats, MAX_KEYS, templates, activities);
         templates.setTime(now);
@@ -147,13 +153,15 @@ public final class Warmer {
         if (!hit || tracker.unread(key)) {
             limiter.countUserLoad(now); // also counts what users would have loaded without warming
         }
+        if (!hit) {
+            waste.countUserLoad(costMillis);
+        }
         if (key.kind() == Kind.OTHER) {
             activities.onRequest(activity, key, arrived);
             return;
         }
         comparison.countRequest(spared(key), extractor.stratum(key, extractor.slot(key), now), hit);
-        moves.resolve(key, true);
-        background.resolve(key, true);
+        learners.resolve(key, true);
         tracker.onRequest(key, hit);
         scheduler.onRequest(key, now);
         activities.onRequest(activity, key, arrived).ifPresent(move -> scoreMoves(activity));
@@ -169,11 +177,17 @@ public final class Warmer {
         scheduler.startLoads(millis.getAsLong());
     }
 
+    /** Considers suggestions for results that are not in memory, and starts the loads that are allowed. */
+    public void suggest(Collection<Suggestion> suggestions) {
+        long now = now();
+        suggestions.forEach(suggestion -> scorer.score(suggestion, scheduler, now));
+        scheduler.startLoads(now);
+    }
+
     /** A change affected the answer. */
     public void onInvalidation(QuestionKey key) {
         long now = now();
-        moves.resolve(key, false);
-        background.resolve(key, false);
+        learners.resolve(key, false);
         tracker.onInvalidation(key);
         int slot = extractor.slot(key);
         if (slot >= 0) {
@@ -208,8 +222,7 @@ public final class Warmer {
     /** To be called about once a second. */
     public void tick() {
         long now = now();
-        moves.expire(now);
-        background.expire(now);
+        learners.expire(now);
         tracker.expire();
         for (UserActivity activity : activities.all()) {
             if (activities.endBurst(activity, now).isPresent()) {
@@ -298,6 +311,6 @@ public final class Warmer {
     }
 
     private WarmerSnapshot toSnapshot() {
-        return new WarmerSnapshot(moves.model(), background.model(), stats, activities);
+        return new WarmerSnapshot(learners, stats, activities);
     }
 }

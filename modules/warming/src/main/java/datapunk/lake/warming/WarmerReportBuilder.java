@@ -45,7 +45,7 @@ record WarmerReportBuilder(
             return Status.OFF;
         }
         boolean allOff = sources.stream()
-                .filter(s -> s.source() == CandidateSource.MOVES ? config.moves() : config.background())
+                .filter(s -> s.source().followsUser() ? config.moves() : config.background())
                 .allMatch(SourceReport::off);
         return resting || allOff ? Status.RESTING : scheduler.paused() ? Status.PAUSED : Status.ON;
     }

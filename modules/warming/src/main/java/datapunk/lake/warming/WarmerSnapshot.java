@@ -7,8 +7,9 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Everything that was learned, as bytes: a magic number, the version, the length, both models, the statistics, the
- * activities of the users, and a checksum of all of it. If you change a feature, a field or a template, increase {@link
+ * Everything that was learned, as bytes: a magic number, the version, the length, two models, the statistics, the
+ * activities of the users, the model of the pages (which older snapshots lack), and a checksum of all of it.
+ * If you change a feature, a field or a template, increase {@link
  * #SCHEMA}.
  */
 final class WarmerSnapshot {
@@ -21,19 +22,21 @@ final class WarmerSnapshot {
 
     private final Ftrl moves;
     private final Ftrl background;
+    private final Ftrl pages;
     private final KeyStats stats;
     private final UserActivities activities;
 
-    WarmerSnapshot(Ftrl moves, Ftrl background, KeyStats stats, UserActivities activities) {
-        this.moves = moves;
-        this.background = background;
+    WarmerSnapshot(Learners learners, KeyStats stats, UserActivities activities) {
+        this.moves = learners.moves().model();
+        this.background = learners.background().model();
+        this.pages = learners.pages().model();
         this.stats = stats;
         this.activities = activities;
     }
 
     byte[] write() {
         int chain = activities.sharedChain.bytes();
-        int size = HEADER_BYTES + 2 * Ftrl.bytes() + stats.writtenBytes() + 4 + chain;
+        int size = HEADER_BYTES + 3 * Ftrl.bytes() + stats.writtenBytes() + 4 + chain;
         size += activities.all().size() * (ACTIVITY_BYTES + chain) + 8;
         ByteBuffer out = ByteBuffer.allocate(size);
         out.putInt(MAGIC).putInt(SCHEMA).putInt(size);
@@ -52,6 +55,7 @@ final class WarmerSnapshot {
             }
             activity.chain.write(out);
         }
+        pages.write(out);
         out.putLong(checksum(out.array(), size - 8));
         return out.array();
     }
@@ -74,6 +78,9 @@ final class WarmerSnapshot {
             int count = in.getInt();
             for (int i = 0; i < count; i++) {
                 readActivity(in);
+            }
+            if (in.remaining() > Long.BYTES) {
+                pages.read(in);
             }
         } catch (BufferUnderflowException | IllegalArgumentException e) {
             throw new SnapshotException("The warming snapshot has a valid checksum but invalid contents ("

@@ -7669,7 +7669,7 @@ components:
             type: object
             required: [source, loads, useful, threshold, 'off']
             properties:
-              source: {type: string, enum: [moves, invalidated, habit, restart]}
+              source: {type: string, enum: [moves, invalidated, habit, restart, pages]}
               loads: {type: integer}
               useful: {type: integer}
               threshold: {type: number}

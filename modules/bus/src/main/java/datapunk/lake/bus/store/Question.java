@@ -236,7 +236,7 @@ public interface Question extends BusMessage {
         public TimelineScope timelineScope() {
             return switch (part) {
                 case STAYS, MOVES, DIARY, NIGHTS, OUTLIERS -> TimelineScope.around(period);
-                case YEARS, PLACES, UNNAMED -> TimelineScope.TOTALS;
+                case YEARS, PLACES, UNNAMED, NOTES -> TimelineScope.TOTALS;
                 default -> TimelineScope.ALL;
             };
         }

@@ -79,6 +79,10 @@ final class AnswerRegion {
         return region.get(question);
     }
 
+    Optional<Answer> peek(Question question) {
+        return region.peek(question);
+    }
+
     Optional<RemovalListener.EntryStats> entryStats(Question question) {
         return region.entryStats(question);
     }

@@ -82,6 +82,11 @@ public final class MemoryTier {
         return region(question).get(question);
     }
 
+    /** The result, if it is in memory; counts nothing. */
+    public Optional<Answer> peek(Question question) {
+        return region(question).peek(question);
+    }
+
     /** Whether an answer is in memory; counts nothing. */
     public boolean contains(Question question) {
         return entryStats(question).isPresent();

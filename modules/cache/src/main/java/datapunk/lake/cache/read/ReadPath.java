@@ -85,6 +85,7 @@ public final class ReadPath {
             TraceSpan.current().set("lake.cache.memory", "joined");
             listener.joined(question);
         }
+        long startNanos = System.nanoTime();
         return singleFlight
                 .join(question, () -> load(question))
                 .map(answer -> new ServedAnswer(
@@ -92,7 +93,8 @@ public final class ReadPath {
                         coherence.history().isValid(question, answer.generation())
                                 ? validGeneration(question, answer)
                                 : answer.generation(),
-                        stale));
+                        stale,
+                        (System.nanoTime() - startNanos) / 1e6));
     }
 
     private Future<Answer> load(Question question) {
@@ -115,6 +117,11 @@ public final class ReadPath {
                         ? Future.succeededFuture(new LoadResult(Outcome.FAILED, 0))
                         : prefetcher.prefetch(question, why))
                 .otherwise(new LoadResult(Outcome.FAILED, 0));
+    }
+
+    /** Whether a user is waiting for a load. */
+    public boolean isLoading() {
+        return !singleFlight.isEmpty();
     }
 
     /** Removes the answers that a change affects. */

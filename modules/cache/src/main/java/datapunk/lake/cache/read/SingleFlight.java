@@ -33,6 +33,10 @@ final class SingleFlight<T> {
         return inFlight.containsKey(question);
     }
 
+    boolean isEmpty() {
+        return inFlight.isEmpty();
+    }
+
     /** Later questions do not join a load that began before this change. */
     void invalidate(Change change) {
         inFlight.keySet().removeIf(change::affects);

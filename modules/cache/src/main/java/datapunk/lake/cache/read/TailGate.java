@@ -80,6 +80,7 @@ public final class TailGate {
                 .map(served -> new ServedAnswer(
                         served.answer(),
                         served.generation(),
-                        served.staleSince().or(() -> since)));
+                        served.staleSince().or(() -> since),
+                        served.loadMillis()));
     }
 }

@@ -106,6 +106,12 @@ public final class Region<K, V> {
         return PutResult.KEPT;
     }
 
+    /** The value for this key. Does not count as a request. */
+    public Optional<V> peek(K key) {
+        expire();
+        return Optional.ofNullable(entries.get(key)).map(entry -> entry.value);
+    }
+
     /** Whether there is a value for this key. Does not count as a request. */
     public boolean contains(K key) {
         expire();

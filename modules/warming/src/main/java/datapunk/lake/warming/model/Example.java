@@ -6,11 +6,23 @@ public final class Example {
 
     private final char[] features = new char[MAX_FEATURES];
     private int count;
+    private double offset;
 
     /** Removes all features except the bias. */
     public void clear() {
         count = 1;
         features[0] = Ftrl.BIAS;
+        offset = 0;
+    }
+
+    /** Sets the probability of this example for a model that has learned nothing and has a prior of one half. */
+    public void setPrior(double prior) {
+        offset = Math.log(prior / (1 - prior));
+    }
+
+    /** What is added to the weights of the features. */
+    public double offset() {
+        return offset;
     }
 
     /** Adds a feature. @param field its number, 1 to 127 @param value its step, or a combination of several steps */

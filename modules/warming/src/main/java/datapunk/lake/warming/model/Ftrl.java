@@ -37,7 +37,12 @@ public final class Ftrl {
      * @param count number of valid features in the array
      */
     public double predict(char[] features, int count) {
-        double sum = 0;
+        return predict(features, count, 0);
+    }
+
+    /** The same, with log odds that are added to the weights. */
+    double predict(char[] features, int count, double offset) {
+        double sum = offset;
         for (int i = 0; i < count; i++) {
             sum += weight(features[i]);
         }
@@ -57,7 +62,12 @@ public final class Ftrl {
 
     /** Learns from an example. @return the probability it predicted before learning */
     public double learn(char[] features, int count, boolean label) {
-        double p = predict(features, count);
+        return learn(features, count, 0, label);
+    }
+
+    /** The same, with log odds that are added to the weights. */
+    double learn(char[] features, int count, double offset, boolean label) {
+        double p = predict(features, count, offset);
         double gradient = p - (label ? 1 : 0);
         double square = gradient * gradient;
         for (int i = 0; i < count; i++) {

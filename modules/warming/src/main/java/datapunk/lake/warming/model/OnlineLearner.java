@@ -25,12 +25,14 @@ public final class OnlineLearner<K> {
     private static final class PendingPrediction<K> {
         final K key;
         final char[] features;
+        final double offset;
         final double p;
         final long until;
 
-        PendingPrediction(K key, char[] features, double p, long until) {
+        PendingPrediction(K key, Example example, double p, long until) {
             this.key = key;
-            this.features = features;
+            this.features = Arrays.copyOf(example.features(), example.count());
+            this.offset = example.offset();
             this.p = p;
             this.until = until;
         }
@@ -45,14 +47,13 @@ public final class OnlineLearner<K> {
 
     /** Predicted probability of an example. */
     public double predict(Example example) {
-        return model.predict(example.features(), example.count());
+        return model.predict(example.features(), example.count(), example.offset());
     }
 
     /** Keeps a prediction until its outcome is known. */
     public void addPrediction(K key, Example example, double p, long now) {
         if (pending.size() < MAX_PENDING && !pending.containsKey(key)) {
-            var prediction =
-                    new PendingPrediction<>(key, Arrays.copyOf(example.features(), example.count()), p, now + horizon);
+            var prediction = new PendingPrediction<>(key, example, p, now + horizon);
             pending.put(key, prediction);
             byDeadline.add(prediction);
         }
@@ -80,7 +81,7 @@ public final class OnlineLearner<K> {
 
     private void learn(PendingPrediction<K> prediction, boolean label) {
         auc.add(prediction.p, label);
-        model.learn(prediction.features, prediction.features.length, label);
+        model.learn(prediction.features, prediction.features.length, prediction.offset, label);
     }
 
     /** The model. */

@@ -98,6 +98,9 @@ public final class AnswerSender {
         Answer answer = served.answer();
         GenerationHeader.write(response, served.generation());
         response.putHeader(HttpHeaders.VARY, "Accept-Encoding, Authorization");
+        response.putHeader(
+                "Server-Timing",
+                served.loadMillis() == 0 ? "memory" : "load;dur=" + (Math.round(served.loadMillis() * 10) / 10.0));
         if (served.staleSince().isPresent()) {
             // A browser that kept the header would still show it when the database is back and nothing has changed.
             response.putHeader(

@@ -1,0 +1,5 @@
+/** Rules for what the web interface requests next. */
+@NullMarked
+package datapunk.lake.cache.pages;
+
+import org.jspecify.annotations.NullMarked;
