@@ -2,12 +2,14 @@ import { launch } from './chromium.js'
 
 /** Visits a lake in a real browser. Prints, as JSON, the API requests of each step of each visit. */
 
-const [lake = '', count = '', seed = ''] = process.argv.slice(2)
+const [lake = '', count = '', seed = '', name = ''] = process.argv.slice(2)
+/** The two scripts do the same things, but prefer other days, trips and places. */
+const isHeldOut = name === 'HELD_OUT'
 const PATIENCE = 120_000
 const DAY = 86_400_000
 const SETTLED = () => document.querySelector('main h1, main canvas') && !document.querySelector('[data-idle=false]')
 
-let state = Number(seed)
+let state = Number(seed) + Number(isHeldOut)
 /** The Park-Miller generator. */
 const random = () => (state = (state * 48_271) % 2_147_483_647) / 2_147_483_647
 const between = (low, high) => low + Math.floor(random() * (high - low + 1))
@@ -17,8 +19,9 @@ const repeat = (low, high, step) => Array.from({ length: between(low, high) }, s
 
 const json = async (path) => (await fetch(lake + path)).json()
 const { life } = await json('/api/life')
-const { places } = await json('/api/places?limit=30')
-const trips = life.trips.toReversed()
+const places = (await json('/api/places?limit=60')).places.slice(isHeldOut ? 30 : 0).slice(0, 30)
+const trips = isHeldOut ? life.trips : life.trips.toReversed()
+const lastDay = life.days - (isHeldOut ? 500 : 0)
 
 const go = (hash) => (page) => page.evaluate((to) => void (location.hash = to), hash)
 const press = (key) => (page) => page.keyboard.press(key)
@@ -26,7 +29,7 @@ const move = (method, value) => (page) => page.evaluate(([name, by]) => void win
 
 function days() {
   const isRecent = random() < 0.6
-  const day = isRecent ? new Date(Date.parse(life.first) + (life.days - between(1, 14)) * DAY).toISOString().slice(0, 10) : favourite(trips).from
+  const day = isRecent ? new Date(Date.parse(life.first) + (lastDay - between(1, 14)) * DAY).toISOString().slice(0, 10) : favourite(trips).from
   return [go(`#/day/${day}`), ...repeat(2, 8, () => press(isRecent ? 'ArrowLeft' : 'ArrowRight'))]
 }
 
@@ -71,10 +74,16 @@ async function visit(context) {
   return steps
 }
 
+/** Rendering in software takes most of the time, and changes no request. */
+function skipDrawing() {
+  for (const name of ['clear', 'drawArrays', 'drawElements']) WebGL2RenderingContext.prototype[name] = () => {}
+}
+
 const browser = await launch()
 try {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-GB', reducedMotion: 'reduce' })
   context.setDefaultTimeout(PATIENCE)
+  await context.addInitScript(skipDrawing)
   const visits = []
   while (visits.length < Number(count)) {
     visits.push(await visit(context))

@@ -9,34 +9,59 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
 
 /** A lake that receives the requests of a browser, with what they cost from a given moment on. */
 final class ReplayedLake {
     /** What a browser opens to one host. */
     private static final int CONNECTIONS = 6;
 
+    private static final String LOADED = "load;dur=";
+
     private final LakeProcess lake;
     private final long postgres;
     private final String deviceKey;
     private final JsonObject home;
-    private final ConcurrentLinkedQueue<Double> requestMillis = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<Response> responses = new ConcurrentLinkedQueue<>();
     private final List<Double> stepMillis = new ArrayList<>();
-    private Totals start = new Totals(0, 0, 0, 0, 0);
+    private Totals start;
 
     private record Totals(double hits, double misses, double prefetched, double prefetchesRead, double cpu) {}
 
-    ReplayedLake(LakeProcess lake, Path data) throws IOException, InterruptedException {
+    /** A filled lake and its phone, which stays at the most visited place. */
+    record Setup(Path data, String deviceKey, JsonObject home) {}
+
+    /** One response, with the milliseconds that it waited for Redis or the database. */
+    private record Response(String route, double millis, boolean isFromMemory, double loadMillis) {
+        static Response of(String path, double millis, String serverTiming) {
+            String route = path.replaceFirst("\\?.*", "").replaceFirst("(/api/(?:ways|tiles|places|media))/.+", "$1/*");
+            boolean isLoaded = serverTiming.startsWith(LOADED);
+            double load = isLoaded ? Double.parseDouble(serverTiming.substring(LOADED.length())) : 0;
+            return new Response(route, millis, serverTiming.equals("memory"), load);
+        }
+    }
+
+    ReplayedLake(LakeProcess lake, Setup setup) throws IOException, InterruptedException {
         this.lake = lake;
-        this.postgres = Long.parseLong(Files.readAllLines(data.resolve("postgres/postgres/data/postmaster.pid"))
+        this.postgres = Long.parseLong(Files.readAllLines(setup.data().resolve("postgres/postgres/data/postmaster.pid"))
                 .getFirst());
-        this.deviceKey = lake.post("/api/live/devices", JsonObject.of("name", "Phone", "app", "owntracks"))
-                .getString("key");
-        this.home = lake.json("/api/places?limit=1", lake.key())
-                .getJsonArray("places")
-                .getJsonObject(0);
+        this.deviceKey = setup.deviceKey();
+        this.home = setup.home();
+        this.start = totals();
+    }
+
+    static Setup addPhone(LakeProcess lake, Path data) throws IOException, InterruptedException {
+        return new Setup(
+                data,
+                lake.post("/api/live/devices", JsonObject.of("name", "Phone", "app", "owntracks"))
+                        .getString("key"),
+                lake.json("/api/places?limit=1", lake.key())
+                        .getJsonArray("places")
+                        .getJsonObject(0));
     }
 
     /** Lets a phone report that it is at the most visited place, which invalidates some results. */
@@ -59,13 +84,16 @@ final class ReplayedLake {
 
     /** Forgets what has been measured so far. */
     void reset() throws IOException, InterruptedException {
-        requestMillis.clear();
+        responses.clear();
         stepMillis.clear();
         start = totals();
     }
 
     /** Sends the requests of one step of a visit, and waits for all responses. */
     void step(List<String> paths) throws IOException, InterruptedException {
+        if (paths.isEmpty()) {
+            return;
+        }
         var connections = new Semaphore(CONNECTIONS);
         List<CompletableFuture<Integer>> statuses = new ArrayList<>();
         long stepStart = System.nanoTime();
@@ -74,7 +102,10 @@ final class ReplayedLake {
             long sent = System.nanoTime();
             statuses.add(lake.ask("GET", path, "")
                     .thenApply(response -> {
-                        requestMillis.add((System.nanoTime() - sent) / 1e6);
+                        responses.add(Response.of(
+                                path,
+                                (System.nanoTime() - sent) / 1e6,
+                                response.headers().firstValue("Server-Timing").orElse("")));
                         return response.statusCode();
                     })
                     .whenComplete((_, _) -> connections.release()));
@@ -108,16 +139,38 @@ final class ReplayedLake {
     JsonObject result() throws IOException, InterruptedException {
         Totals end = totals();
         double hits = end.hits() - start.hits();
+        List<Double> requestMillis = responses.stream().map(Response::millis).toList();
         return new JsonObject()
                 .put("requests", requestMillis.size())
                 .put("hit_ratio", rounded(hits / (hits + end.misses() - start.misses())))
-                .put("request_p50_ms", percentile(List.copyOf(requestMillis), 0.5))
-                .put("request_p95_ms", percentile(List.copyOf(requestMillis), 0.95))
+                .put("request_p50_ms", percentile(requestMillis, 0.5))
+                .put("request_p95_ms", percentile(requestMillis, 0.95))
                 .put("step_p50_ms", percentile(stepMillis, 0.5))
                 .put("step_p95_ms", percentile(stepMillis, 0.95))
                 .put("prefetched", Math.round(end.prefetched() - start.prefetched()))
                 .put("prefetches_read", Math.round(end.prefetchesRead() - start.prefetchesRead()))
-                .put("cpu_s", rounded(end.cpu() - start.cpu()));
+                .put("cpu_s", rounded(end.cpu() - start.cpu()))
+                .put("routes", byRoute());
+    }
+
+    private JsonObject byRoute() {
+        var routes = new JsonObject();
+        responses.stream()
+                .collect(Collectors.groupingBy(Response::route, TreeMap::new, Collectors.toList()))
+                .forEach((route, all) -> routes.put(
+                        route,
+                        JsonObject.of(
+                                "requests", all.size(),
+                                "memory_hit_ratio",
+                                        rounded((double) all.stream()
+                                                        .filter(Response::isFromMemory)
+                                                        .count()
+                                                / all.size()),
+                                "load_ms",
+                                        Math.round(all.stream()
+                                                .mapToDouble(Response::loadMillis)
+                                                .sum()))));
+        return routes;
     }
 
     private static double percentile(List<Double> values, double share) {
