@@ -18,6 +18,7 @@ final class FakeCache implements Warmer.Cache {
     final Warmer warmer;
     long now = MONDAY;
     boolean busy;
+    long loadMillis;
     Outcome outcome = Outcome.LOADED;
 
     FakeCache(WarmerConfig config) {
@@ -40,6 +41,7 @@ final class FakeCache implements Warmer.Cache {
         if (outcome == Outcome.LOADED) {
             resident.add(key);
         }
+        now += loadMillis;
         done.accept(new LoadResult(outcome, 10_000));
     }
 

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import datapunk.lake.warming.model.Ftrl;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
 class WarmerSnapshotTest {
@@ -30,6 +32,21 @@ class WarmerSnapshotTest {
 
         assertArrayEquals(bytes, other.warmer.snapshot());
         assertEquals(14, other.warmer.knownKeys(1).size());
+    }
+
+    @Test
+    void aSnapshotWithoutTheModelOfThePagesRestoresTheRest() {
+        byte[] bytes = trained().warmer.snapshot();
+        var older = ByteBuffer.wrap(Arrays.copyOf(bytes, bytes.length - Ftrl.bytes()));
+        older.putInt(8, older.capacity());
+        var checksum = new CRC32C();
+        checksum.update(older.array(), 0, older.capacity() - 8);
+        older.putLong(older.capacity() - 8, checksum.getValue());
+        var other = new FakeCache(WarmerConfig.DEFAULT);
+
+        other.warmer.restore(older.array());
+
+        assertArrayEquals(bytes, other.warmer.snapshot());
     }
 
     private static String assertRefused(byte[] bytes) {
