@@ -10,8 +10,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * Loads keys from a queue within the same budget as the warmer. Used by the strategies that the warmer is compared
- * with.
+ * Loads keys from a queue within the same budget as the warmer.
  */
 final class BudgetedLoader {
     private static final double MINUTE = 60_000;
@@ -38,15 +37,6 @@ final class BudgetedLoader {
         if (waiting.add(key)) {
             queue.addLast(key);
         }
-    }
-
-    void clearQueue() {
-        queue.clear();
-        waiting.clear();
-    }
-
-    int waiting() {
-        return queue.size();
     }
 
     void tick() {

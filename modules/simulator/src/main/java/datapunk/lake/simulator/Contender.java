@@ -20,12 +20,6 @@ public record Contender(String name, String policy, boolean unbounded, Optional<
     public static final Contender COST = new Contender("COST, no warming", "cost", false, Optional.empty());
     /** The best result that eviction can reach. */
     public static final Contender INFINITE = new Contender("infinite cache", "lru", true, Optional.empty());
-    /** Prefetches the 400 most requested keys every minute. */
-    public static final Contender POPULARITY =
-            new Contender("popularity", "w-tiny-lfu", false, Optional.of(PopularityPrefetch::new));
-    /** Prefetches everything that a change removed. */
-    public static final Contender RELOAD_ALL =
-            new Contender("reload all invalidated", "w-tiny-lfu", false, Optional.of(ReloadPrefetch::new));
     /** The best result that prediction can reach. */
     public static final Contender PERFECT =
             new Contender("perfect prefetch", "cost", false, Optional.of(PerfectPrefetch::new));
@@ -38,7 +32,7 @@ public record Contender(String name, String policy, boolean unbounded, Optional<
 
     /** All contenders in order of display, the baseline first. */
     public static List<Contender> all() {
-        return List.of(BASELINE, COST, POPULARITY, RELOAD_ALL, INFINITE, BACKGROUND_WARMING, FULL_WARMING, PERFECT);
+        return List.of(BASELINE, COST, INFINITE, BACKGROUND_WARMING, FULL_WARMING, PERFECT);
     }
 
     /** The lake's policy and warmer, with these settings. */

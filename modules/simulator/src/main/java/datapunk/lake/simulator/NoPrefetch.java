@@ -9,7 +9,7 @@ final class NoPrefetch implements PrefetchStrategy {
     public void onRequest(Event request, boolean hit) {}
 
     @Override
-    public void onInvalidation(QuestionKey key, boolean wasResident) {}
+    public void onInvalidation(QuestionKey key) {}
 
     @Override
     public void onIngest(int user) {}

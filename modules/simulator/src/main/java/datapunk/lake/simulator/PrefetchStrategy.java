@@ -24,8 +24,8 @@ public interface PrefetchStrategy {
     /** A request of a user. */
     void onRequest(Event request, boolean hit);
 
-    /** A change affected an answer. @param wasResident whether it was in memory */
-    void onInvalidation(QuestionKey key, boolean wasResident);
+    /** A change affected an answer. */
+    void onInvalidation(QuestionKey key);
 
     /** New data of a user. */
     void onIngest(int user);

@@ -205,12 +205,12 @@ final class Simulation implements Warmer.Cache {
     }
 
     private void invalidate(QuestionKey key) {
-        boolean resident = region.remove(key);
+        region.remove(key);
         PendingPrefetch prefetch = pendingByKey.get(key);
         if (prefetch != null) {
             prefetch.stale = true;
         }
-        strategy.onInvalidation(key, resident);
+        strategy.onInvalidation(key);
     }
 
     private void invalidateAffected(int user, Predicate<QuestionKey> isAffected) {
@@ -221,10 +221,11 @@ final class Simulation implements Warmer.Cache {
                 .forEach(f -> f.stale = true);
         for (QuestionKey key : strategy.knownKeys(user)) {
             if (isAffected.test(key)) {
-                strategy.onInvalidation(key, resident.remove(key));
+                resident.remove(key);
+                strategy.onInvalidation(key);
             }
         }
-        resident.forEach(key -> strategy.onInvalidation(key, true));
+        resident.forEach(strategy::onInvalidation);
     }
 
     private void restart(Event event) {

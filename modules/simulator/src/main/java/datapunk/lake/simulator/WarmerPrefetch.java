@@ -31,7 +31,7 @@ final class WarmerPrefetch implements PrefetchStrategy {
     }
 
     @Override
-    public void onInvalidation(QuestionKey key, boolean wasResident) {
+    public void onInvalidation(QuestionKey key) {
         warmer.onInvalidation(key);
     }
 

@@ -1,7 +1,6 @@
 package datapunk.lake.warming;
 
 import datapunk.lake.warming.FeatureExtractor.Candidate;
-import datapunk.lake.warming.view.Favourites;
 import datapunk.lake.warming.view.Move;
 import datapunk.lake.warming.view.Viewport;
 import java.util.function.Consumer;
@@ -9,7 +8,7 @@ import java.util.function.Consumer;
 /**
  * Candidates after an action of a user: what the next moves would show that is not shown yet. These are the tiles
  * around the view, two deep; the view after zooming in or out, with a margin, because the centre of the map is only
- * known to a tile; the favourite views; the days next to the one being read; and the map of that day.
+ * known to a tile; and the days next to the one being read.
  */
 final class MoveCandidates {
     private static final double MIN_CHANCE = .03;
@@ -35,9 +34,9 @@ final class MoveCandidates {
             zoom(activity, view, Move.ZOOM_IN, candidates);
             zoom(activity, view, Move.ZOOM_OUT, candidates);
         }
-        favourites(activity, candidates);
         if (activity.lastReadDay() != UserActivity.ALL_TIME) {
-            days(activity, candidates);
+            day(activity, -1, Move.PREVIOUS_DAY, candidates);
+            day(activity, 1, Move.NEXT_DAY, candidates);
         }
     }
 
@@ -99,27 +98,6 @@ final class MoveCandidates {
         }
     }
 
-    private void favourites(UserActivity activity, Consumer<Candidate> candidates) {
-        double jump = activities.chance(activity, Move.JUMP);
-        for (int i = 0; i < Favourites.capacity(); i++) {
-            Viewport favourite = activity.favourites.view(i);
-            double chance = jump * activity.favourites.share(i);
-            if (favourite != null && chance >= MIN_CHANCE) {
-                view(activity, favourite, candidates, new MoveDetails(activity.viewDay(), Move.JUMP, chance, 15));
-            }
-        }
-    }
-
-    private void days(UserActivity activity, Consumer<Candidate> candidates) {
-        day(activity, -1, Move.PREVIOUS_DAY, candidates);
-        day(activity, 1, Move.NEXT_DAY, candidates);
-        Viewport view = activity.view();
-        if (view != null && activity.viewDay() != activity.lastReadDay()) {
-            double chance = activities.chance(activity, Move.JUMP);
-            view(activity, view, candidates, new MoveDetails(activity.lastReadDay(), Move.JUMP, chance, 16));
-        }
-    }
-
     private void day(UserActivity activity, int step, Move move, Consumer<Candidate> candidates) {
         double chance = activities.chance(activity, move);
         for (int distance = 1; distance <= DEPTH; distance++) {
@@ -135,30 +113,10 @@ final class MoveCandidates {
                     candidates,
                     new MoveDetails(to, move, chance, 16 + distance));
         }
-        Viewport view = activity.view();
-        if (view != null && activity.viewDay() == activity.lastReadDay()) {
-            view(activity, view, candidates, new MoveDetails(activity.lastReadDay() + step, move, chance, 19));
-        }
     }
 
     /** How a move leads to a candidate. @param day day of a tile, or {@link UserActivity#ALL_TIME} */
     private record MoveDetails(int day, Move move, double chance, int relativePosition) {}
-
-    /** Offers the tiles of a view that the map does not show yet. */
-    private void view(UserActivity activity, Viewport to, Consumer<Candidate> candidates, MoveDetails details) {
-        if (tiles(to) > MAX_TILES) {
-            return;
-        }
-        Viewport view = activity.view();
-        boolean same = view != null && view.z() == to.z() && details.day == activity.viewDay();
-        for (int x = to.x0(); x <= to.x1(); x++) {
-            for (int y = to.y0(); y <= to.y1(); y++) {
-                if (!same || view == null || view.distance(x, y) > 0) {
-                    tile(activity, to.z(), x, y, candidates, details);
-                }
-            }
-        }
-    }
 
     private void tile(UserActivity activity, int z, int x, int y, Consumer<Candidate> candidates, MoveDetails details) {
         if (z < 0 || z > MAX_ZOOM || x < 0 || y < 0 || x >> z != 0 || y >> z != 0) {

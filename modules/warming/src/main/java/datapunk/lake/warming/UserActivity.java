@@ -2,7 +2,6 @@ package datapunk.lake.warming;
 
 import datapunk.lake.warming.QuestionKey.Kind;
 import datapunk.lake.warming.model.KeyStats;
-import datapunk.lake.warming.view.Favourites;
 import datapunk.lake.warming.view.Move;
 import datapunk.lake.warming.view.MoveChain;
 import datapunk.lake.warming.view.Viewport;
@@ -22,7 +21,6 @@ final class UserActivity {
 
     final int user;
     final MoveChain chain = new MoveChain(Move.COUNT);
-    final Favourites favourites = new Favourites();
     private final float[] requestsByHalfHour = new float[KeyStats.HALF_HOURS];
     private long firstSeen;
     private long lastActive;
@@ -100,11 +98,7 @@ final class UserActivity {
         if (move == null) {
             return Optional.empty();
         }
-        Viewport to = from == null ? open : from.afterMove(move, open);
-        view = to;
-        if (move == Move.JUMP) {
-            favourites.countVisit(to);
-        }
+        view = from == null ? open : from.afterMove(move, open);
         addMove(move);
         return Optional.of(move);
     }

@@ -162,8 +162,7 @@ public final class CacheBench implements Callable<Integer> {
         LoggedTrace trace = LoggedTrace.of(file);
         List<String> notices = new ArrayList<>(trace.notices());
         if (trace.isHidden()) {
-            notices.add("The keys in this log are hashed, so eviction and popularity can be compared, but warming"
-                    + " cannot.");
+            notices.add("The keys in this log are hashed, so eviction can be compared, but warming cannot.");
         }
         notices.forEach(this::say);
         return trace;

@@ -18,13 +18,8 @@ final class Chart {
     private static final int WIDTH = LABELS + 2 * PANEL + GAP + 60;
     private static final double BAR_SHARE = 0.8;
 
-    private static final List<Contender> SHOWN = List.of(
-            Contender.FULL_WARMING,
-            Contender.BACKGROUND_WARMING,
-            Contender.COST,
-            Contender.POPULARITY,
-            Contender.RELOAD_ALL,
-            Contender.INFINITE);
+    private static final List<Contender> SHOWN =
+            List.of(Contender.FULL_WARMING, Contender.BACKGROUND_WARMING, Contender.COST, Contender.INFINITE);
 
     private Chart() {}
 

@@ -69,6 +69,6 @@ class ResultsTest {
         byte[] svg = Chart.svg(results).getBytes(StandardCharsets.UTF_8);
         var document = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(new ByteArrayInputStream(svg));
         assertEquals("svg", document.getDocumentElement().getTagName());
-        assertTrue(document.getElementsByTagName("rect").getLength() >= 12);
+        assertTrue(document.getElementsByTagName("rect").getLength() >= 8);
     }
 }

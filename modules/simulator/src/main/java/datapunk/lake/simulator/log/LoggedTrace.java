@@ -20,8 +20,8 @@ import java.util.Map;
 
 /**
  * A trace read from a {@link RequestLog}: first the previous file, then the current one. A request that was answered
- * from memory gets the load time of the last load of its key, or the mean. If keys are pseudonyms, only policies and
- * popularity can be compared: the log does not show which tile or day a key stands for.
+ * from memory gets the load time of the last load of its key, or the mean. If keys are pseudonyms, only policies
+ * can be compared: the log does not show which tile or day a key stands for.
  */
 public final class LoggedTrace implements Trace {
     private static final long DAY = 86_400_000;

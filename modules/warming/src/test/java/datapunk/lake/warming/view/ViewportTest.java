@@ -62,22 +62,4 @@ class ViewportTest {
         assertEquals(9, view.moved(Move.ZOOM_OUT).z());
         assertEquals(view, view.moved(Move.ZOOM_IN).moved(Move.ZOOM_OUT).moved(Move.JUMP));
     }
-
-    @Test
-    void theMostVisitedViewHasTheHighestShare() {
-        var favourites = new Favourites();
-        for (int i = 0; i < 20; i++) {
-            favourites.countVisit(i % 2 == 0 ? view : new Viewport(10, 100 * i, 5, 100 * i + 3, 7));
-        }
-
-        double highest = 0;
-        Viewport favourite = null;
-        for (int i = 0; i < Favourites.capacity(); i++) {
-            if (favourites.share(i) > highest) {
-                highest = favourites.share(i);
-                favourite = favourites.view(i);
-            }
-        }
-        assertEquals(view, favourite);
-    }
 }
