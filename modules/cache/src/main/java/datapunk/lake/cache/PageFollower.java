@@ -21,6 +21,8 @@ import java.util.Set;
 final class PageFollower {
     private static final int MAX_USERS = 100;
     private static final int MAX_QUESTIONS = 10_000;
+    /** Bounds the memory of the queries that are kept. */
+    private static final int MAX_KEY_LENGTH = 512;
 
     private final MemoryTier memory;
     private final LinkedHashMap<Owner, Visit> visits = new LinkedHashMap<>(16, .75f, true);
@@ -44,7 +46,7 @@ final class PageFollower {
         return switch (question) {
             case Question.Points _, Question.Nearest _, Question.Shapes _, Question.Days _, Question.Series _ -> false;
             case Question.Life life -> life.after().isEmpty();
-            default -> true;
+            default -> question.key().length() <= MAX_KEY_LENGTH;
         };
     }
 

@@ -17,10 +17,10 @@ record Learners(
     /** Models that have learned nothing yet. */
     static Learners create(WarmerConfig.Thresholds thresholds, Auc auc) {
         return new Learners(
-                new OnlineLearner<>(PRIOR_MOVES, thresholds.movesHorizon().toMillis(), auc),
+                new OnlineLearner<>(PRIOR_MOVES, thresholds.movesHorizon().toMillis(), auc, false),
                 new OnlineLearner<>(
-                        PRIOR_BACKGROUND, thresholds.backgroundHorizon().toMillis(), auc),
-                new OnlineLearner<>(NO_PRIOR, PAGES_HORIZON.toMillis(), auc));
+                        PRIOR_BACKGROUND, thresholds.backgroundHorizon().toMillis(), auc, false),
+                new OnlineLearner<>(NO_PRIOR, PAGES_HORIZON.toMillis(), auc, true));
     }
 
     OnlineLearner<QuestionKey> of(CandidateSource source) {

@@ -27,7 +27,9 @@ import java.util.stream.IntStream;
 public final class Warmer {
     private static final int MAX_KEYS = 50_000;
     private static final double THRESHOLD_PAGES = .15;
-    private static final double MIN_USEFUL_PAGES = .15;
+    /** The {@link WasteBudget} limits them instead, because after a visit only the unread ones are left to count. */
+    private static final double MIN_USEFUL_PAGES = 0;
+
     private static final double MIN_USEFUL_MOVES = .22;
     private static final double MIN_USEFUL = .35;
     private static final long REST_MILLIS = 6 * 3_600_000L;

@@ -46,6 +46,23 @@ class SuggestionTest {
     }
 
     @Test
+    void shortVisitsHoursApartTeachTheTrueProbability() {
+        for (int visit = 0; visit < 3; visit++) {
+            for (int i = 0; i < 900; i++) {
+                QuestionKey key = newKey(1);
+                suggest(key, .4);
+                if (i % 4 == 0) {
+                    cache.request(key);
+                }
+            }
+            cache.advanceTo(cache.now + (120 * FakeCache.MINUTE));
+            Decision next = suggest(newKey(1), .4);
+            assertEquals(.25, next.probability(), .03);
+            assertEquals(CandidateState.LOADED, next.state());
+        }
+    }
+
+    @Test
     void waitsWhileTheDatabaseIsBusy() {
         cache.busy = true;
         assertEquals(CandidateState.QUEUED, suggest(newKey(1), .4).state());

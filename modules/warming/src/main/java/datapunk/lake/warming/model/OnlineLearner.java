@@ -19,6 +19,7 @@ public final class OnlineLearner<K> {
     private final Ftrl model;
     private final Auc auc;
     private final long horizon;
+    private final boolean learnsInOrder;
     private final Map<K, PendingPrediction<K>> pending = new HashMap<>();
     private final Deque<PendingPrediction<K>> byDeadline = new ArrayDeque<>();
 
@@ -28,6 +29,7 @@ public final class OnlineLearner<K> {
         final double offset;
         final double p;
         final long until;
+        boolean isRequested;
 
         PendingPrediction(K key, Example example, double p, long until) {
             this.key = key;
@@ -38,8 +40,15 @@ public final class OnlineLearner<K> {
         }
     }
 
-    /** A model that predicts {@code prior} for everything. @param auc receives every prediction with a known outcome */
-    public OnlineLearner(double prior, long horizon, Auc auc) {
+    /**
+     * A model that predicts {@code prior} for everything.
+     *
+     * @param auc receives every prediction with a known outcome
+     * @param learnsInOrder whether every outcome waits for its horizon. Otherwise a short visit teaches all its right
+     *     predictions first and its wrong ones last, which leaves the model too pessimistic for the next visit
+     */
+    public OnlineLearner(double prior, long horizon, Auc auc, boolean learnsInOrder) {
+        this.learnsInOrder = learnsInOrder;
         model = new Ftrl(prior);
         this.horizon = horizon;
         this.auc = auc;
@@ -62,7 +71,9 @@ public final class OnlineLearner<K> {
     /** The outcome for a key is known. */
     public void resolve(K key, boolean requested) {
         PendingPrediction<K> prediction = pending.remove(key);
-        if (prediction != null) {
+        if (prediction != null && learnsInOrder) {
+            prediction.isRequested = requested;
+        } else if (prediction != null) {
             learn(prediction, requested);
         }
     }
@@ -73,8 +84,8 @@ public final class OnlineLearner<K> {
                 first != null && first.until <= now;
                 first = byDeadline.peek()) {
             byDeadline.poll();
-            if (pending.remove(first.key, first)) {
-                learn(first, false);
+            if (pending.remove(first.key, first) || learnsInOrder) {
+                learn(first, first.isRequested);
             }
         }
     }
