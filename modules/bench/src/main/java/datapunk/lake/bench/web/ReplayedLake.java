@@ -91,9 +91,6 @@ final class ReplayedLake {
 
     /** Sends the requests of one step of a visit, and waits for all responses. */
     void step(List<String> paths) throws IOException, InterruptedException {
-        if (paths.isEmpty()) {
-            return;
-        }
         var connections = new Semaphore(CONNECTIONS);
         List<CompletableFuture<Integer>> statuses = new ArrayList<>();
         long stepStart = System.nanoTime();

@@ -123,6 +123,9 @@ public final class WarmingBench implements Callable<Integer> {
                 for (Object step : recorded.getJsonArray(visit)) {
                     List<String> paths =
                             ((JsonArray) step).stream().map(String.class::cast).toList();
+                    if (paths.isEmpty()) {
+                        continue;
+                    }
                     // The lake that prefetches comes last, so that its work cannot slow down the other one's step.
                     without.step(paths);
                     on.pause(GAP_MILLIS);
