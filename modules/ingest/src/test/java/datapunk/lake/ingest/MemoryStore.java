@@ -69,7 +69,7 @@ final class MemoryStore {
                         .exception()));
         bus.answer(StoreWriteApi.OPEN_FILE, this::open);
         bus.answer(StoreWriteApi.APPEND, a -> gate.get().compose(_ -> append(a)));
-        bus.answer(StoreWriteApi.REST, _ -> done());
+        bus.answer(StoreWriteApi.REST, _ -> Future.succeededFuture(new StoreWriteApi.Rested(false)));
         bus.answer(StoreWriteApi.UPDATE_INDEX, _ -> {
             indexUpdates++;
             return done();

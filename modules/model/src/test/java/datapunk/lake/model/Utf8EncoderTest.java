@@ -22,7 +22,8 @@ class Utf8EncoderTest {
             }
             ByteBuffer bytes = encoder.encode(text.toString());
             assertArrayEquals(
-                    text.toString().getBytes(StandardCharsets.UTF_8), Arrays.copyOf(bytes.array(), bytes.limit()));
+                    text.toString().getBytes(StandardCharsets.UTF_8),
+                    Arrays.copyOfRange(bytes.array(), bytes.arrayOffset(), bytes.limit()));
         }
     }
 }

@@ -24,7 +24,7 @@ final class EmbeddingVerticle extends VerticleBase {
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
 
     /** During an import, embedding pauses this many times as long as it worked. */
-    private static final int IMPORT_PAUSE_FACTOR = 15;
+    private static final int IMPORT_PAUSE_FACTOR = 30;
 
     private final Bus bus;
     private final Accounts accounts;

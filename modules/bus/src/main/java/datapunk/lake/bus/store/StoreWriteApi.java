@@ -60,7 +60,7 @@ public final class StoreWriteApi {
     public static final Call<Append, Appended> APPEND = new Call<>("store.observations.append", LONG);
 
     /** Answered when an import may go on: at once, unless somebody asks. Then it has to rest for a moment. */
-    public static final Call<Rest, Done> REST = new Call<>("store.import.rest", SHORT);
+    public static final Call<Rest, Rested> REST = new Call<>("store.import.rest", SHORT);
 
     /** Ends an import. */
     public static final Call<CloseImport, Ledger> CLOSE_IMPORT = new Call<>("store.import.close", SHORT);
@@ -84,6 +84,9 @@ public final class StoreWriteApi {
 
     /** Asks whether an import may go on. */
     public record Rest() implements BusMessage {}
+
+    /** An import may go on. If it is throttled, it has to wait for the next response before its next step. */
+    public record Rested(boolean isThrottled) implements BusMessage {}
 
     /**
      * A file that a person handed in.

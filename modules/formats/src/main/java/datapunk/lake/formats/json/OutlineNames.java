@@ -22,7 +22,7 @@ final class OutlineNames extends AbstractSet<String> {
     private int count;
     private @Nullable Set<String> decoded;
 
-    /** No names yet. @param bytes UTF-8, with one character for each byte */
+    /** No names yet. The text is UTF-8, with one character for each byte. */
     OutlineNames(String bytes) {
         this.bytes = bytes;
     }

@@ -1,6 +1,5 @@
 package datapunk.lake.ingest.job;
 
-import datapunk.lake.bus.Done;
 import datapunk.lake.bus.store.StoreWriteApi.Append;
 import datapunk.lake.bus.store.StoreWriteApi.FileEnd;
 import datapunk.lake.ingest.batch.BatchOrigin;
@@ -30,7 +29,8 @@ final class PipelineInput {
     private final InFlightWindow window;
     private final Cancellation cancellation;
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-    private Future<Done> rest = Future.succeededFuture(Done.DONE);
+    private Future<Boolean> rest = Future.succeededFuture(false);
+    private boolean isThrottled;
 
     PipelineInput(
             ChunkCommitter committer, Optional<ItemSorter> sorter, InFlightWindow window, Cancellation cancellation) {
@@ -47,7 +47,11 @@ final class PipelineInput {
     void push(RawBatch batch) {
         cancellation.throwIfRequested();
         long readNanos = stageProgress.readingNanos();
-        Retrier.await(rest);
+        // The response queues behind the stages, so waiting for it without need would leave a core idle.
+        boolean hasRested = isThrottled || rest.isComplete();
+        if (hasRested) {
+            isThrottled = Retrier.await(rest);
+        }
         window.acquire();
         if (failure.get() != null) {
             window.release();
@@ -57,7 +61,9 @@ final class PipelineInput {
             failure.compareAndSet(null, error);
             window.release();
         });
-        rest = pipeline.rest();
+        if (hasRested) {
+            rest = pipeline.rest();
+        }
         stageProgress.resumeReading();
     }
 

@@ -68,9 +68,11 @@ public final class Pipeline {
         return chunk;
     }
 
-    /** Completes when the next batch may be sent: at once, unless people wait for answers. Never fails. */
-    public Future<Done> rest() {
-        return bus.ask(StoreWriteApi.REST, new StoreWriteApi.Rest()).otherwise(Done.DONE);
+    /** Completes when the next batch may be sent: at once with false, unless people wait for responses. Never fails. */
+    public Future<Boolean> rest() {
+        return bus.ask(StoreWriteApi.REST, new StoreWriteApi.Rest())
+                .map(StoreWriteApi.Rested::isThrottled)
+                .otherwise(false);
     }
 
     /** Returns what was gathered for an origin, as one chunk. */

@@ -47,11 +47,16 @@ public final class BackgroundThrottle {
         return nanos.getAsLong() - lastStep < LINGER_NANOS;
     }
 
+    /** Whether somebody is waiting for a response, or was just now. */
+    public boolean isAsked() {
+        return open.get() > 0 || nanos.getAsLong() - restUntil < 0;
+    }
+
     /** How long background work has to rest now, 0 if it may go on. */
     public long restNanos() {
         long now = nanos.getAsLong();
         lastStep = now;
-        if (open.get() == 0 && now - restUntil >= 0) {
+        if (!isAsked()) {
             return 0;
         }
         long inTurn = Math.floorMod(now, TURN_NANOS);

@@ -82,7 +82,9 @@ public final class StoreWriteVerticle extends VerticleBase {
                                 bus.ask(StoreApi.READ_IMPORT, new StoreApi.ReadImport(close.owner(), close.id()))));
         bus.answer(
                 StoreWriteApi.REST,
-                rest -> throttle.restNanos() == 0 ? Future.succeededFuture(Done.DONE) : threads.read(this::rest));
+                rest -> throttle.restNanos() == 0
+                        ? Future.succeededFuture(new StoreWriteApi.Rested(throttle.isAsked()))
+                        : threads.read(this::rest));
         answer(StoreApi.REBUILD, writer::rebuild);
         bus.answer(StoreApi.CORRECT, this::correct);
         bus.answer(
@@ -169,9 +171,9 @@ public final class StoreWriteVerticle extends VerticleBase {
         A of(Q question) throws SQLException;
     }
 
-    private Done rest() {
+    private StoreWriteApi.Rested rest() {
         throttle.rest();
-        return Done.DONE;
+        return new StoreWriteApi.Rested(true);
     }
 
     private <Q extends BusMessage, A extends BusMessage> void answer(Call<Q, A> call, Work<Q, A> work) {
