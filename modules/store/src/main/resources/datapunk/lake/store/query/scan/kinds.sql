@@ -4,11 +4,11 @@ from (
     select s.kind,
            case when s.kind = 'media' and exists (select from photo_part where shard_key = $1)
                 then (select count(*) from photo where shard_key = $1)
-                else sum(d.keys) end as n
+                else sum(d.keys)::bigint end as n
     from stream s
-    join (select stream, keys from item_day where shard_key = $1 and keys > 0
+    join (select stream, sum(keys) as keys from item_day where shard_key = $1 and keys > 0 group by stream
           union all
-          select stream, keys from series where shard_key = $1) d on d.stream = s.id
+          select stream, sum(keys) from series where shard_key = $1 group by stream) d on d.stream = s.id
     where s.shard_key = $1
     group by s.kind
 ) k
