@@ -25,6 +25,6 @@ public record Prediction(Question question, PageRule rule, int variant, double s
 
     /** The same as the warmer takes it. */
     public Suggestion toSuggestion(QuestionKey key) {
-        return new Suggestion(key, (rule.ordinal() * VARIANTS) + variant, prior());
+        return new Suggestion(key, (rule.number() * VARIANTS) + variant, prior());
     }
 }

@@ -5,7 +5,7 @@ package datapunk.lake.warming.guard;
  * prefetch that is read costs nothing, because its load would have happened anyway.
  */
 public final class WasteBudget {
-    private static final double SHARE = .5;
+    private static final double SHARE = 1 / 3.0;
     /** The credit of a new lake, and the most that can be saved up or owed. */
     private static final double MAX_MILLIS = 3_000;
     /** Without credit, a prefetch must be more likely to be read than not. */
