@@ -158,6 +158,24 @@ class TimelineIT {
     }
 
     @Test
+    void theLogSaysThatAPointOfARestingPhoneLeftAllPartsAlone() throws SQLException {
+        try (var lake = new TestLake()) {
+            lake.load(days(0, 10), 1000);
+            List<Observation> sent = new ArrayList<>();
+            for (int last : new int[] {40, 41}) {
+                while (sent.size() <= last) {
+                    sent.add(fix(Feed.live("new"), MONDAY + (12 * 1440L + 600 + sent.size()) * 60_000, HOME));
+                }
+                lake.load(new TestFile("until " + last, List.copyOf(sent)), 1000);
+            }
+            assertEquals(
+                    "t",
+                    lake.text("select unchanged @> '{NAMES,ROUTES,TOTALS}' from change where 'stay' = any (kinds)"
+                            + " and shard_key = " + lake.owner.shard() + " order by gen desc limit 1"));
+        }
+    }
+
+    @Test
     void daysThatAreWorkedOutAgainKeepTheWaysThatAreTheSame() throws SQLException {
         try (var lake = new TestLake()) {
             lake.load(days(0, 5), 1000);
