@@ -46,7 +46,7 @@ final class PageFollower {
         return switch (question) {
             case Question.Points _, Question.Nearest _, Question.Shapes _, Question.Days _, Question.Series _ -> false;
             case Question.Life life -> life.after().isEmpty();
-            default -> question.key().length() <= MAX_KEY_LENGTH;
+            default -> true;
         };
     }
 
@@ -60,7 +60,7 @@ final class PageFollower {
     /** Adds a user's query to the current click, and returns its key. */
     QuestionKey add(Question question) {
         QuestionKey key = remember(question);
-        if (key.kind() != QuestionKey.Kind.OTHER) {
+        if (question(key).isPresent()) {
             visits.computeIfAbsent(question.owner(), owner -> new Visit(owner, memory::peek))
                     .add(question);
             clicking.add(question.owner());
@@ -73,7 +73,9 @@ final class PageFollower {
 
     private QuestionKey remember(Question question) {
         QuestionKey key = key(question);
-        if (key.kind() == QuestionKey.Kind.PAGE) {
+        if (key.kind() == QuestionKey.Kind.PAGE
+                && questions.get(key) == null
+                && question.key().length() <= MAX_KEY_LENGTH) {
             questions.put(key, question);
             if (questions.size() > MAX_QUESTIONS) {
                 questions.pollFirstEntry();

@@ -52,7 +52,7 @@ final class WarmerAdapter implements ReadListener, Warmer.Cache {
     private final byte[] blank;
     private Optional<ReadPath> readPath = Optional.empty();
     private long lastTime;
-    private long lastRequest;
+    private long lastRequestNanos;
     private boolean isOn;
     private boolean awaitsQuiet;
 
@@ -125,6 +125,9 @@ final class WarmerAdapter implements ReadListener, Warmer.Cache {
     @Override
     public void changed(Change change, int removed) {
         pendingChanges.merge(change.owner(), change, WarmerAdapter::merge);
+        if (change.isErased()) {
+            pages.purge(change.owner());
+        }
     }
 
     private static Change merge(Change a, Change b) {
@@ -160,7 +163,7 @@ final class WarmerAdapter implements ReadListener, Warmer.Cache {
         if (!isOn) {
             return PageFollower.key(question);
         }
-        lastRequest = now();
+        lastRequestNanos = System.nanoTime();
         if (!awaitsQuiet) {
             awaitsQuiet = true;
             vertx.setTimer(QUIET_MILLIS, _ -> suggestWhenQuiet());
@@ -169,7 +172,7 @@ final class WarmerAdapter implements ReadListener, Warmer.Cache {
     }
 
     private void suggestWhenQuiet() {
-        if (hasUserLoads() || now() - lastRequest < QUIET_MILLIS) {
+        if (hasUserLoads() || System.nanoTime() - lastRequestNanos < QUIET_MILLIS * 1_000_000) {
             vertx.setTimer(QUIET_MILLIS / 2, _ -> suggestWhenQuiet());
         } else {
             awaitsQuiet = false;

@@ -270,12 +270,13 @@ public final class Warmer {
         return decisions.find(key);
     }
 
-    /** The most requested keys, in this order. */
+    /** The most requested keys, in this order, without those that are only a hash and cannot be loaded after a restart. */
     public List<QuestionKey> hottest(int n) {
         long now = now();
         KeyTable table = stats.table();
         return IntStream.range(0, table.bound())
                 .filter(table::taken)
+                .filter(slot -> templates.key(table.hi(slot), table.lo(slot)).kind() != Kind.PAGE)
                 .boxed()
                 .sorted(Comparator.comparingDouble((Integer slot) -> -stats.requestsLastDay(slot, now))
                         .thenComparing(slot -> slot))

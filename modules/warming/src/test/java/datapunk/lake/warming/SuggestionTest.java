@@ -63,6 +63,23 @@ class SuggestionTest {
     }
 
     @Test
+    void aSuspensionDuringAPrefetchDoesNotEndWarming() {
+        cache.loadMillis = 480 * FakeCache.MINUTE;
+        suggest(newKey(1), .4);
+        cache.loadMillis = 0;
+        cache.request(newKey(1));
+        assertEquals(CandidateState.LOADED, suggest(newKey(1), .8).state());
+    }
+
+    @Test
+    void hashesDoNotTakeThePlacesOfKeysThatCanBeLoadedAfterARestart() {
+        QuestionKey page = newKey(1);
+        QuestionKey tile = QuestionKey.tile(1, 3, 4, 2);
+        List.of(page, page, tile).forEach(cache::request);
+        assertEquals(List.of(tile), cache.warmer.hottest(1));
+    }
+
+    @Test
     void waitsWhileTheDatabaseIsBusy() {
         cache.busy = true;
         assertEquals(CandidateState.QUEUED, suggest(newKey(1), .4).state());

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -71,9 +72,21 @@ public final class Visit {
     /** Ends the current click, and returns what may follow, the most likely first. */
     public List<Prediction> endStep(long now) {
         List<Prediction> all = new ArrayList<>();
-        for (Question question : step) {
-            predictAfter(question, now).forEach(all::add);
+        Optional<VitalQuestions.Values> opened =
+                findLast(VitalQuestions.Values.class, v -> v.kind().isEmpty() && length(v.dates()) == 1);
+        if (opened.isPresent() || step.stream().anyMatch(Question.PlaceVisits.class::isInstance)) {
+            sideMapUntil = now + MAP_DELAY;
         }
+        opened.ifPresent(
+                values -> predictAdjacentDays(values.dates().firstDay()).forEach(all::add));
+        findLast(Question.Life.class, Visit::isTrip)
+                .ifPresent(trip -> predictTrip(trip).forEach(all::add));
+        findLast(Question.Overview.class, _ -> true)
+                .flatMap(Question.Overview::zone)
+                .ifPresent(viewer -> {
+                    zone = ZoneId.of(viewer);
+                    Stream.concat(predictToday(now), predictInvalidated()).forEach(all::add);
+                });
         predictMap(now).forEach(all::add);
         step.clear();
         lastStep = now;
@@ -96,27 +109,17 @@ public final class Visit {
         return question.equals(today) ? predictDay(question, PageRule.TODAY).toList() : List.of();
     }
 
-    private Stream<Prediction> predictAfter(Question question, long now) {
-        return switch (question) {
-            case VitalQuestions.Values values
-            when values.kind().isEmpty() && length(values.dates()) == 1 -> {
-                sideMapUntil = now + MAP_DELAY;
-                yield predictAdjacentDays(values.dates().firstDay());
-            }
-            case Question.Life life
-            when life.part() == LifePart.DIARY && length(life.period()) > 1 ->
-                length(life.period()) > MAX_TRIP_DAYS ? Stream.of() : predictTrip(life);
-            case Question.PlaceVisits _ -> {
-                sideMapUntil = now + MAP_DELAY;
-                yield Stream.of();
-            }
-            case Question.Overview overview
-            when overview.zone().isPresent() -> {
-                zone = ZoneId.of(overview.zone().get());
-                yield Stream.concat(predictToday(now), predictInvalidated());
-            }
-            default -> Stream.of();
-        };
+    /** A click opens one page. Using only the last such query also bounds the work for a flood of them. */
+    private <Q extends Question> Optional<Q> findLast(Class<Q> type, Predicate<Q> isWanted) {
+        return step.reversed().stream()
+                .filter(type::isInstance)
+                .map(type::cast)
+                .filter(isWanted)
+                .findFirst();
+    }
+
+    private static boolean isTrip(Question.Life life) {
+        return life.part() == LifePart.DIARY && length(life.period()) > 1 && length(life.period()) <= MAX_TRIP_DAYS;
     }
 
     private static long length(Period period) {

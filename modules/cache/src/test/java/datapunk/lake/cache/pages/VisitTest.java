@@ -83,6 +83,22 @@ class VisitTest {
     }
 
     @Test
+    void aFloodOfTripsAndDaysCountsAsOneOfEach() {
+        for (int i = 0; i < 1_000; i++) {
+            var trip =
+                    new Question.Life(OWNER, LifePart.DIARY, Period.days(DAY + i, DAY + i + 4), 1000, Optional.empty());
+            keep(trip, SHORT_DAY);
+            visit.add(trip);
+            visit.add(values(DAY + i));
+        }
+        assertEquals(
+                1,
+                visit.endStep(NOW).stream()
+                        .filter(p -> p.question().equals(ENTRIES))
+                        .count());
+    }
+
+    @Test
     void theStartPageLeadsToTodayInTheViewersZoneAndThenToItsContent() {
         Question today = DayPage.diary(OWNER, DAY + 1);
         visit.add(new Question.Overview(OWNER, Optional.of(ZONE)));

@@ -23,9 +23,9 @@ public final class WasteBudget {
         credit = Math.min(MAX_MILLIS, credit + (SHARE * millis));
     }
 
-    /** Counts a prefetch. */
+    /** Counts a prefetch. One that spans a suspension of the machine must not use up the budget for good. */
     public void countPrefetch(double millis) {
-        credit -= millis;
+        credit = Math.max(-MAX_MILLIS, credit - millis);
     }
 
     /** Counts a read of a prefetch that took this long. */

@@ -35,13 +35,9 @@ public final class Ftrl {
      * Probability of an example with these features, each present once.
      *
      * @param count number of valid features in the array
+     * @param offset log odds that are added to the weights
      */
-    public double predict(char[] features, int count) {
-        return predict(features, count, 0);
-    }
-
-    /** The same, with log odds that are added to the weights. */
-    double predict(char[] features, int count, double offset) {
+    public double predict(char[] features, int count, double offset) {
         double sum = offset;
         for (int i = 0; i < count; i++) {
             sum += weight(features[i]);
@@ -61,12 +57,7 @@ public final class Ftrl {
     }
 
     /** Learns from an example. @return the probability it predicted before learning */
-    public double learn(char[] features, int count, boolean label) {
-        return learn(features, count, 0, label);
-    }
-
-    /** The same, with log odds that are added to the weights. */
-    double learn(char[] features, int count, double offset, boolean label) {
+    public double learn(char[] features, int count, double offset, boolean label) {
         double p = predict(features, count, offset);
         double gradient = p - (label ? 1 : 0);
         double square = gradient * gradient;

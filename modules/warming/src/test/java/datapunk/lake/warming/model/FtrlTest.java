@@ -14,7 +14,7 @@ class FtrlTest {
     void startsAtItsPriorForAllFeatures() {
         var model = new Ftrl(.03);
 
-        assertEquals(.03, model.predict(new char[] {Ftrl.BIAS, 17, 4_000}, 3), 1e-6);
+        assertEquals(.03, model.predict(new char[] {Ftrl.BIAS, 17, 4_000}, 3, 0), 1e-6);
     }
 
     /** Computed by hand: p = 1/2, gradient -1/2, z = -1/2, n = 1/4, rate (1 + 1/2) / .08 + 1 = 19.75. */
@@ -22,7 +22,7 @@ class FtrlTest {
     void oneStepFollowsThePaper() {
         var model = new Ftrl(.5);
 
-        double before = model.learn(new char[] {7}, 1, true);
+        double before = model.learn(new char[] {7}, 1, 0, true);
 
         assertEquals(.5, before);
         assertEquals((.5 - .3) / 19.75, model.weight(7), 1e-6);
@@ -34,13 +34,13 @@ class FtrlTest {
     void theSecondStepFollowsThePaperToo() {
         var model = new Ftrl(.5);
         char[] features = {7};
-        model.learn(features, 1, true);
+        model.learn(features, 1, 0, true);
         double w = .2 / 19.75;
         double g = 1 / (1 + Math.exp(-w)) - 1;
         double n = .25 + g * g;
         double z = -.5 + g - (Math.sqrt(n) - .5) / .08 * w;
 
-        model.learn(features, 1, true);
+        model.learn(features, 1, 0, true);
 
         assertEquals((Math.abs(z) - .3) / ((1 + Math.sqrt(n)) / .08 + 1), model.weight(7), 1e-6);
     }
@@ -49,7 +49,7 @@ class FtrlTest {
     void accidentalHitsOfARareFeatureHaveNoEffect() {
         var model = new Ftrl(.03);
 
-        model.learn(new char[] {Ftrl.BIAS, 9}, 2, false);
+        model.learn(new char[] {Ftrl.BIAS, 9}, 2, 0, false);
 
         assertEquals(0, model.weight(9));
     }
@@ -60,11 +60,11 @@ class FtrlTest {
         var random = new Random(1);
         for (int i = 0; i < 5_000; i++) {
             boolean label = random.nextBoolean();
-            model.learn(example(label, random), 3, label);
+            model.learn(example(label, random), 3, 0, label);
         }
 
-        assertTrue(model.predict(example(true, random), 3) > .95);
-        assertTrue(model.predict(example(false, random), 3) < .05);
+        assertTrue(model.predict(example(true, random), 3, 0) > .95);
+        assertTrue(model.predict(example(false, random), 3, 0) < .05);
     }
 
     private static char[] example(boolean label, Random random) {
@@ -77,7 +77,7 @@ class FtrlTest {
         var random = new Random(2);
         for (int i = 0; i < 300; i++) {
             boolean label = random.nextBoolean();
-            model.learn(example(label, random), 3, label);
+            model.learn(example(label, random), 3, 0, label);
         }
         ByteBuffer bytes = ByteBuffer.allocate(Ftrl.bytes());
         model.write(bytes);
