@@ -32,6 +32,10 @@
       <artifactId>jackson-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.github.ben-manes.caffeine</groupId>
+      <artifactId>caffeine</artifactId>
+    </dependency>
+    <dependency>
       <groupId>datapunk.lake</groupId>
       <artifactId>lake-testkit</artifactId>
       <scope>test</scope>

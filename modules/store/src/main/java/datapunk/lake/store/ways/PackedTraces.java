@@ -2,6 +2,7 @@ package datapunk.lake.store.ways;
 
 import datapunk.lake.store.block.Varint;
 import java.util.Arrays;
+import java.util.function.Predicate;
 
 /**
  * Traces packed one after the other, so that each can be read alone: kind, start, local day, number of further days, the
@@ -63,6 +64,25 @@ public final class PackedTraces {
      * @return offset of the next one, or the number of bytes after the last
      */
     public static int read(byte[] packed, int offset, Trace into) {
+        return readPositions(readHead(packed, offset, into), into);
+    }
+
+    /**
+     * Reads the trace that begins at an offset, if it is wanted.
+     *
+     * @param isWanted gets the trace before its positions are read
+     * @return whether it is wanted
+     */
+    public static boolean readIf(byte[] packed, int offset, Trace into, Predicate<Trace> isWanted) {
+        Varint positions = readHead(packed, offset, into);
+        if (!isWanted.test(into)) {
+            return false;
+        }
+        readPositions(positions, into);
+        return true;
+    }
+
+    private static Varint readHead(byte[] packed, int offset, Trace into) {
         var in = new Varint(packed);
         in.skip(offset);
         into.kind = (int) in.next();
@@ -71,6 +91,10 @@ public final class PackedTraces {
         into.days = (int) in.next();
         into.from = in.next();
         into.to = in.next();
+        return in;
+    }
+
+    private static int readPositions(Varint in, Trace into) {
         into.resize((int) in.next());
         int x = 0;
         int y = 0;

@@ -50,7 +50,8 @@ public final class LakeSnapshot {
             "town_hues",
             "vital_extents",
             "vital_sleep",
-            "vital_totals");
+            "vital_totals",
+            "ways");
 
     private final SqlConnection connection;
     private final Owner owner;

@@ -21,8 +21,8 @@ final class Density {
     private final int width;
     private boolean[] isUsed;
     private final float[] weight;
-    private final float[] columns;
-    private final float[] rows;
+    private float[] columns;
+    private float[] rows;
 
     Density(int width) {
         this.width = width;
@@ -126,6 +126,12 @@ final class Density {
             }
         }
         return Arrays.copyOf(cells, size);
+    }
+
+    /** Frees all but the weights. */
+    void trim() {
+        columns = new float[0];
+        rows = columns;
     }
 
     int width() {

@@ -2,32 +2,42 @@ package datapunk.lake.store.query.ways;
 
 import java.util.Arrays;
 
-/** The squares of a tile that each link of a net passes. */
+/** The squares of a tile that each link of a net passes. They are found on demand, because a selection uses few links. */
 final class LinkSquares {
+    private static final int UNKNOWN = -1;
+
+    private final Sheet sheet;
+    private final Net net;
     private final int[] first;
+    private final int[] ends;
     private int[] squares = new int[1024];
     private int size;
 
-    LinkSquares(Sheet sheet, Net net, DaySquares days) {
-        first = new int[net.links().size() + 1];
-        for (int link = 0; link < net.links().size(); link++) {
-            first[link] = size;
-            double[] last = {Double.NaN, Double.NaN};
-            int start = size;
-            Bends.Pen pen = (column, row) -> {
-                double x = sheet.unit(column);
-                double y = sheet.unit(row);
-                if (!Double.isNaN(last[0])) {
-                    piece(days, start, last[0], last[1], x, y);
-                }
-                last[0] = x;
-                last[1] = y;
-            };
-            net.bends().draw(link, net.links().start(link), pen);
-            int end = net.links().end(link);
-            pen.to(net.nodes().x(end), net.nodes().y(end));
-        }
-        first[net.links().size()] = size;
+    LinkSquares(Sheet sheet, Net net) {
+        this.sheet = sheet;
+        this.net = net;
+        first = new int[net.links().size()];
+        ends = new int[net.links().size()];
+        Arrays.fill(first, UNKNOWN);
+    }
+
+    private void find(int link, DaySquares days) {
+        double[] last = {Double.NaN, Double.NaN};
+        int start = size;
+        Bends.Pen pen = (column, row) -> {
+            double x = sheet.unit(column);
+            double y = sheet.unit(row);
+            if (!Double.isNaN(last[0])) {
+                piece(days, start, last[0], last[1], x, y);
+            }
+            last[0] = x;
+            last[1] = y;
+        };
+        net.bends().draw(link, net.links().start(link), pen);
+        int end = net.links().end(link);
+        pen.to(net.nodes().x(end), net.nodes().y(end));
+        first[link] = start;
+        ends[link] = size;
     }
 
     /** Adds the squares of a straight piece of the link whose squares begin at a start. */
@@ -46,7 +56,10 @@ final class LinkSquares {
 
     /** Counts a day for the squares of a link. */
     void add(int link, int day, DaySquares days) {
-        for (int i = first[link]; i < first[link + 1]; i++) {
+        if (first[link] == UNKNOWN) {
+            find(link, days);
+        }
+        for (int i = first[link]; i < ends[link]; i++) {
             days.add(squares[i], day, day);
         }
     }

@@ -53,6 +53,7 @@ final class Net {
             }
         }
         bends = new Bends(nodes, links, use);
+        nodes.trim();
     }
 
     /** Counts how often somebody went from one node to another between two fixes. */

@@ -49,7 +49,7 @@ final class Nodes {
 
     private final float[] reach;
     private final int[] nearest;
-    private final float[] distance;
+    private float[] distance;
     private int size;
     private float[] x = new float[1024];
     private float[] y = new float[1024];
@@ -171,6 +171,12 @@ final class Nodes {
 
     private static int block(int column, int row, int blocks) {
         return (row / BLOCK + 1) * blocks + column / BLOCK + 1;
+    }
+
+    /** Frees the memory that is needed only to build a net. {@link #reaching} must not be called afterwards. */
+    void trim() {
+        distance = new float[0];
+        density.trim();
     }
 
     int size() {

@@ -9,6 +9,8 @@ import java.util.Map;
 
 /** Draws a tile: the ways of a life, and on how many days somebody was where. */
 final class WaysTile {
+    private static final NetCache NETS = new NetCache();
+
     private final int z;
     private final int x;
     private final int y;
@@ -26,16 +28,18 @@ final class WaysTile {
     }
 
     /** A net, who went along it, and what it covers. */
-    private record Gathered(Sheet sheet, Net net, Tally tally, LinkSquares squares) {
+    private record Gathered(Sheet sheet, Net net, Tally tally, LinkSquares squares, Runnable giveBack) {
         void draw(Hues hues, TileLayer layer) {
             new Lines(sheet, net, tally, hues).draw(layer);
+            giveBack.run();
         }
     }
 
-    private Gathered gather(Traffic traffic, Journeys journeys, DaySquares squares) {
+    private Gathered gather(Traffic traffic, Journeys journeys) {
         Sheet sheet = Sheet.of(traffic, z, x, y);
-        var net = new Net(sheet, traffic, journeys);
-        return new Gathered(sheet, net, new Tally(net.links().size()), new LinkSquares(sheet, net, squares));
+        NetCache.Loan loan = NETS.borrow(sheet, traffic, journeys);
+        Net net = loan.net();
+        return new Gathered(sheet, net, new Tally(net.links().size()), new LinkSquares(sheet, net), loan.giveBack());
     }
 
     /** Draws journeys on land and water. */
@@ -43,15 +47,12 @@ final class WaysTile {
         var squares = new DaySquares(z);
         Map<Traffic, Gathered> nets = new EnumMap<>(Traffic.class);
         int[] number = {0};
-        journeys.each(trace -> {
+        journeys.each(selection, trace -> {
             number[0]++;
-            if (!selection.has(trace)) {
-                return;
-            }
             if (trace.isStay()) {
                 squares.add(square(trace, squares), selection.firstDay(trace), selection.lastDay(trace));
             } else {
-                Gathered net = nets.computeIfAbsent(Traffic.of(trace.mode()), t -> gather(t, journeys, squares));
+                Gathered net = nets.computeIfAbsent(Traffic.of(trace.mode()), t -> gather(t, journeys));
                 count(net, trace, number[0], squares);
             }
         });

@@ -123,19 +123,23 @@ final class MadeUpLife {
                 new Hues.Town(-9.1, 38.7, 1000, () -> 5),
                 new Hues.Town(6, 52.1, 10, () -> 8)));
         var tile = new WaysTile(z, x, y, hues);
-        var journeys = new Journeys();
-        for (Traffic traffic : new Traffic[] {Traffic.STREET, Traffic.RAIL}) {
-            Detail detail = Sheet.of(traffic, z, x, y).detail();
-            journeys.add(traffic, TestTraces.pack(traffic, detail, stays, moves), _ -> true);
-        }
-        journeys.sort();
-        tile.draw(journeys, selection);
+        tile.draw(journeys(z, x, y), selection);
         var flights = new Flights(hues);
         var planes = new Journeys();
         planes.add(Traffic.AIR, TestTraces.pack(Traffic.AIR, Detail.FINEST, stays, moves), _ -> true);
         planes.each(trace -> flights.add(trace, selection.has(trace)));
         tile.draw(flights);
         return tile.bytes();
+    }
+
+    Journeys journeys(int z, int x, int y) {
+        var journeys = new Journeys();
+        for (Traffic traffic : new Traffic[] {Traffic.STREET, Traffic.RAIL}) {
+            Detail detail = Sheet.of(traffic, z, x, y).detail();
+            journeys.add(traffic, TestTraces.pack(traffic, detail, stays, moves), _ -> true);
+        }
+        journeys.sort();
+        return journeys;
     }
 
     /** Where a line crosses another one that goes from north to south. @param metres from the north @param n journeys */

@@ -1,0 +1,41 @@
+package datapunk.lake.store.query.ways;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Scheduler;
+import datapunk.lake.store.ways.Traffic;
+import java.time.Duration;
+
+/**
+ * Keeps the nets of some busy tiles. A net is most of the work for such a tile, and it is the same for every period and
+ * place. The key has a hash of the journeys, so an entry never becomes wrong.
+ */
+final class NetCache {
+    /** A net of fewer journeys is built quickly. */
+    private static final int MIN_JOURNEYS = 500;
+    /** A net takes about 2 MB. */
+    private static final int MAX_NETS = 12;
+
+    private final Cache<Key, Net> nets = Caffeine.newBuilder()
+            .maximumSize(MAX_NETS)
+            .softValues()
+            .expireAfterWrite(Duration.ofMinutes(10))
+            .scheduler(Scheduler.systemScheduler())
+            .build();
+
+    private record Key(Sheet sheet, Traffic traffic, String journeys) {}
+
+    /** A net that one thread may use until it runs {@code giveBack}. */
+    record Loan(Net net, Runnable giveBack) {}
+
+    /** The net of some journeys on a sheet. It is built if none is kept, or if another thread has it. */
+    Loan borrow(Sheet sheet, Traffic traffic, Journeys journeys) {
+        if (journeys.count(traffic) < MIN_JOURNEYS) {
+            return new Loan(new Net(sheet, traffic, journeys), () -> {});
+        }
+        var key = new Key(sheet, traffic, journeys.hash(traffic));
+        Net kept = nets.asMap().remove(key);
+        Net net = kept == null ? new Net(sheet, traffic, journeys) : kept;
+        return new Loan(net, () -> nets.put(key, net));
+    }
+}

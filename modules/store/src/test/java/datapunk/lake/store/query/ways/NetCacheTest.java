@@ -1,0 +1,55 @@
+package datapunk.lake.store.query.ways;
+
+import static datapunk.lake.store.query.ways.MadeUpLife.X;
+import static datapunk.lake.store.query.ways.MadeUpLife.Y;
+import static datapunk.lake.store.query.ways.MadeUpLife.ZOOM;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
+
+import datapunk.lake.bus.store.Period;
+import datapunk.lake.store.ways.Traffic;
+import datapunk.lake.timeline.move.TravelMode;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class NetCacheTest {
+    private static final Sheet SHEET = Sheet.of(Traffic.STREET, ZOOM, X, Y);
+
+    private final MadeUpLife life = new MadeUpLife();
+    private final NetCache cache = new NetCache();
+
+    private void commute(int times) {
+        for (int i = 0; i < times; i++) {
+            life.go(TravelMode.CYCLE, 150, 30, 10, -300, 500, 1800, 500);
+        }
+    }
+
+    private NetCache.Loan borrow() {
+        return cache.borrow(SHEET, Traffic.STREET, life.journeys(ZOOM, X, Y));
+    }
+
+    @Test
+    void aNetIsLentToOneThreadAtATimeAndOnlyForTheSameJourneys() {
+        commute(600);
+        NetCache.Loan first = borrow();
+        first.giveBack().run();
+
+        assertSame(first.net(), borrow().net());
+        assertNotSame(first.net(), borrow().net());
+        first.giveBack().run();
+        commute(1);
+        assertNotSame(first.net(), borrow().net());
+    }
+
+    @Test
+    void aKeptNetGivesTheSameTileAsANewOne() {
+        commute(601);
+        var later = new Selection(new Period(life.now(), Long.MAX_VALUE), Optional.empty());
+        commute(3);
+        byte[] fromNewNet = life.tile(ZOOM, X, Y, later);
+        life.tile(ZOOM, X, Y);
+
+        assertArrayEquals(fromNewNet, life.tile(ZOOM, X, Y, later));
+    }
+}
