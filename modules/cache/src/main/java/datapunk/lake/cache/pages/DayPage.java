@@ -6,7 +6,6 @@ import datapunk.lake.bus.store.LifePart;
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.bus.store.vitals.VitalQuestions;
-import datapunk.lake.geo.ZOrder;
 import datapunk.lake.model.Owner;
 import datapunk.lake.warming.view.Viewport;
 import io.vertx.core.json.JsonArray;
@@ -92,8 +91,8 @@ record DayPage(Owner owner, JsonObject json) {
                         objects(json.getJsonArray("moves")).flatMap(move -> move.getJsonArray("path").stream()))
                 .map(JsonArray.class::cast)
                 .forEach(position -> {
-                    columns.accept((double) ZOrder.x(position.getDouble(0)) / (1 << ZOrder.LEVEL));
-                    rows.accept((double) ZOrder.y(position.getDouble(1)) / (1 << ZOrder.LEVEL));
+                    columns.accept(RouteLayer.column(position.getDouble(0)));
+                    rows.accept(RouteLayer.row(position.getDouble(1)));
                 });
         var layer = new RouteLayer(owner, Period.ALWAYS, Optional.empty());
         return IntStream.range(0, columns.getCount() == 0 ? 0 : SCREENS.size())
@@ -114,13 +113,6 @@ record DayPage(Owner owner, JsonObject json) {
         int z = Math.getExponent(worldPixels / TILE_PIXELS);
         double x = (columns.getMin() + columns.getMax()) / 2;
         double y = (rows.getMin() + rows.getMax()) / 2;
-        double halfWidth = screen.width() / worldPixels / 2;
-        double halfHeight = screen.height() / worldPixels / 2;
-        return new Viewport(
-                z, tile(x - halfWidth, z), tile(y - halfHeight, z), tile(x + halfWidth, z), tile(y + halfHeight, z));
-    }
-
-    private static int tile(double share, int z) {
-        return (int) Math.floor(Math.scalb(share, z));
+        return RouteLayer.cover(z, x, y, screen.width() / worldPixels / 2, screen.height() / worldPixels / 2);
     }
 }

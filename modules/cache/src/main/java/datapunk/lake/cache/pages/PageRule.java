@@ -19,7 +19,9 @@ public enum PageRule {
     /** The user zooms in. */
     ZOOM_IN(7, .4),
     /** The user zooms out. */
-    ZOOM_OUT(8, .25);
+    ZOOM_OUT(8, .25),
+    /** The user opens a map of one of the towns with most nights. */
+    HOME_TOWN(9, .4);
 
     private final int number;
     private final double prior;

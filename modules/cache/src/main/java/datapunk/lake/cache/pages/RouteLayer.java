@@ -2,6 +2,7 @@ package datapunk.lake.cache.pages;
 
 import datapunk.lake.bus.store.Period;
 import datapunk.lake.bus.store.Question;
+import datapunk.lake.geo.ZOrder;
 import datapunk.lake.model.Owner;
 import datapunk.lake.warming.view.Move;
 import datapunk.lake.warming.view.Viewport;
@@ -26,6 +27,26 @@ record RouteLayer(Owner owner, Period period, Optional<String> place) {
 
     static RouteLayer of(Question.Ways tile) {
         return new RouteLayer(tile.owner(), tile.period(), tile.place());
+    }
+
+    /** A longitude as a share of the world's width. */
+    static double column(double lon) {
+        return (double) ZOrder.x(lon) / (1 << ZOrder.LEVEL);
+    }
+
+    /** A latitude as a share of the world's height. */
+    static double row(double lat) {
+        return (double) ZOrder.y(lat) / (1 << ZOrder.LEVEL);
+    }
+
+    /** The view that covers an area around a position. All four are shares of the world's width. */
+    static Viewport cover(int z, double x, double y, double halfWidth, double halfHeight) {
+        return new Viewport(
+                z, tile(x - halfWidth, z), tile(y - halfHeight, z), tile(x + halfWidth, z), tile(y + halfHeight, z));
+    }
+
+    private static int tile(double share, int z) {
+        return (int) Math.floor(Math.scalb(share, z));
     }
 
     /** The tiles of a view that exist. */

@@ -82,11 +82,7 @@ public final class Visit {
         findLast(Question.Life.class, Visit::isTrip)
                 .ifPresent(trip -> predictTrip(trip).forEach(all::add));
         findLast(Question.Overview.class, _ -> true)
-                .flatMap(Question.Overview::zone)
-                .ifPresent(viewer -> {
-                    zone = ZoneId.of(viewer);
-                    Stream.concat(predictToday(now), predictInvalidated()).forEach(all::add);
-                });
+                .ifPresent(overview -> predictAfterStartPage(overview, now).forEach(all::add));
         predictMap(now).forEach(all::add);
         step.clear();
         lastStep = now;
@@ -157,6 +153,15 @@ public final class Visit {
                                 first.predictContent(PageRule.FIRST_DAY_OF_TRIP),
                                 first.predictMap(PageRule.FIRST_DAY_OF_TRIP))),
                 days.stream().skip(1).flatMap(later -> later.predictContent(PageRule.DAY_OF_TRIP)));
+    }
+
+    private Stream<Prediction> predictAfterStartPage(Question.Overview overview, long now) {
+        if (overview.zone().isEmpty()) {
+            return Stream.of();
+        }
+        zone = ZoneId.of(overview.zone().orElseThrow());
+        Stream<Prediction> towns = cached.apply(overview).stream().flatMap(life -> HomeTowns.predictTiles(owner, life));
+        return Stream.concat(Stream.concat(predictToday(now), predictInvalidated()), towns);
     }
 
     private Stream<Prediction> predictToday(long now) {

@@ -108,6 +108,22 @@ class VisitTest {
     }
 
     @Test
+    void theStartPageLeadsToTheTownsWithMostNights() {
+        var overview = new Question.Overview(OWNER, Optional.of(ZONE));
+        keep(overview, """
+                {"life": {"towns": [{"lon": -9.14, "lat": 38.71}, {"lon": 13.4, "lat": 52.5}],
+                 "nights": [[1, 20], [-1, 400], [0, 9], [1, 20]]}}""");
+
+        Map<Question, PageRule> next = click(overview);
+
+        assertEquals(PageRule.HOME_TOWN, next.get(tile(13, 4400, 2687)));
+        assertEquals(PageRule.HOME_TOWN, next.get(tile(5, 17, 10)));
+        assertFalse(next.containsKey(tile(5, 15, 12)));
+        keep(overview, "{\"life\": null}");
+        assertFalse(click(overview).containsValue(PageRule.HOME_TOWN));
+    }
+
+    @Test
     void aChangeReloadsWhatAnActiveUserHasRequestedTwice() {
         var summary = new Question.Summary(OWNER);
         click(summary, ENTRIES);
