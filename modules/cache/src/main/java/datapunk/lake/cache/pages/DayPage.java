@@ -26,8 +26,6 @@ import java.util.stream.Stream;
 record DayPage(Owner owner, JsonObject json) {
     /** The limit of a list whose request has none. */
     private static final int LIMIT = 1_000;
-    /** Larger diaries would take too long to parse on the event loop. */
-    private static final int MAX_BYTES = 256 << 10;
 
     private static final int TILE_PIXELS = 512;
 
@@ -52,10 +50,8 @@ record DayPage(Owner owner, JsonObject json) {
 
     /** The days of a result of {@code /api/diary}. */
     static List<DayPage> of(Owner owner, Answer diary) {
-        if (diary.gzip() || diary.body().size() > MAX_BYTES) {
-            return List.of();
-        }
-        return objects(diary.body().buffer().toJsonObject().getJsonArray("diary"))
+        return CachedJson.parse(diary).stream()
+                .flatMap(result -> objects(result.getJsonArray("diary")))
                 .map(day -> new DayPage(owner, day))
                 .toList();
     }

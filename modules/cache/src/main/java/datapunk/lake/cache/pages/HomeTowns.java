@@ -26,18 +26,15 @@ final class HomeTowns {
     private static final int MAX_ZOOM = 13;
     /** The radius of a town as a share of the world's width: 2.5 km in the middle latitudes. */
     private static final double RADIUS = 1e-4;
-    /** Larger overviews would take too long to parse on the event loop. */
-    private static final int MAX_BYTES = 256 << 10;
 
     private HomeTowns() {}
 
     /** The tiles for a result of {@code /api/life}. */
     static Stream<Prediction> predictTiles(Owner owner, Answer overview) {
-        if (overview.gzip() || overview.body().size() > MAX_BYTES) {
-            return Stream.of();
-        }
-        JsonObject life = overview.body().buffer().toJsonObject().getJsonObject("life");
-        List<JsonObject> towns = life == null ? List.of() : rankTowns(life);
+        List<JsonObject> towns = CachedJson.parse(overview)
+                .map(result -> result.getJsonObject("life"))
+                .map(HomeTowns::rankTowns)
+                .orElse(List.of());
         var layer = new RouteLayer(owner, Period.ALWAYS, Optional.empty());
         return IntStream.range(0, towns.size())
                 .boxed()
