@@ -13,7 +13,7 @@ import java.time.Duration;
 final class NetCache {
     /** A net of fewer journeys is built quickly. */
     private static final int MIN_JOURNEYS = 500;
-    /** A net takes about 2 MB. */
+    /** A net takes 1 to 4 MB. */
     private static final int MAX_NETS = 12;
 
     private final Cache<Key, Net> nets = Caffeine.newBuilder()
