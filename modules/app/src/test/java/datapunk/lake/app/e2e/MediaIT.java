@@ -29,6 +29,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -263,7 +264,10 @@ class MediaIT {
                         .send(media.anonymous(url).header("Authorization", "Bearer session"))
                         .body())
                 .getString("url");
-        assertFalse(link.contains("jpg"), link);
+        // Any few letters can occur in the encoded token by chance, so the file's name is sought in its bytes.
+        assertTrue(link.matches("/api/media/[\\w-]{32}/original\\?link=[\\w-]+"), link);
+        byte[] token = Base64.getUrlDecoder().decode(link.substring(link.indexOf('=') + 1));
+        assertFalse(new String(token, StandardCharsets.ISO_8859_1).contains("1.jpg"), link);
         assertArrayEquals(photo(1), media.send(media.anonymous(link)).body());
         assertEquals(
                 "403 media-link-invalid",

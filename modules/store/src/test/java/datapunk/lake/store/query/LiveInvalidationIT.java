@@ -82,6 +82,8 @@ class LiveInvalidationIT {
             }
             lake.load(OWNER, "history", history);
             derive(lake);
+            // An import schedules a derivation of all days, which would otherwise fall into the rounds of a slow run.
+            assertEquals(1, lake.number("update timeline set due = null where due is not null returning 1"));
             Map<Question, Integer> kept = new HashMap<>();
             int rounds = 0;
             var random = new Random(1);

@@ -254,6 +254,7 @@ class TimelineIT {
             lake.load(days(0, 35), 1000);
             for (int day = 41; day >= 35; day--) {
                 commit(lake, days(day, day + 1));
+                lake.text("update timeline set due = null where shard_key = " + lake.owner.shard() + " returning 1");
                 follow(lake);
             }
             assertEquals("t", lake.text("select due > now() from timeline where shard_key = " + lake.owner.shard()));
