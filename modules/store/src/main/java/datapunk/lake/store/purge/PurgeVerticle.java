@@ -2,6 +2,7 @@ package datapunk.lake.store.purge;
 
 import datapunk.lake.bus.Bus;
 import datapunk.lake.bus.Done;
+import datapunk.lake.bus.store.StoreApi;
 import datapunk.lake.bus.store.account.PurgeApi;
 import datapunk.lake.bus.store.account.PurgeApi.Contents;
 import datapunk.lake.bus.store.account.PurgeApi.DeletedAccount;
@@ -12,6 +13,7 @@ import datapunk.lake.pg.Sql;
 import datapunk.lake.pg.WriteConnections;
 import datapunk.lake.store.day.Locks;
 import datapunk.lake.store.deletion.UnusedLocalities;
+import datapunk.lake.store.query.ways.WaysAnswer;
 import datapunk.lake.store.throttle.SqlThreads;
 import datapunk.lake.store.transfer.AccountTables;
 import io.vertx.core.Future;
@@ -44,6 +46,11 @@ public final class PurgeVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
+        bus.subscribe(StoreApi.CHANGED, change -> {
+            if (change.isErased()) {
+                WaysAnswer.dropKeptNets();
+            }
+        });
         bus.answer(
                 PurgeApi.COUNT,
                 account -> queries.list(
@@ -88,6 +95,7 @@ public final class PurgeVerticle extends VerticleBase {
             }
             Locks.deletion(connection, owner.shard());
             releaseImports.accept(owner);
+            WaysAnswer.dropKeptNets();
             boolean isBusy = run(connection, "writing", owner);
             run(connection, "alerts_delete", owner);
             return new Purged(false, isBusy, AccountTables.deleteRows(connection, owner));

@@ -23,6 +23,8 @@ final class NetCache {
             .scheduler(Scheduler.systemScheduler())
             .build();
 
+    private long clearings;
+
     private record Key(Sheet sheet, Traffic traffic, String journeys) {}
 
     /** A net that one thread may use until it runs {@code giveBack}. */
@@ -34,8 +36,25 @@ final class NetCache {
             return new Loan(new Net(sheet, traffic, journeys), () -> {});
         }
         var key = new Key(sheet, traffic, journeys.hash(traffic));
+        long before = countClearings();
         Net kept = nets.asMap().remove(key);
         Net net = kept == null ? new Net(sheet, traffic, journeys) : kept;
-        return new Loan(net, () -> nets.put(key, net));
+        return new Loan(net, () -> keep(key, net, before));
+    }
+
+    /** Drops all nets, also those that are on loan. */
+    synchronized void clear() {
+        clearings++;
+        nets.invalidateAll();
+    }
+
+    private synchronized long countClearings() {
+        return clearings;
+    }
+
+    private synchronized void keep(Key key, Net net, long clearingsBefore) {
+        if (clearings == clearingsBefore) {
+            nets.put(key, net);
+        }
     }
 }

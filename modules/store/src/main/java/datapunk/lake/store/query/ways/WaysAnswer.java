@@ -44,6 +44,11 @@ public final class WaysAnswer {
         }
     }
 
+    /** Drops what this process has kept of earlier tiles, for all accounts. */
+    public static void dropKeptNets() {
+        WaysTile.NETS.clear();
+    }
+
     private static byte[] tile(LakeSnapshot snapshot, Question.Ways question) {
         int z = question.z();
         int x = question.x();

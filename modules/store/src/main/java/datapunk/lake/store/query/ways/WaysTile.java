@@ -9,7 +9,7 @@ import java.util.Map;
 
 /** Draws a tile: the ways of a life, and on how many days somebody was where. */
 final class WaysTile {
-    private static final NetCache NETS = new NetCache();
+    static final NetCache NETS = new NetCache();
 
     private final int z;
     private final int x;

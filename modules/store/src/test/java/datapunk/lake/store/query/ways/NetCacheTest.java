@@ -43,6 +43,20 @@ class NetCacheTest {
     }
 
     @Test
+    void clearingDropsKeptNetsAndThoseOnLoan() {
+        commute(600);
+        NetCache.Loan kept = borrow();
+        kept.giveBack().run();
+        cache.clear();
+        NetCache.Loan lent = borrow();
+        cache.clear();
+        lent.giveBack().run();
+
+        assertNotSame(kept.net(), lent.net());
+        assertNotSame(lent.net(), borrow().net());
+    }
+
+    @Test
     void aKeptNetGivesTheSameTileAsANewOne() {
         commute(601);
         var later = new Selection(new Period(life.now(), Long.MAX_VALUE), Optional.empty());
