@@ -96,11 +96,10 @@ final class ExportBench extends ServerBench {
         return seconds;
     }
 
-    /** Waits for the timeline, the search index and the media scan, so that they do not slow down the export. */
+    /** Waits for the timeline, the indexes and the media scan, so that they do not slow down the export. */
     private static void awaitIdle(LakeProcess lake) throws IOException, InterruptedException {
-        while (!lake.isUpToDate()
-                || lake.json("/api/search/status", lake.key()).getLong("pending") > 0
-                || lake.json("/api/media/status", lake.key()).getBoolean("locating")) {
+        lake.awaitDerived(lake.key());
+        while (lake.json("/api/search/status", lake.key()).getLong("pending") > 0) {
             lake.pause(500);
         }
     }

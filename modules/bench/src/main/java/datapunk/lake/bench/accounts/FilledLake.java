@@ -30,9 +30,6 @@ public final class FilledLake {
     /** Two for each of three accounts, which is enough to keep every slot for imports busy. */
     private static final int UNFINISHED_IMPORTS = 6;
 
-    private static final int POLL_MILLIS = 200;
-    private static final Duration DERIVING_LIMIT = Duration.ofMinutes(30);
-
     private final LakeProcess lake;
     private final int days;
     private final int emails;
@@ -130,25 +127,13 @@ public final class FilledLake {
         }
         for (String token : tokens()) {
             new SearchClient(lake, token).awaitMeaning();
-            long deadline = System.nanoTime() + DERIVING_LIMIT.toNanos();
-            while (isDeriving(token)) {
-                if (System.nanoTime() - deadline > 0) {
-                    throw new IOException("The background work did not end.");
-                }
-                lake.pause(POLL_MILLIS);
-            }
+            lake.awaitDerived(token);
         }
         try (var statement = database.createStatement()) {
             statement.execute("vacuum analyze");
             statement.execute("checkpoint");
         }
         return copies;
-    }
-
-    private boolean isDeriving(String token) throws IOException, InterruptedException {
-        return !lake.isUpToDate()
-                || lake.json("/api/mail/threads", token).getBoolean("indexing")
-                || lake.json("/api/media/status", token).getBoolean("locating");
     }
 
     /** Lets every account open its overview and search, so that the lake holds what it keeps for each user. */

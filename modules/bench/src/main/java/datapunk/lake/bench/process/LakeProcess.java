@@ -27,6 +27,7 @@ public final class LakeProcess implements AutoCloseable {
     private static final int LEDGER_MILLIS = 250;
     private static final Set<String> RUNNING = Set.of("queued", "running", "waiting");
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration DERIVING_LIMIT = Duration.ofMinutes(30);
 
     private final HttpClient http = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
@@ -185,6 +186,19 @@ public final class LakeProcess implements AutoCloseable {
     /** Whether everything is worked out that is derived from what was imported. */
     public boolean isUpToDate() throws IOException, InterruptedException {
         return value(metrics(), "lake_consumer_behind") == 0;
+    }
+
+    /** Waits until the timeline, and an account's mail index and media scan, have caught up with its imports. */
+    public void awaitDerived(String token) throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + DERIVING_LIMIT.toNanos();
+        while (!isUpToDate()
+                || json("/api/mail/threads", token).getBoolean("indexing")
+                || json("/api/media/status", token).getBoolean("locating")) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new IOException("The background work did not end.");
+            }
+            pause(200);
+        }
     }
 
     /** Changes a region of the cache until the next start. */

@@ -44,6 +44,8 @@ public final class ScalePart {
         List<Path> files = ExportWriter.write(run.folder().resolve("export"), corpus.entries());
         try (SearchClient client = run.startLake(false)) {
             client.importFiles(files, size);
+            // Otherwise the next start would continue this work while the rebuild is timed.
+            client.lake().awaitDerived(client.token());
         }
         run.report("texts", size);
         int vectors = storeVectors();
