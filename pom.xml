@@ -106,6 +106,7 @@
     <web.skip>false</web.skip>
     <licences.skip>${web.skip}</licences.skip>
     <skipTests>false</skipTests>
+    <web.skipTests>${skipTests}</web.skipTests>
     <maven.test.failure.ignore>false</maven.test.failure.ignore>
   </properties>
 

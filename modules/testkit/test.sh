@@ -3,12 +3,13 @@
 usage() {
   cat <<'EOF'
 Usage: ./lake test [OPTION]...
-Run the tests of all modules and of the web interface, the documentation check, NullAway and the linters.
+Check documentation, style and sizes. If they pass, run the tests of all modules and of the web interface,
+NullAway and the linters.
 
   --all           Also run the tests tagged "slow". Some of them need micromamba.
   --fast          Only run tests that need no server, browser or network. Skips the static checks.
   --changed       Only test modules that differ from upstream, and the modules that depend on them.
-  --lint          Only run the linters, NullAway and the formatting check.
+  --lint          Only run the linters, NullAway and the checks of formatting, documentation, style and sizes.
   --coverage      Write a JaCoCo report to target/coverage/index.html. Can be combined with the options above.
   -Dtest=A,B      Only run these classes, even if they are slow. Also takes Class#method and patterns such as '*PageIT'.
                   Compiles only changed files and their direct users, and skips the static checks.
@@ -135,13 +136,29 @@ run_maven() { # shows a line for each test class; the rest is in the log
 }
 
 classpaths="dependency:build-classpath -Dmdep.outputFile=target/test.classpath" # for the linters
+checks=DocsTest,DocsIT,StyleTest,SizesTest
+lint_failed="linters: see target/lint.log, or run them alone with: ./lake test --lint"
+
+run_lint() {
+  sh webroot/build.sh packages
+  # shellcheck disable=SC2086
+  run_maven -Dweb.skip=true -Dtest=$checks test $classpaths
+  grep -q 'BUILD SUCCESS' target/test.log || return 0
+  say "running the linters"
+  sh tools/lint/lint.sh >target/lint.log 2>&1 || unlinted=$lint_failed
+  cat target/lint.log >&2
+}
 
 run_all() { # builds everything first, so that the linters can use the time in which tests wait
   touch target/test-started # for selection.sh
   # shellcheck disable=SC2086
-  run_maven "$@" -DskipTests package $classpaths
+  run_maven "$@" -Dweb.skipTests -Dtest=$checks package $classpaths
   grep -q 'BUILD SUCCESS' target/test.log || return 0
-  share_postgres
+  if grep -q '^\[ERROR\] Tests run' target/test.log; then
+    unlinted="the other tests and the linters did not run, because a check of documentation, style or sizes failed"
+    return 0
+  fi
+  set -- "-Dtest=$(patterns "$folders" 'Test Properties IT Golden')!$(echo $checks | sed 's/,/,!/g')" "$@"
   # A pipeline, not a background job, so that Ctrl-C stops both.
   { nice -n 19 sh tools/lint/lint.sh >target/lint.log 2>&1 && : >"$LAKE_TEST_HOME/linted"; } | {
     run_maven -Dmaven.main.skip -Dmaven.resources.skip -Dmaven.compiler.useIncrementalCompilation=false \
@@ -149,8 +166,7 @@ run_all() { # builds everything first, so that the linters can use the time in w
     say "waiting for the linters"
   }
   cat target/lint.log >&2
-  [ -f "$LAKE_TEST_HOME/linted" ] || unlinted="linters: see target/lint.log, or run them alone with: ./lake test --lint"
-  rm -rf "$LAKE_TEST_HOME"
+  [ -f "$LAKE_TEST_HOME/linted" ] || unlinted=$lint_failed
 }
 
 fast=
@@ -175,6 +191,7 @@ for word in "$@"; do
     *) set -- "$@" "$word" ;;
   esac
 done
+[ -z "$lint_only" ] || fast=
 cd "$home"
 if [ -n "$selection" ]; then
   # shellcheck source=/dev/null
@@ -188,8 +205,8 @@ elif [ -n "$changed" ]; then
   say "testing changed modules and their dependents: $changed"
 fi
 [ -n "$fast" ] || have shellcheck || want shellcheck
+[ -n "$fast" ] || want_servers # the check of the schema page needs PostgreSQL
 if [ -z "$fast$lint_only" ]; then
-  want_servers
   want_headless_browser
   have mosquitto || [ -x /usr/sbin/mosquitto ] || want mosquitto
   have strace || ! can_install || want strace
@@ -209,12 +226,6 @@ use_build_tools
 # Most of Maven's work is over before the optimising compiler would pay.
 MAVEN_OPTS="$MAVEN_OPTS -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC"
 [ -z "$rebuild" ] || rm -rf modules/*/target/*classes
-if [ -n "$lint_only" ]; then
-  sh webroot/build.sh packages
-  # shellcheck disable=SC2086
-  maven -q -T 2 -Dweb.skip=true test-compile $classpaths
-  exec sh tools/lint/lint.sh
-fi
 rm -rf modules/*/target/surefire-reports
 [ -z "$all" ] || { use_newer_postgres; use_seaweedfs; use_ntfy; use_prometheus; use_export_readers; }
 if [ -n "$all" ] && { [ -z "$selection" ] || selected_uses LAKE_TEST_RELEASE; }; then use_release; fi
@@ -223,26 +234,22 @@ if [ -n "$all" ] && { [ -z "$selection" ] || selected_uses LAKE_TEST_RELEASE; };
 folders=datapunk/lake
 # shellcheck disable=SC2086
 [ -z "$changed" ] || folders=$(printf 'datapunk/lake/%s ' $changed)
-if [ -n "$selection" ]; then
-  [ -z "$fast" ] || export LAKE_TEST_DATABASE=none LAKE_TEST_REDIS=none
-elif [ -n "$fast" ]; then
-  set -- "-Dtest=$(patterns "$folders" 'Test Properties')" "$@"
-elif [ -n "$changed" ]; then
-  set -- "-Dtest=$(patterns "$folders" 'Test Properties IT Golden')" "$@"
-fi
+[ -z "$fast" ] || export LAKE_TEST_DATABASE=none LAKE_TEST_REDIS=none
 unlinted=
 unmatched=
 say "building and testing; the full output is in target/test.log"
-if [ -n "$selection" ]; then
-  share_postgres
+share_postgres
+if [ -n "$lint_only" ]; then
+  run_lint
+elif [ -n "$selection" ]; then
   run_selected "$@"
-  rm -rf "$LAKE_TEST_HOME"
   unmatched=$(unmatched_selectors)
 elif [ -n "$fast" ]; then
-  LAKE_TEST_DATABASE=none LAKE_TEST_REDIS=none run_maven -Dweb.skip=true "$@" test
+  run_maven -Dweb.skip=true "-Dtest=$(patterns "$folders" 'Test Properties')" "$@" test
 else
   run_all "$@"
 fi
+rm -rf "$LAKE_TEST_HOME"
 [ -z "$coverage" ] || report_coverage
 result=0
 "$JAVA_HOME/bin/java" modules/testkit/src/main/java/datapunk/lake/testkit/report/TestSummary.java . \

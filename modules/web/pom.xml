@@ -121,7 +121,7 @@
               <arguments>
                 <argument>${project.basedir}/../../webroot/build.sh</argument>
                 <argument>test</argument>
-                <argument>${skipTests}</argument>
+                <argument>${web.skipTests}</argument>
                 <argument>${maven.test.failure.ignore}</argument>
                 <argument>${project.build.directory}/surefire-reports</argument>
               </arguments>
