@@ -100,6 +100,8 @@
     <mcp.version>2.2.0</mcp.version>
     <caffeine-simulator.version>3.2.4</caffeine-simulator.version>
     <lake.test.args/>
+    <!-- ./lake test sets it from LAKE_TEST_TIMEOUT_FACTOR. -->
+    <lake.timeoutFactor>1</lake.timeoutFactor>
     <!-- ./lake test with the option "all" or with -Dtest also runs the tests with this tag. -->
     <lake.test.excluded>slow</lake.test.excluded>
     <!-- -Dweb.skip leaves the page out: for work on Java only. -->
@@ -605,6 +607,7 @@
             <ORT_DISABLE_TELEMETRY>1</ORT_DISABLE_TELEMETRY>
           </environmentVariables>
           <systemPropertyVariables>
+            <lake.timeoutFactor>${lake.timeoutFactor}</lake.timeoutFactor>
             <vertx.logger-delegate-factory-class-name>io.vertx.core.logging.JULLogDelegateFactory</vertx.logger-delegate-factory-class-name>
           </systemPropertyVariables>
         </configuration>

@@ -1,9 +1,13 @@
+/// <reference types="vitest/config" />
 import { svelte } from '@sveltejs/vite-plugin-svelte'
 import { defineConfig, loadEnv, type Rolldown } from 'vite'
 import { pageLicences } from './licences/page.js'
 
 /** Where `npm run dev` finds a running lake. */
 const lake = loadEnv('development', '.', 'LAKE_DEV_')['LAKE_DEV_API'] ?? 'http://127.0.0.1:8080'
+
+/** A test that takes longer than this hangs. */
+const testTimeout = 60_000 * Number(loadEnv('test', '.', 'LAKE_TEST_')['LAKE_TEST_TIMEOUT_FACTOR'] ?? 1)
 
 const licences = pageLicences()
 
@@ -35,6 +39,7 @@ export default defineConfig({
     ] } } },
   },
   worker: { format: 'es', plugins: () => [licences.forWorkers()] },
+  test: { testTimeout, hookTimeout: testTimeout },
   server: {
     // The Host stays as the browser sent it: the lake refuses changes from a foreign origin.
     proxy: {

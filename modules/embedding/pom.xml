@@ -65,5 +65,10 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>datapunk.lake</groupId>
+      <artifactId>lake-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

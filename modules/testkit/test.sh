@@ -17,6 +17,7 @@ NullAway and the linters.
 
 Other arguments are passed to Maven.
 Test classes that need a server, a browser or the network end in IT. --fast runs those that end in Test or Properties.
+On a slow machine, multiply all time limits: LAKE_TEST_TIMEOUT_FACTOR=3 ./lake test
 The full Maven output is in target/test.log.
 EOF
 }
@@ -192,6 +193,11 @@ for word in "$@"; do
   esac
 done
 [ -z "$lint_only" ] || fast=
+export LAKE_TEST_TIMEOUT_FACTOR="${LAKE_TEST_TIMEOUT_FACTOR:-1}"
+case "$LAKE_TEST_TIMEOUT_FACTOR" in
+  [1-9] | [1-9][0-9] | [1-9][0-9][0-9]) set -- "$@" "-Dlake.timeoutFactor=$LAKE_TEST_TIMEOUT_FACTOR" ;;
+  *) die "LAKE_TEST_TIMEOUT_FACTOR must be a whole number from 1 to 999, not $LAKE_TEST_TIMEOUT_FACTOR" ;;
+esac
 cd "$home"
 if [ -n "$selection" ]; then
   # shellcheck source=/dev/null

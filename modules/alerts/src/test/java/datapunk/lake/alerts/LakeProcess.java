@@ -18,6 +18,7 @@ import datapunk.lake.model.Owner;
 import datapunk.lake.monitor.MonitorModule;
 import datapunk.lake.store.StoreConfig;
 import datapunk.lake.store.StoreModule;
+import datapunk.lake.testkit.TimeLimits;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +39,7 @@ import java.util.function.Predicate;
 /** The real modules of one process. Only the alerts' clock is virtual, and rules are evaluated only on request. */
 final class LakeProcess implements AutoCloseable {
     static final Owner OWNER = new Owner(1);
-    private static final Duration GUARD = Duration.ofMinutes(3);
+    private static final Duration GUARD = TimeLimits.ofSeconds(180);
     private static final Duration STEP = Duration.ofMillis(20);
 
     final Vertx vertx = Vertx.vertx();

@@ -11,6 +11,7 @@ import datapunk.lake.pg.DatabaseAddress;
 import datapunk.lake.store.schema.Schema;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
+import datapunk.lake.testkit.TimeLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +64,7 @@ class NightlyBackupsIT {
 
         Report await(Predicate<Report> wanted) throws InterruptedException {
             while (true) {
-                Report report = reports.poll(2, TimeUnit.MINUTES);
+                Report report = reports.poll(TimeLimits.scale(120), TimeUnit.SECONDS);
                 if (report == null || wanted.test(report)) {
                     return java.util.Objects.requireNonNull(report, "no such report");
                 }

@@ -21,6 +21,9 @@ import java.util.logging.Logger;
 
 /** The lake's event bus with typed calls and topics; the only class that uses the event bus of Vert.x. Thread-safe. */
 public final class Bus {
+    /** Multiplies every deadline, for tests on a slow machine or in a debugger. */
+    static final int TIMEOUT_FACTOR = Math.max(1, Integer.getInteger("lake.timeoutFactor", 1));
+
     private static final Logger LOG = Logger.getLogger(Bus.class.getName());
     private final EventBus wire;
     private final List<CallListener> callListeners = new CopyOnWriteArrayList<>();
@@ -75,7 +78,7 @@ public final class Bus {
         long begun = System.nanoTime();
         var options = new DeliveryOptions()
                 .setLocalOnly(true)
-                .setSendTimeout(call.deadline().toMillis());
+                .setSendTimeout(call.deadline().toMillis() * TIMEOUT_FACTOR);
         TraceSpan span = TraceSpan.current().start(call.address());
         return wire.<A>request(call.address(), new Traced<>(question, span), options)
                 .map(Message::body)

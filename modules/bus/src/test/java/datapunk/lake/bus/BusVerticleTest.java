@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(VertxExtension.class)
 class BusVerticleTest {
     /** Longest wait of a test; reaching it means that something hangs. */
-    private static final int GUARD_SECONDS = 120;
+    private static final int GUARD_SECONDS = 120 * Bus.TIMEOUT_FACTOR;
 
     private static final Call<Ping, Pong> CALL = new Call<>("test.ping.answer", Duration.ofSeconds(GUARD_SECONDS));
     private static final Call<Ping, Pong> IMPATIENT_CALL = new Call<>("test.ping.hasten", Duration.ofMillis(30));

@@ -3,6 +3,7 @@ package datapunk.lake.cache;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.cache.coherence.Timing;
+import datapunk.lake.testkit.TimeLimits;
 import io.vertx.core.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -12,7 +13,7 @@ import java.util.function.LongSupplier;
 /** The clock of the processes in a test. Only the test advances it, however busy the machine is. */
 final class TestTime implements LongSupplier {
     /** A test fails after waiting this long. */
-    private static final long GUARD_SECONDS = 120;
+    private static final long GUARD_SECONDS = TimeLimits.scale(120);
 
     private static final long STEP_NANOS = 5_000_000;
     private static final long STEP_MILLIS = 25;

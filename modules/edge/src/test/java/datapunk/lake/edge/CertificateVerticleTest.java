@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.bus.monitor.MonitorApi.Status;
 import datapunk.lake.servers.Shell;
 import datapunk.lake.testkit.SelfSigned;
+import datapunk.lake.testkit.TimeLimits;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.NetServerOptions;
@@ -83,7 +84,7 @@ class CertificateVerticleTest {
                     .await()
                     .actualPort();
             try (var silent = new Socket(InetAddress.getLoopbackAddress(), port)) {
-                silent.setSoTimeout(30_000);
+                silent.setSoTimeout(TimeLimits.scale(30_000));
                 assertEquals("CN=lake.example", shown(files.trust(), port));
                 assertEquals(-1, silent.getInputStream().read());
             }

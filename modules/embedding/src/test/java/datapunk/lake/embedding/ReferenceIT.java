@@ -4,17 +4,17 @@ import static datapunk.lake.embedding.ReferenceVectors.TEXTS;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import datapunk.lake.testkit.TimeLimit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The bundled model and one in a folder give the same vectors as LangChain4j. */
-@Timeout(120)
+@TimeLimit(seconds = 120)
 class ReferenceIT {
 
     @Test

@@ -26,7 +26,7 @@ final class ReaderProperties {
 
     private static final int ARCHIVES = 500;
     /** Longest time for a reader; it is only reached when a reader never ends. */
-    private static final Duration GUARD = Duration.ofMinutes(10);
+    private static final Duration GUARD = Duration.ofMinutes(10L * Integer.getInteger("lake.timeoutFactor", 1));
 
     private static final FormatReaders READERS = FormatReaders.standard();
     /** Nanoseconds for one input; it is only reached when something is wrong. */

@@ -10,15 +10,15 @@ import datapunk.lake.bus.indexes.IndexJob;
 import datapunk.lake.bus.indexes.IndexJob.Action;
 import datapunk.lake.pg.Sql;
 import datapunk.lake.store.query.scan.LakeSnapshot;
+import datapunk.lake.testkit.TimeLimit;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Slow lookups and unused and bloated indexes are found, and following the advice resolves them. */
-@Timeout(120)
+@TimeLimit(seconds = 120)
 class AdviceIT {
     private final IndexLake lake = IndexLake.shared();
 

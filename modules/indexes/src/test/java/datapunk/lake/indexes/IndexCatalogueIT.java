@@ -8,12 +8,12 @@ import datapunk.lake.bus.indexes.IndexInfo.Role;
 import datapunk.lake.bus.indexes.IndexInfo.Status;
 import datapunk.lake.bus.indexes.IndexJob.Action;
 import datapunk.lake.indexes.catalogue.Expected;
+import datapunk.lake.testkit.TimeLimit;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The list of indexes agrees with the migrations, and requests that must not run are refused. */
-@Timeout(120)
+@TimeLimit(seconds = 120)
 class IndexCatalogueIT {
     private final IndexLake lake = IndexLake.shared();
 

@@ -12,6 +12,7 @@ import datapunk.lake.bus.indexes.IndexJob.Action;
 import datapunk.lake.bus.indexes.IndexJob.State;
 import datapunk.lake.bus.indexes.IndexesApi;
 import datapunk.lake.bus.ingest.IngestApi;
+import datapunk.lake.testkit.TimeLimit;
 import io.vertx.core.Vertx;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -20,10 +21,9 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A build blocks neither reads nor writes, runs once across processes, and can be interrupted. */
-@Timeout(120)
+@TimeLimit(seconds = 120)
 class OnlineIT {
     private static final String JOB =
             "from pg_stat_activity where datname = current_database()" + " and application_name like 'lake-index%'";

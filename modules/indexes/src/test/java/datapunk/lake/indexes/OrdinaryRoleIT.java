@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import datapunk.lake.bus.indexes.IndexJob.Action;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
+import datapunk.lake.testkit.TimeLimit;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A role that owns the database and has pg_monitor, as in a cluster, but is no superuser. */
-@Timeout(120)
+@TimeLimit(seconds = 120)
 class OrdinaryRoleIT {
     @Test
     void itChecksAndRepairsWithoutExtensionsAndSaysWhatItCannotDo() throws IOException {

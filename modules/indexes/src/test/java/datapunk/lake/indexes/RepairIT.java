@@ -11,15 +11,15 @@ import datapunk.lake.bus.indexes.IndexJob;
 import datapunk.lake.bus.indexes.IndexJob.Action;
 import datapunk.lake.bus.indexes.IndexJob.State;
 import datapunk.lake.bus.monitor.MonitorApi;
+import datapunk.lake.testkit.TimeLimit;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Missing, altered and corrupt PostgreSQL indexes are found and repaired. */
-@Timeout(120)
+@TimeLimit(seconds = 120)
 class RepairIT {
     private final IndexLake lake = IndexLake.shared();
     private final Damage damage = new Damage(lake.database);

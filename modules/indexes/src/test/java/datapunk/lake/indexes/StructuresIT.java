@@ -21,6 +21,7 @@ import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.pg.Database;
 import datapunk.lake.pg.DatabaseAddress;
 import datapunk.lake.store.index.IndexRebuild;
+import datapunk.lake.testkit.TimeLimit;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -39,10 +40,9 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Damage to the map index, the provenance bitmaps and the search indexes is found, and repaired where possible. */
-@Timeout(120)
+@TimeLimit(seconds = 120)
 class StructuresIT {
     private static final String MAP = """
             select (select md5(string_agg(c::text, '' order by c::text)) from cell_month c)

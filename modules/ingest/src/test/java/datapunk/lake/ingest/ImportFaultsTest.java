@@ -13,6 +13,7 @@ import datapunk.lake.bus.store.Ledger.Status;
 import datapunk.lake.bus.store.StoreWriteApi;
 import datapunk.lake.bus.store.StoreWriteApi.FileEnd;
 import datapunk.lake.bus.store.StoreWriteApi.OpenImport;
+import datapunk.lake.testkit.TimeLimits;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.nio.file.Files;
@@ -78,7 +79,7 @@ class ImportFaultsTest extends ImportTestCase {
         Future<Void> held = holdAfter(1, gate.future());
         start(SMALL);
         UUID id = importFile();
-        held.await(10, TimeUnit.SECONDS);
+        held.await(TimeLimits.scale(120), TimeUnit.SECONDS);
 
         ask(IngestApi.CANCEL, new IngestApi.CancelImport(OWNER, id));
         gate.complete();

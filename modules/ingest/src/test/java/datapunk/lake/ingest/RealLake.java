@@ -22,6 +22,7 @@ import datapunk.lake.store.StoreModule;
 import datapunk.lake.store.schema.Schema;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
+import datapunk.lake.testkit.TimeLimits;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ import java.util.concurrent.TimeUnit;
 /** Store and ingest over a real database, as in one process. Tests can kill it and start another one. */
 final class RealLake implements AutoCloseable {
     /** Longest wait of a test; it is only reached when something is broken. */
-    static final int GUARD_SECONDS = 300;
+    static final int GUARD_SECONDS = TimeLimits.scale(300);
 
     static final Owner OWNER = new Owner(1);
     static final Path TEMPORARY_FILES = Path.of("target", "lake-tmp");

@@ -29,6 +29,7 @@ import datapunk.lake.monitor.MonitorModule;
 import datapunk.lake.store.StoreConfig;
 import datapunk.lake.store.StoreModule;
 import datapunk.lake.testkit.TestDatabase;
+import datapunk.lake.testkit.TimeLimits;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** One process of a lake with a real store, in which MQTT can be started and stopped. */
 final class Lake implements AutoCloseable {
-    static final int GUARD_SECONDS = 120;
+    static final int GUARD_SECONDS = TimeLimits.scale(120);
     static final long MONDAY = Instant.parse("2024-03-04T00:00:00Z").getEpochSecond();
 
     private final Vertx vertx = Vertx.vertx();

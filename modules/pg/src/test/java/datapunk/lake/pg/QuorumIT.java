@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import datapunk.lake.bus.Fault;
 import datapunk.lake.testkit.ReplicatedPostgres;
+import datapunk.lake.testkit.TimeLimit;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.sqlclient.Tuple;
@@ -18,13 +19,12 @@ import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Both drivers against a primary whose synchronous standby is stopped. */
-@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@TimeLimit(seconds = 120)
 class QuorumIT {
     private static final Vertx VERTX = Vertx.vertx();
     private static ReplicatedPostgres postgres;

@@ -19,6 +19,7 @@ import datapunk.lake.store.StoreModule;
 import datapunk.lake.testkit.SelfSigned;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
+import datapunk.lake.testkit.TimeLimit;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.Status;
 import io.grpc.TlsServerCredentials;
@@ -37,11 +38,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Google's client between a server of its protocol and a real store. */
-@Timeout(300)
+@TimeLimit(seconds = 300)
 class PubSubIT {
     private static final String SUBSCRIPTION = "projects/home/subscriptions/lake";
     private static final Instant PUBLISHED = Instant.parse("2024-03-04T10:00:00.250Z");

@@ -10,6 +10,7 @@ import com.google.pubsub.v1.PubsubMessage;
 import com.google.pubsub.v1.ReceivedMessage;
 import com.google.pubsub.v1.StreamingPullRequest;
 import com.google.pubsub.v1.StreamingPullResponse;
+import datapunk.lake.testkit.TimeLimits;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
@@ -122,12 +123,12 @@ final class SmallPubSub implements AutoCloseable {
     }
 
     Opened nextStream() throws InterruptedException {
-        return Objects.requireNonNull(streams.poll(2, TimeUnit.MINUTES), "nobody pulls");
+        return Objects.requireNonNull(streams.poll(TimeLimits.scale(120), TimeUnit.SECONDS), "nobody pulls");
     }
 
     /** {@code ack ID} or {@code nack ID}. */
     String nextReply() throws InterruptedException {
-        return replies.poll(2, TimeUnit.MINUTES);
+        return replies.poll(TimeLimits.scale(120), TimeUnit.SECONDS);
     }
 
     @Override

@@ -12,6 +12,7 @@ import datapunk.lake.search.Exports.Mail;
 import datapunk.lake.search.index.Documents;
 import datapunk.lake.store.schema.Schema;
 import datapunk.lake.testkit.TestServers;
+import datapunk.lake.testkit.TimeLimit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,11 +25,10 @@ import org.apache.lucene.store.FSDirectory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A lake with a new account for each test, and checks of what its index files and embeddings hold. */
-@Timeout(300)
+@TimeLimit(seconds = 300)
 abstract class IndexTestCase {
     static final Mail KEPT = new Mail("2020-05-01T09:00", "Garden", "The tulips are flowering.");
     static final Mail SECRET = new Mail("2020-05-01T21:00", "Diagnosis", "The doctor found zygomycosis.");

@@ -12,17 +12,17 @@ import datapunk.lake.search.Exports.Mail;
 import datapunk.lake.search.Exports.Visit;
 import datapunk.lake.store.schema.Schema;
 import datapunk.lake.testkit.TestServers;
+import datapunk.lake.testkit.TimeLimit;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A lake with the life of somebody from Copenhagen who spent three days in Tokyo. */
-@Timeout(300)
+@TimeLimit(seconds = 300)
 abstract class QueryTestCase {
     static final String BOOKING = "Your hotel booking is confirmed";
     static final String INVOICE = "Ihre Rechnungen für März";

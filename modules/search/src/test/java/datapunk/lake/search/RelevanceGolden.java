@@ -10,6 +10,7 @@ import datapunk.lake.bus.search.SearchRequest.Sort;
 import datapunk.lake.model.Owner;
 import datapunk.lake.testkit.Fixtures;
 import datapunk.lake.testkit.TestServers;
+import datapunk.lake.testkit.TimeLimit;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,11 +23,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Ranking on the Cranfield collection, at most 0.02 below the baselines in its README. */
-@Timeout(900)
+@TimeLimit(seconds = 900)
 class RelevanceGolden {
     private static final Instant FIRST = Instant.parse("2020-01-01T00:00:00Z");
 

@@ -6,7 +6,7 @@ import java.util.concurrent.locks.LockSupport;
 /** Waits for something that a server does by itself. */
 final class Await {
     /** Longest wait of a test; reaching it means that something hangs. */
-    private static final long GUARD_NANOS = TimeUnit.MINUTES.toNanos(2);
+    private static final long GUARD_NANOS = TimeUnit.MINUTES.toNanos(2) * Integer.getInteger("lake.timeoutFactor", 1);
 
     private static final long STEP_NANOS = 20_000_000;
 

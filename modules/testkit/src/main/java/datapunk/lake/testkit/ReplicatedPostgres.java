@@ -18,7 +18,7 @@ public final class ReplicatedPostgres implements AutoCloseable {
     /** Selects the sessions that wait for the standby. */
     public static final String WAITING = " from pg_stat_activity where wait_event = 'SyncRep'";
 
-    private static final Duration GUARD = Duration.ofMinutes(2);
+    private static final Duration GUARD = TimeLimits.ofSeconds(120);
     private static final Duration STEP = Duration.ofMillis(20);
 
     private final Path bin = ServerSearch.ofThisMachine().newest().orElseThrow().bin();

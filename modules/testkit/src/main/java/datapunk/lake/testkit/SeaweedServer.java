@@ -24,7 +24,7 @@ public final class SeaweedServer implements AutoCloseable {
     /** Its secret. */
     public static final String SECRET_KEY = "test/secret+key";
 
-    private static final Duration GUARD = Duration.ofMinutes(3);
+    private static final Duration GUARD = TimeLimits.ofSeconds(180);
     private static final Duration STEP = Duration.ofMillis(200);
     private static final int PORTS = 9;
 

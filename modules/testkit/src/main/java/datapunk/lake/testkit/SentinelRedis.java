@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Assumptions;
 /** A real Redis master, a replica and three sentinels. All require TLS, a client certificate and a password. */
 public final class SentinelRedis implements AutoCloseable {
     private static final String PASSWORD = "p@ss/word";
-    private static final Duration GUARD = Duration.ofMinutes(2);
+    private static final Duration GUARD = TimeLimits.ofSeconds(120);
     private static final Duration STEP = Duration.ofMillis(50);
 
     private final Path folder;

@@ -33,6 +33,7 @@ import datapunk.lake.bus.store.originals.OriginalsApi;
 import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.hash.Sha256;
+import datapunk.lake.testkit.TimeLimits;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;
@@ -62,7 +63,7 @@ import java.util.function.Supplier;
 /** The web module on a real bus and a real port; the test answers the calls to other modules. */
 public final class WebRig implements AutoCloseable {
     /** Longest wait of a test; reaching it means that something hangs. */
-    public static final int GUARD_SECONDS = 120;
+    public static final int GUARD_SECONDS = TimeLimits.scale(120);
 
     public static final String LOCAL_KEY = "local-key-of-this-start-0123456789abcdef";
     public static final String TOKEN = "token-of-anna";

@@ -1,5 +1,6 @@
 package datapunk.lake.app.e2e;
 
+import datapunk.lake.testkit.TimeLimits;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -9,27 +10,18 @@ import java.util.function.Supplier;
 /** Waits for something that happens without the test. */
 public final class Await {
     /** Longest wait of a test; reaching it means that something hangs. */
-    public static final Duration GUARD = seconds(90);
+    public static final Duration GUARD = TimeLimits.ofSeconds(90);
 
     /** Longest wait for a step in a browser. */
-    public static final Duration BROWSER_GUARD = seconds(45);
+    public static final Duration BROWSER_GUARD = TimeLimits.ofSeconds(45);
 
     /** Longest wait for work that takes long by design, such as a failover or a large import. */
-    public static final Duration LONG_GUARD = seconds(300);
+    public static final Duration LONG_GUARD = TimeLimits.ofSeconds(300);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(15);
     private static final Duration MAX_POLL_INTERVAL = Duration.ofMillis(150);
 
     private Await() {}
-
-    /** A timeout, multiplied by {@code LAKE_TEST_TIMEOUT_FACTOR} on a slow machine. */
-    private static Duration seconds(int seconds) {
-        String factor = System.getenv().getOrDefault("LAKE_TEST_TIMEOUT_FACTOR", "1");
-        if (!factor.matches("[1-9][0-9]{0,2}")) {
-            throw new AssertionError("LAKE_TEST_TIMEOUT_FACTOR must be a whole number from 1 to 999, not " + factor);
-        }
-        return Duration.ofSeconds(seconds).multipliedBy(Integer.parseInt(factor));
-    }
 
     /** Waits until there is a value. @param what for the message, such as "the import has ended" */
     public static <T> T value(String what, Supplier<Optional<T>> look) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.testkit.RunFolder;
 import datapunk.lake.testkit.TestServers;
+import datapunk.lake.testkit.TimeLimits;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -87,6 +88,7 @@ final class JavaCommand {
                 "-Xmx256m",
                 "-XX:MetaspaceSize=96m",
                 "--enable-native-access=ALL-UNNAMED",
+                TimeLimits.JVM_OPTION,
                 archiveOption,
                 "-Xlog:disable",
                 "-cp",

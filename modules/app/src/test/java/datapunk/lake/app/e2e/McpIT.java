@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.client.SearchClient;
 import datapunk.lake.app.output.ListeningText;
+import datapunk.lake.testkit.TimeLimit;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -23,13 +24,12 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The MCP server of a real lake, through the official TypeScript client. */
-@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@TimeLimit(seconds = 300)
 class McpIT {
     private static final Pattern WHEREABOUTS = Pattern.compile(
             "Tokyo|Japan|Leipzig|Europe/|\\+0[29]:00|35\\.69|139\\.69|\"(lat|lon|town|country|place_id)\"");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
+import datapunk.lake.testkit.TimeLimits;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -131,7 +132,7 @@ class UndoneExportIT {
         try {
             var keys = Redis.createClient(vertx, TestServers.redisUrl())
                     .send(Request.cmd(Command.KEYS).arg("lake:*" + lake + "*:v:*"))
-                    .await(30, TimeUnit.SECONDS);
+                    .await(TimeLimits.scale(120), TimeUnit.SECONDS);
             var found = new ArrayList<String>();
             keys.forEach(key -> found.add(key.toString()));
             return found;

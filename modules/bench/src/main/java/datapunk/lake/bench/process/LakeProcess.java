@@ -1,6 +1,7 @@
 package datapunk.lake.bench.process;
 
 import datapunk.lake.testkit.FreePorts;
+import datapunk.lake.testkit.TimeLimits;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
 public final class LakeProcess implements AutoCloseable {
     private static final int LEDGER_MILLIS = 250;
     private static final Set<String> RUNNING = Set.of("queued", "running", "waiting");
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = TimeLimits.ofSeconds(120);
     private static final Duration DERIVING_LIMIT = Duration.ofMinutes(30);
 
     private final HttpClient http = HttpClient.newBuilder()
@@ -53,7 +54,7 @@ public final class LakeProcess implements AutoCloseable {
                         Stream.of(Path.of(System.getProperty("java.home"), "bin", "java")
                                 .toString()),
                         flags.stream(),
-                        Stream.of("-jar", jar.toString(), "up"))
+                        Stream.of(TimeLimits.JVM_OPTION, "-jar", jar.toString(), "up"))
                 .flatMap(s -> s)
                 .toList();
         var builder = new ProcessBuilder(command).redirectErrorStream(true);

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import datapunk.lake.servers.Shell;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
+import datapunk.lake.testkit.TimeLimit;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -21,12 +22,11 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The unpacked release archive, which {@code ./lake test --all} builds first. */
 @Tag("slow")
-@Timeout(600)
+@TimeLimit(seconds = 600)
 class ReleaseIT {
     @TempDir
     Path home;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.servers.Shell;
+import datapunk.lake.testkit.TimeLimits;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +17,7 @@ import java.util.Map;
 
 /** Runs shell commands in a folder outside the checkout, without root and with nothing but Java on the path. */
 final class UserShell implements AutoCloseable {
-    private static final Duration GUARD = Duration.ofMinutes(5);
+    private static final Duration GUARD = TimeLimits.ofSeconds(300);
     private static final boolean ROOT = System.getProperty("user.name").equals("root");
 
     final Map<String, String> environment = new HashMap<>();

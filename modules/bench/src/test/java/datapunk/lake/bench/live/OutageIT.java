@@ -7,22 +7,21 @@ import datapunk.lake.bench.process.LakeProcess;
 import datapunk.lake.servers.PrivatePostgres;
 import datapunk.lake.servers.ServerSettings;
 import datapunk.lake.testkit.TestDatabase;
+import datapunk.lake.testkit.TimeLimit;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Phones send by HTTP and MQTT, with garbage and broken connections, while the database and the lake go away. */
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
+@TimeLimit(seconds = 600)
 class OutageIT {
     private static final ServerSettings DURABLE = new ServerSettings(true, 512L << 20, 50, 64);
     private static final List<String> FLAGS =

@@ -16,6 +16,7 @@ import datapunk.lake.bus.cache.WarmerStatus;
 import datapunk.lake.bus.store.Question;
 import datapunk.lake.cache.memory.MemoryTier;
 import datapunk.lake.model.Owner;
+import datapunk.lake.testkit.TimeLimits;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.InstantSource;
@@ -36,7 +37,7 @@ class CacheAdminVerticleTest {
 
     private static <T> T await(Future<T> future) {
         try {
-            return future.await(120, TimeUnit.SECONDS);
+            return future.await(TimeLimits.scale(120), TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             throw new AssertionError("no answer in time", e);
         }

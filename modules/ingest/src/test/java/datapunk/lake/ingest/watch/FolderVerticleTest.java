@@ -18,6 +18,7 @@ import datapunk.lake.model.ObservationKind;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.kind.KindGroup;
 import datapunk.lake.objects.originals.FileStores;
+import datapunk.lake.testkit.TimeLimits;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -48,7 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FolderVerticleTest {
     private static final Owner OWNER = new Owner(7);
     /** Longest wait; it is only reached when something is broken. */
-    private static final int GUARD_SECONDS = 120;
+    private static final int GUARD_SECONDS = TimeLimits.scale(120);
 
     private static final String TRACK =
             "<?xml version=\"1.0\"?><gpx version=\"1.1\"><trk><trkseg><trkpt lat=\"1\" lon=\"2\"/></trkseg></trk></gpx>";

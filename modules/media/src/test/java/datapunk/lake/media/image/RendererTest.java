@@ -10,6 +10,7 @@ import datapunk.lake.formats.media.HeifOrientation;
 import datapunk.lake.media.catalogue.MediaFaults;
 import datapunk.lake.testkit.OtherPrograms;
 import datapunk.lake.testkit.TestPhoto;
+import datapunk.lake.testkit.TimeLimits;
 import java.awt.Color;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
@@ -203,7 +204,9 @@ class RendererTest {
         ProcessHandle.current()
                 .children()
                 .filter(child -> child.info().commandLine().orElse("").contains(folder.toString()))
-                .forEach(child -> child.onExit().orTimeout(1, TimeUnit.MINUTES).join());
+                .forEach(child -> child.onExit()
+                        .orTimeout(TimeLimits.scale(120), TimeUnit.SECONDS)
+                        .join());
     }
 
     @Test

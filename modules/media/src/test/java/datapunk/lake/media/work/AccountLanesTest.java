@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.model.Owner;
 import datapunk.lake.pg.job.Job;
+import datapunk.lake.testkit.TimeLimit;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;
@@ -18,9 +19,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(120)
+@TimeLimit(seconds = 120)
 class AccountLanesTest {
     private static final Owner FIRST = new Owner(1);
     private static final Owner SECOND = new Owner(2);

@@ -27,6 +27,7 @@ import datapunk.lake.store.index.PendingFixes;
 import datapunk.lake.store.schema.Schema;
 import datapunk.lake.store.write.StoreWriter;
 import datapunk.lake.testkit.TestServers;
+import datapunk.lake.testkit.TimeLimits;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -48,7 +49,7 @@ import java.util.stream.Stream;
 /** A real database whose content the test knows, and the questions asked of it. */
 public final class KnownLake implements AutoCloseable {
     /** Longest wait of a test; reaching it means that something hangs. */
-    public static final int GUARD_SECONDS = 120;
+    public static final int GUARD_SECONDS = TimeLimits.scale(120);
 
     public static final Owner OWNER = new Owner(1);
     public final Vertx vertx = Vertx.vertx();

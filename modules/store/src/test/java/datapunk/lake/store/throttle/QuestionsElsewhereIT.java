@@ -13,6 +13,7 @@ import datapunk.lake.store.StoreConfig;
 import datapunk.lake.store.StoreModule;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
+import datapunk.lake.testkit.TimeLimits;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.sql.SQLException;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** What one process learns from a real database of the questions that people ask another one. */
 class QuestionsElsewhereIT {
-    private static final int GUARD_SECONDS = 120;
+    private static final int GUARD_SECONDS = TimeLimits.scale(120);
     private static final Owner OWNER = new Owner(1);
 
     private final TestDatabase database = TestServers.database();

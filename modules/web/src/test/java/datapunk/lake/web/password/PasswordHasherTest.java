@@ -11,6 +11,7 @@ import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.edge.EdgeModule;
 import datapunk.lake.edge.PasswordLimits.Outcome;
 import datapunk.lake.model.Owner;
+import datapunk.lake.testkit.TimeLimits;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -60,7 +61,7 @@ class PasswordHasherTest {
     void oneAccountCannotFillTheQueueWithNewPasswords() {
         var release = new CountDownLatch(1);
         vertx.createSharedWorkerExecutor("lake-password")
-                .executeBlocking(() -> release.await(1, TimeUnit.MINUTES), false);
+                .executeBlocking(() -> release.await(TimeLimits.scale(120), TimeUnit.SECONDS), false);
         Future<String> first = hasher.hashNew(new Owner(2), "password");
         for (int tries = 0; tries < PasswordHasher.MAX_ATTEMPTS; tries++) {
             assertTrue(hasher.hashNew(new Owner(2), "password").failed());

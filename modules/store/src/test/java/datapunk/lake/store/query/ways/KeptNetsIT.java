@@ -19,6 +19,7 @@ import datapunk.lake.store.StoreConfig;
 import datapunk.lake.store.StoreModule;
 import datapunk.lake.store.ways.Traffic;
 import datapunk.lake.testkit.TestServers;
+import datapunk.lake.testkit.TimeLimits;
 import datapunk.lake.timeline.move.TravelMode;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /** Routes that are deleted permanently do not stay in the memory of a running store. */
 class KeptNetsIT {
-    private static final int GUARD_SECONDS = 120;
+    private static final int GUARD_SECONDS = TimeLimits.scale(120);
 
     private final MadeUpLife life = new MadeUpLife();
     private final Vertx vertx = Vertx.vertx();
