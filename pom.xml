@@ -600,6 +600,7 @@
             <include>**/*IT.java</include>
             <include>**/*Golden.java</include>
           </includes>
+          <runOrder>alphabetical</runOrder>
           <excludedGroups>${lake.test.excluded}</excludedGroups>
           <environmentVariables>
             <DJL_OFFLINE>true</DJL_OFFLINE>

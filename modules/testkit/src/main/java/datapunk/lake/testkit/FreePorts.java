@@ -1,10 +1,13 @@
 package datapunk.lake.testkit;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -17,22 +20,27 @@ public final class FreePorts {
 
     private static final int ABOVE = 15_000;
 
-    /** A port that was handed out may not be in use yet. */
-    private static final Set<Integer> TAKEN = ConcurrentHashMap.newKeySet();
-
     private FreePorts() {}
 
-    /** A free port that this process has not been given before. */
+    /** A free port that no JVM of this run has been given before. */
     public static int one() {
-        while (TAKEN.size() < ABOVE - LOWEST) {
-            int port = ThreadLocalRandom.current().nextInt(LOWEST, ABOVE);
-            if (!TAKEN.add(port)) {
-                continue;
-            }
-            try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                return socket.getLocalPort();
+        return claim(RunFolder.prepare("ports", _ -> {}), LOWEST, ABOVE);
+    }
+
+    /** Claims a port with a file, because one that was handed out may not be in use yet. */
+    static int claim(Path claims, int lowest, int above) {
+        // A random start keeps runs in different checkouts apart.
+        int start = ThreadLocalRandom.current().nextInt(above - lowest);
+        for (int i = 0; i < above - lowest; i++) {
+            int port = lowest + (start + i) % (above - lowest);
+            try {
+                Files.createFile(claims.resolve(Integer.toString(port)));
+                new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+                return port;
+            } catch (FileAlreadyExistsException | BindException _) {
+                continue; // It is claimed, or another program uses it.
             } catch (IOException e) {
-                continue; // the port is in use
+                throw new UncheckedIOException(e);
             }
         }
         throw new IllegalStateException("No free port is left.");

@@ -10,13 +10,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.e2e.MemberLake.Member;
 import datapunk.lake.bus.FaultException;
+import datapunk.lake.testkit.FreePorts;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.mqtt.MqttClient;
 import io.vertx.mqtt.MqttClientOptions;
 import io.vertx.mqtt.MqttConnectionException;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
@@ -43,9 +43,7 @@ class DisabledAccountIT {
     static void start(@TempDir Path folder) throws IOException {
         vertx = Vertx.vertx();
         first = new MemberLake(LakeUnderTest.fresh(folder.resolve("one")));
-        try (var free = new ServerSocket(0)) {
-            mqttPort = free.getLocalPort();
-        }
+        mqttPort = FreePorts.one();
         second = new MemberLake(LakeUnderTest.withSettings(
                 first.lake().database(), folder.resolve("two"), Map.of("LAKE_MQTT_PORT", "" + mqttPort)));
     }

@@ -6,11 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.SourceFiles;
 import datapunk.lake.monitor.metrics.MetricCatalogue;
+import datapunk.lake.testkit.FreePorts;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -72,9 +71,7 @@ class PrometheusIT {
                         RULES,
                         lake.lake.runningProcess().key(),
                         lake.lake.runningProcess().port()));
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            api = URI.create("http://127.0.0.1:" + free.getLocalPort() + "/api/v1/");
-        }
+        api = URI.create("http://127.0.0.1:" + FreePorts.one() + "/api/v1/");
         Path log = folder.resolve("prometheus.log");
         Process server = program(
                         "prometheus",

@@ -6,13 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import datapunk.lake.servers.Shell;
+import datapunk.lake.testkit.FreePorts;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
 import datapunk.lake.testkit.TimeLimit;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -91,7 +90,7 @@ class ReleaseIT {
         }
         JsonObject lake = services.getJsonObject("lake");
         String dockerfile = Files.readString(home.resolve("config/docker/Dockerfile"));
-        int port = freePort();
+        int port = FreePorts.one();
         Files.createSymbolicLink(Files.createDirectory(home.resolve("bin")).resolve("lake"), home.resolve("lake"));
         Files.writeString(home.resolve("track.gpx"), """
                 <gpx version="1.1" xmlns="http://www.topografix.com/GPX/1/1"><trk><trkseg>
@@ -159,11 +158,5 @@ class ReleaseIT {
 
     private static String words(JsonArray array) {
         return array.stream().map(String::valueOf).collect(Collectors.joining(" "));
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 }
