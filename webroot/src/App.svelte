@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Component } from 'svelte'
   import { onMount } from 'svelte'
+  import { awaitQuietFrame } from './api/open-reads'
   import { isTyping } from './logic/keys'
   import { isSystemPage, type Page } from './logic/url'
   import InvitationPage from './pages/InvitationPage.svelte'
@@ -69,6 +70,20 @@
 
   $effect(() => {
     document.title = `${[w.pages[page], ['mail', 'chats', 'people', 'zones'].includes(page) || isWorkout ? '' : router.route.id].filter(Boolean).join(' ')} · Datapunk Lake`
+  })
+
+  // Browser tests wait until `data-drawn` names the current address. A page's `data-idle` may still be that of the previous one.
+  $effect(() => {
+    void router.route
+    const { dataset } = document.documentElement
+    dataset['drawn'] = ''
+    if (lake.entering) return
+    const address = location.pathname + location.hash
+    let isCurrent = true
+    void loading.then(awaitQuietFrame, awaitQuietFrame).then(() => {
+      if (isCurrent) dataset['drawn'] = address
+    })
+    return () => (isCurrent = false)
   })
 
   /** Moves the focus to the content of a new page, so that screen readers continue there. */

@@ -1,4 +1,5 @@
 import { GENERATION, Generations } from './generation'
+import { trackRead } from './open-reads'
 import { untilNotBusy } from './retry'
 import { SessionSecret } from './secret'
 import { AccountStorage } from '../logic/account-storage'
@@ -82,7 +83,7 @@ export async function send(path: string, init?: RequestInit): Promise<Response> 
   try {
     const headers = { ...lakeHeaders(), ...(init?.headers as Record<string, string> | undefined) }
     const request = () => fetch(path, { ...init, headers })
-    answer = noteHeaders(await (init?.method ? request() : untilNotBusy(request, init?.signal ?? undefined)))
+    answer = noteHeaders(await (init?.method ? request() : trackRead(untilNotBusy(request, init?.signal ?? undefined))))
   } catch (e) {
     if (init?.signal?.aborted) throw e
     throw unreachable()
@@ -96,7 +97,7 @@ export async function send(path: string, init?: RequestInit): Promise<Response> 
 
 export async function getJson<T>(path: string, signal?: AbortSignal): Promise<T> {
   const answer = await send(path, signal ? { signal } : undefined)
-  return translateTowns((await answer.json()) as T)
+  return translateTowns((await trackRead(answer.json())) as T)
 }
 
 const jsonRequest = (method: string, body: unknown): RequestInit => ({ method, headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) })

@@ -31,6 +31,12 @@ final class BrowserSession implements AutoCloseable {
     private static final String DRAWN_AGAIN =
             "() => new Promise(done => requestAnimationFrame(() => setTimeout(done)))";
 
+    /** The pages of share links and of the sign-in callback have no routes, and so no {@code data-drawn}. */
+    private static final String IS_DRAWN = """
+            () => [undefined, location.pathname + location.hash].includes(document.documentElement.dataset.drawn)
+              && [...document.querySelectorAll('main[data-idle=true], main [data-idle=true]')].some(e => e.checkVisibility())
+            """;
+
     private static final String AXE =
             "async () => (await axe.run(document, {runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa',"
                     + " 'best-practice'], resultTypes: ['violations']})).violations.map(v => v.id + ': ' + v.nodes.map(n => n.target.join(' ')).join(' | '))";
@@ -91,9 +97,9 @@ final class BrowserSession implements AutoCloseable {
         return awaitIdle();
     }
 
-    /** Waits until everything is drawn. */
+    /** Waits until the page of the current address has its first responses, and has drawn everything. */
     BrowserSession awaitIdle() {
-        page.waitForSelector("main[data-idle=true], main [data-idle=true]");
+        page.waitForFunction(IS_DRAWN);
         return this;
     }
 

@@ -65,7 +65,9 @@ class ManyFilesIT extends BrowserTestCase {
             // The page opens its WebSocket when it has the session.
             List<Route> held = new CopyOnWriteArrayList<>();
             session.page.route("**/api/session", held::add);
-            session.go("#/add").page.route("**/api/imports", ManyFilesIT::reportAsRunning);
+            session.page.navigate(lake.url() + "/#/add"); // go would wait for the held request.
+            session.page.waitForSelector("main [data-idle=true]");
+            session.page.route("**/api/imports", ManyFilesIT::reportAsRunning);
             session.page.waitForResponse(
                     response -> response.url().endsWith("/api/imports")
                             && response.request().method().equals("GET"),

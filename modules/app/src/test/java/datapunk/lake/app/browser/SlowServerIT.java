@@ -61,8 +61,9 @@ class SlowServerIT extends BrowserTestCase {
             assertEquals(0, session.page.getByTestId("story").count());
 
             session.page.waitForCondition(() -> !held.isEmpty());
+            assertEquals("", session.page.locator("html").getAttribute("data-drawn"));
             held.forEach(Route::resume);
-            session.byTestId("story").waitFor();
+            assertEquals(1, session.awaitIdle().page.getByTestId("story").count());
         }
     }
 }
