@@ -1,11 +1,10 @@
 package datapunk.lake.app.browser;
 
-import datapunk.lake.app.client.LakeClient;
-import datapunk.lake.app.e2e.Await;
 import datapunk.lake.app.e2e.LakeUnderTest;
 import datapunk.lake.app.e2e.SampleYear;
 import datapunk.lake.testkit.FreePorts;
 import datapunk.lake.testkit.TestServers;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,6 +71,9 @@ abstract class BrowserTestCase {
                         "LAKE_OPEN", String.valueOf(!options.contains(With.TOKEN)),
                         "LAKE_SEARCH_MEANING", String.valueOf(options.contains(With.SEARCH_BY_MEANING)),
                         "LAKE_REDIS_URL", TestServers.redisUrl() + "/" + (1 + LAKES.getAndIncrement() % 15)));
+        if (options.contains(With.SAMPLE)) {
+            lake.settle(); // The search index is not part of the copied database.
+        }
     }
 
     @AfterAll
@@ -81,14 +83,11 @@ abstract class BrowserTestCase {
         }
     }
 
-    /** Imports a file or folder, and waits for the end. */
-    void load(Path path) {
-        try (LakeClient client = lake.newClient()) {
-            String id = client.startImport(List.of(path));
-            Await.until(
-                    "the import is done",
-                    () -> client.ledger(id).getString("status").equals("done"));
-        }
+    /** Imports files or folders, waits for the work that follows, and returns the ID of the import. */
+    String load(Path... paths) {
+        JsonObject ledger = lake.load(paths);
+        Assertions.assertEquals("done", ledger.getString("status"), ledger::encode);
+        return ledger.getString("id");
     }
 
     /** Opens a tab without WebGL, in which maps are drawn on a plain canvas. */

@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
@@ -83,10 +82,7 @@ class DeleteAndExportIT extends BrowserTestCase {
                     () -> session.byTestId("save-export").click());
             Path export = folder.resolve("points.csv");
             download.saveAs(export);
-            String id = client.startImport(List.of(export));
-            Await.until(
-                    "the export is imported",
-                    () -> client.ledger(id).getString("status").equals("done"));
+            String id = load(export);
             assertEquals(POINTS, client.ledger(id).getLong("duplicate"));
 
             session.go("#/day/2019-10-12")

@@ -6,10 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.BoundingBox;
 import datapunk.lake.app.client.EditClient;
-import datapunk.lake.app.e2e.Await;
 import datapunk.lake.app.e2e.DayToEdit;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -22,12 +20,7 @@ class EditingPageIT extends BrowserTestCase {
 
     @BeforeAll
     void importTheDay(@TempDir Path folder) {
-        try (var client = lake.newClient()) {
-            String id = client.startImport(List.of(DayToEdit.csv(folder.resolve("day.csv"))));
-            Await.until(
-                    "the day is imported",
-                    () -> client.ledger(id).getString("status").equals("done"));
-        }
+        load(DayToEdit.csv(folder.resolve("day.csv")));
     }
 
     @AfterEach

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import datapunk.lake.app.client.LakeClient;
-import datapunk.lake.app.e2e.Await;
 import datapunk.lake.app.output.LifeText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,12 +30,7 @@ class FirstTrackIT extends BrowserTestCase {
         }
         gpx.append(String.format(Locale.ROOT, POINT, 37.5, "2025-12-14T02:00:00Z"));
         Path file = Files.writeString(folder.resolve("walk.gpx"), gpx + "</trkseg></trk></gpx>");
-        try (LakeClient client = lake.newClient()) {
-            String id = client.startImport(List.of(file));
-            Await.until(
-                    "the walk is imported",
-                    () -> client.ledger(id).getString("status").equals("done"));
-        }
+        load(file);
     }
 
     private List<String> terminal(String date) {

@@ -8,8 +8,6 @@ import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.BoundingBox;
 import com.microsoft.playwright.options.KeyboardModifier;
-import datapunk.lake.app.client.LakeClient;
-import datapunk.lake.app.e2e.Await;
 import datapunk.lake.testkit.OtherPrograms;
 import datapunk.lake.testkit.TestPhoto;
 import java.io.IOException;
@@ -51,18 +49,7 @@ class GalleryEditingPageIT extends BrowserTestCase {
         Path motion = Files.write(
                 roll.resolve("motion.jpg"), TestPhoto.at("2018-01-01T12:00:00Z").bytes());
         Files.write(motion, Files.readAllBytes(roll.resolve("old.mp4")), StandardOpenOption.APPEND);
-        try (LakeClient client = lake.newClient()) {
-            String id = client.startImport(List.of(folder));
-            Await.until(
-                    "the import has ended",
-                    () -> !List.of("queued", "running")
-                            .contains(client.ledger(id).getString("status")));
-        }
-        Await.until(
-                "the files are located",
-                () -> lake.database()
-                        .queryText("select count(*) from media_scan")
-                        .equals("1"));
+        lake.load(folder);
     }
 
     /** The viewer may still ask for a photo that has just been hidden, which the browser logs. */

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.AriaRole;
-import datapunk.lake.app.client.LakeClient;
-import datapunk.lake.app.e2e.Await;
 import datapunk.lake.app.e2e.HealthExports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,12 +41,7 @@ class HealthPageIT extends BrowserTestCase {
     void fill(@TempDir Path folder) throws IOException {
         List<Path> files = new ArrayList<>(HealthExports.write(folder));
         files.add(Files.writeString(folder.resolve("mail.mbox"), EMAIL.formatted(1) + EMAIL.formatted(2)));
-        try (LakeClient client = lake.newClient()) {
-            String id = client.startImport(files);
-            Await.until(
-                    "the exports are imported",
-                    () -> client.ledger(id).getString("status").equals("done"));
-        }
+        load(files.toArray(Path[]::new));
     }
 
     /** Clicks the middle of one of a chart's bars, counted from 1. */

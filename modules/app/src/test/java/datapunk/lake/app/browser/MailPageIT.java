@@ -9,8 +9,6 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.sun.net.httpserver.HttpServer;
-import datapunk.lake.app.client.LakeClient;
-import datapunk.lake.app.e2e.Await;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -149,12 +147,7 @@ class MailPageIT extends BrowserTestCase {
                 folder.resolve("flo.mbox"), letter(1, "me", "Flo") + letter(2, "Flo", "me") + letter(3, "me", "Flo"));
         Files.writeString(folder.resolve("contacts.vcf"), CONTACTS);
         Files.writeString(folder.resolve("calendar.ics"), CALENDAR);
-        try (LakeClient client = lake.newClient()) {
-            String id = client.startImport(List.of(folder));
-            Await.until(
-                    "the import is done",
-                    () -> client.ledger(id).getString("status").equals("done"));
-        }
+        load(folder);
     }
 
     @AfterAll

@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Route;
-import datapunk.lake.app.client.LakeClient;
-import datapunk.lake.app.e2e.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,13 +28,7 @@ class PhotosPageIT extends BrowserTestCase {
     @BeforeAll
     void fill(@TempDir Path folder) throws IOException {
         library = PhotoLibrary.write(folder);
-        try (LakeClient client = lake.newClient()) {
-            String id = client.startImport(List.of(library));
-            Await.until(
-                    "the import has ended",
-                    () -> !List.of("queued", "running")
-                            .contains(client.ledger(id).getString("status")));
-        }
+        lake.load(library);
     }
 
     /** The damaged photo has no thumbnail, which the browser logs. */

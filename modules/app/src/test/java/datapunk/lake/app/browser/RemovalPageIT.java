@@ -3,13 +3,10 @@ package datapunk.lake.app.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.Locator;
-import datapunk.lake.app.client.LakeClient;
-import datapunk.lake.app.e2e.Await;
 import datapunk.lake.app.e2e.FakeImmich;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,12 +78,7 @@ class RemovalPageIT extends BrowserTestCase {
                 folder.resolve("a.eml"),
                 "From: a@example.org\nMessage-ID: <1@example.org>\nDate: 1 May 2019 12:00:00 +0000\nSubject: Honey\n\nJars\n");
         Files.writeString(folder.resolve("a.vcf"), "BEGIN:VCARD\nVERSION:3.0\nFN:Maren Holm\nEND:VCARD\n");
-        try (LakeClient client = lake.newClient()) {
-            String id = client.startImport(List.of(folder));
-            Await.until(
-                    "the import has ended",
-                    () -> client.ledger(id).getString("status").equals("done"));
-        }
+        load(folder);
         try (BrowserSession session = open(Screen.PHONE, "#/day/2019-05-01")) {
             session.awaitText("Honey").click();
             session.byTestId("hide-item").click();

@@ -10,11 +10,9 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.RequestOptions;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.client.SearchClient;
-import datapunk.lake.app.e2e.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
@@ -50,13 +48,7 @@ class SearchPageIT extends BrowserTestCase {
     }
 
     private String importFile(Path file, String text) throws IOException {
-        try (LakeClient client = lake.newClient()) {
-            String id = client.startImport(List.of(Files.writeString(file, text)));
-            Await.until(
-                    "the import is done",
-                    () -> client.ledger(id).getString("status").equals("done"));
-            return id;
-        }
+        return load(Files.writeString(file, text));
     }
 
     @BeforeAll

@@ -3,11 +3,8 @@ package datapunk.lake.app.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.Locator;
-import datapunk.lake.app.client.LakeClient;
-import datapunk.lake.app.e2e.Await;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,13 +19,7 @@ class SearchPlacesPageIT extends BrowserTestCase {
 
     @BeforeAll
     void fill(@TempDir Path folder) throws IOException {
-        try (LakeClient client = lake.newClient()) {
-            String id = client.startImport(List.of(PhotoLibrary.write(folder)));
-            Await.until(
-                    "the import has ended",
-                    () -> !List.of("queued", "running")
-                            .contains(client.ledger(id).getString("status")));
-        }
+        lake.load(PhotoLibrary.write(folder));
     }
 
     @Test

@@ -8,7 +8,6 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Request;
 import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.client.ShareClient;
-import datapunk.lake.app.e2e.Await;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,10 +39,7 @@ class SharedPageIT extends BrowserTestCase {
     void fill(@TempDir Path folder) throws IOException {
         client = lake.newClient();
         shares = new ShareClient(client);
-        String id = client.startImport(List.of(PhotoLibrary.write(folder)));
-        Await.until(
-                "the import has ended",
-                () -> !List.of("queued", "running").contains(client.ledger(id).getString("status")));
+        lake.load(PhotoLibrary.write(folder));
     }
 
     @AfterAll

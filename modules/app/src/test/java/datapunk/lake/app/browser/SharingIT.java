@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,13 +32,7 @@ class SharingIT extends BrowserTestCase {
 
     @BeforeAll
     void fill(@TempDir Path folder) throws IOException {
-        try (LakeClient client = lake.newClient()) {
-            String id = client.startImport(List.of(PhotoLibrary.write(folder)));
-            Await.until(
-                    "the import has ended",
-                    () -> !List.of("queued", "running")
-                            .contains(client.ledger(id).getString("status")));
-        }
+        lake.load(PhotoLibrary.write(folder));
     }
 
     private static Locator named(BrowserSession session, AriaRole role, String name) {

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Route;
 import com.sun.net.httpserver.HttpServer;
-import datapunk.lake.app.client.LakeClient;
 import datapunk.lake.app.e2e.Await;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,12 +32,7 @@ class StreetsPresetIT extends BrowserTestCase {
                     .formatted(Instant.parse("2024-05-01T10:00:00Z").plusSeconds(60L * minute)));
         }
         Path file = Files.writeString(folder.resolve("stay.gpx"), gpx + "</trkseg></trk></gpx>");
-        try (LakeClient client = lake.newClient()) {
-            String id = client.startImport(List.of(file));
-            Await.until(
-                    "the stay is imported",
-                    () -> client.ledger(id).getString("status").equals("done"));
-        }
+        load(file);
     }
 
     @Test

@@ -107,8 +107,7 @@ class DeletedMarkersIT {
     }
 
     private List<String> search(String word) {
-        Await.until(
-                "the index is current", () -> http.json("/api/search/status").getLong("pending") == 0);
+        lake.settle();
         return column(http.json("/api/search?mode=words&q=" + word), "results", "id");
     }
 
@@ -189,7 +188,7 @@ class DeletedMarkersIT {
                                                 + "2023-05-06T20:31:30Z,-26.2,218.8,another hour\n")
                                 .file())
                 .getString("id");
-        new MediaLake(lake).settle();
+        lake.settle();
         List<String> ids = Stream.concat(search("zorbbody").stream(), search("quoxcaption").stream())
                 .toList();
         for (String path : List.of("entries?" + DAY, "diary?" + DAY, "photos?" + DAY, "entries/" + ids.getFirst())) {

@@ -92,7 +92,7 @@ class ExportArchiveIT {
         remove("delete", "Damson");
         source.client.delete(
                 JsonObject.of("start", "2018-03-03T00:00:00Z", "end", "2018-03-03T06:00:00Z", "originals", "keep"));
-        new MediaLake(source).settle();
+        source.settle();
         plain = ExportedZip.download(source, "", folder.resolve("plain.zip"));
         withOriginals = ExportedZip.download(source, "?originals=true", folder.resolve("originals.zip"));
     }
@@ -193,7 +193,7 @@ class ExportArchiveIT {
             assertEquals(withoutColours(http, list), withoutColours(imported, list));
         }
         var media = new MediaLake(target);
-        media.settle();
+        media.lake().settle();
         assertArrayEquals(photo, media.bytes(media.url("media", "a.jpg") + "/original"));
         assertTrue(media.text(media.url("mail", "Kept") + "/original").contains("Apricot"));
 
@@ -241,7 +241,7 @@ class ExportArchiveIT {
     @Test
     void itHoldsNothingOfAnotherAccount() throws Exception {
         assertEquals("", importAnew(Path.of("src/test/resources/exports/format-1.zip")));
-        new MediaLake(target).settle();
+        target.settle();
         target.switchToNewAccount();
         var empty = ExportedZip.download(target, "?originals=true", folder.resolve("empty.zip"));
         assertEquals(0, empty.entries().remove("lake-originals/SHA256SUMS").length);

@@ -86,7 +86,6 @@ class ItemRemovalIT {
 
     private JsonObject load(String name, byte[] bytes) throws IOException {
         JsonObject ledger = lake.load(Files.write(folder.resolve(name), bytes));
-        media.settle();
         return ledger;
     }
 
@@ -101,8 +100,7 @@ class ItemRemovalIT {
     }
 
     private static List<String> found(String word) {
-        Await.until(
-                "the index is current", () -> http.json("/api/search/status").getLong("pending") == 0);
+        lake.settle();
         return column(http.json("/api/search?mode=words&q=" + word), "results", "id");
     }
 
@@ -168,7 +166,7 @@ class ItemRemovalIT {
                         .toList());
         assertEquals(day, entries("2020-02-01", "id"));
         assertEquals(Set.copyOf(results), Set.copyOf(found("quince")));
-        media.settle();
+        lake.settle();
         assertArrayEquals(photo("2020-02-01"), media.bytes(file + "/original"), "the copy has survived");
         assertEquals(0, media.count("hidden_item"));
         undo(first);

@@ -160,9 +160,22 @@ public final class LakeUnderTest implements AutoCloseable {
         return DatabaseContent.of(database());
     }
 
-    /** Imports files and waits for the end. @return the ledger, whose counts are checked */
-    JsonObject load(Path... files) {
-        return awaitEnd(client.startImport(List.of(files)));
+    /**
+     * Imports files and waits for the end, and for the work that follows if the test gave the lake its database.
+     *
+     * @return the ledger, whose counts are checked
+     */
+    public JsonObject load(Path... files) {
+        JsonObject ledger = awaitEnd(client.startImport(List.of(files)));
+        database.ifPresent(_ -> settle());
+        return ledger;
+    }
+
+    /** Waits until no background work is left for the current account. */
+    public void settle() {
+        var http = new LakeHttp(this);
+        int account = http.json("/api/session").getJsonObject("account").getInteger("id");
+        new BackgroundWork(database(), account, http::json).settle();
     }
 
     /** Waits for the end of an import. @return the ledger, whose counts are checked */

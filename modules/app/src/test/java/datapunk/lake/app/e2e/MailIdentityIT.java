@@ -71,7 +71,6 @@ class MailIdentityIT {
 
     private static String load(String name, byte[] bytes) throws IOException {
         JsonObject ledger = lake.load(Files.write(folder.resolve(name), bytes));
-        media.settle();
         return ledger.getString("id");
     }
 
@@ -114,7 +113,7 @@ class MailIdentityIT {
     private static void change(String action, String id) {
         var response = http.post("/api/items/" + action, JsonObject.of("ids", List.of(id)));
         assertEquals(200, response.statusCode(), response::body);
-        media.settle();
+        lake.settle();
     }
 
     @Test
@@ -195,8 +194,7 @@ class MailIdentityIT {
         assertEquals(
                 List.of("Question", "Quokka", "Thanks"),
                 column(http.json("/api/entries?from=2005-10-04&to=2005-10-05"), "entries", "title"));
-        Await.until(
-                "the index is current", () -> http.json("/api/search/status").getLong("pending") == 0);
+        lake.settle();
         assertEquals(
                 List.of("2005-10-04T09:00:00Z"),
                 column(http.json("/api/search?mode=words&q=quokka"), "results", "time"));
@@ -256,8 +254,7 @@ class MailIdentityIT {
 
     /** The one person with this word, whom search must find too. */
     private static JsonObject person(String word) {
-        Await.until(
-                "the index is current", () -> http.json("/api/search/status").getLong("pending") == 0);
+        lake.settle();
         List<String> listed = column(http.json("/api/people?q=" + word), "people", "id");
         assertEquals(1, listed.size(), word);
         JsonObject person = http.json("/api/people/" + listed.getFirst());

@@ -83,7 +83,6 @@ class MediaIT {
 
     private void load(Path... files) {
         imports.add(lake.load(files).getString("id"));
-        media.settle();
     }
 
     private void upload(Path file, boolean keep) throws IOException {
@@ -92,7 +91,7 @@ class MediaIT {
                                 media.http().post("/api/imports", request).body())
                         .getString("id"))
                 .getString("id"));
-        media.settle();
+        lake.settle();
     }
 
     private Path write(String name, byte[] bytes) throws IOException {
@@ -155,7 +154,7 @@ class MediaIT {
             sql("delete from " + table);
         }
         assertEquals(200, media.http().post("/api/media/scan", JsonObject.of()).statusCode());
-        media.settle();
+        lake.settle();
         assertArrayEquals(photo(1), media.bytes(media.url("media", "1.jpg") + "/original"));
     }
 

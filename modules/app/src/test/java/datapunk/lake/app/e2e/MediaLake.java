@@ -35,16 +35,6 @@ record MediaLake(LakeUnderTest lake) {
         return new LakeHttp(lake);
     }
 
-    /** Waits until all imports are scanned, copied and have their thumbnails. */
-    void settle() {
-        Await.until("the media are ready", () -> {
-            JsonObject status = http().json("/api/media/status");
-            return !status.getBoolean("locating")
-                    && status.getLong("thumbnailsPending") + status.getLong("unsavedUploads") == 0
-                    && status.getJsonObject("copy").getString("state").equals("none");
-        });
-    }
-
     /** The URL of the item with this title in a feed. */
     String url(String feed, String title) throws SQLException {
         try (var connection = lake.database().connect();

@@ -94,7 +94,7 @@ class PhotoEditsIT extends PhotoTestCase {
         correct(deletion);
         assertFalse(http.json("/api/corrections").encode().contains("move-photo"));
         assertEquals(400, move(photo(1993, "in.jpg").getString("id"), 12, 54).statusCode());
-        media.settle();
+        lake.settle();
         String file = media.url("media", "out.jpg");
         assertFalse(http.json(file).getBoolean("positionRemoved"));
         retime(photo(1993, "out.jpg").getString("id"), "1993-07-05T14:00");

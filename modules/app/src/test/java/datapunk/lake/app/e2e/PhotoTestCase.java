@@ -113,8 +113,7 @@ abstract class PhotoTestCase {
     }
 
     List<JsonObject> search(String query) {
-        Await.until(
-                "the index is current", () -> http.json("/api/search/status").getLong("pending") == 0);
+        lake.settle();
         return list("/api/search?zone=UTC&q=" + URLEncoder.encode(query, UTF_8), "results");
     }
 

@@ -51,7 +51,7 @@ final class RestorableMember {
                 .getString("id");
         String note = "{\"kind\":\"set-note\",\"subject\":\"day\",\"date\":\"2015-01-01\",\"text\":\"Snow\"}";
         json(201, media.http().post("/api/corrections", new JsonObject("{\"corrections\":[" + note + "]}")));
-        media.settle();
+        media.lake().settle();
         Await.until(
                 "the email and the photo are listed",
                 () -> media.http().text("/api/mail/threads").contains(name)

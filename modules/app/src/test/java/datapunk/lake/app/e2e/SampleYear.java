@@ -26,6 +26,7 @@ public final class SampleYear {
         return TestServers.copyLake("sample", database -> {
             try (var lake = LakeUnderTest.over(database, generateYear())) {
                 assertEquals("done", lake.awaitEnd(lake.client.startSample()).getString("status"));
+                lake.settle();
             }
         });
     }

@@ -128,7 +128,7 @@ class SharedOriginalsIT {
                 ZipEntry.DEFLATED, Map.of("a.tgz", MediaLake.tgz(Map.of("packed.jpg", packed)), "zipped.jpg", zipped));
         try (var first = host("a")) {
             new LakeHttp(first).upload(new LakeHttp.Upload(Files.write(folder.resolve("photos.zip"), archive)));
-            new MediaLake(first).settle();
+            first.settle();
         }
         try (var second = host("b")) {
             var media = new MediaLake(second);

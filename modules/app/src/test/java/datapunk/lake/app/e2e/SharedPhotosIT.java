@@ -51,7 +51,6 @@ class SharedPhotosIT {
         media = new MediaLake(lake);
         lake.load(SharedLife.writePoints(folder));
         lake.load(photos);
-        media.settle();
         Await.until(
                 "the photos are listed",
                 () -> owner.get("/api/photos").getJsonArray("photos").size() == 8);

@@ -62,7 +62,6 @@ class VideoPlaybackIT {
         lake = LakeUnderTest.fresh(data);
         media = new MediaLake(lake);
         lake.load(roll);
-        media.settle();
     }
 
     @AfterAll

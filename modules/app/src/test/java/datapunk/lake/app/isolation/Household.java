@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import datapunk.lake.app.e2e.Await;
+import datapunk.lake.app.e2e.BackgroundWork;
 import datapunk.lake.app.e2e.LakeUnderTest;
 import datapunk.lake.model.hash.Sha256;
 import datapunk.lake.testkit.FreePorts;
@@ -159,28 +160,21 @@ final class Household implements AutoCloseable {
      */
     Map<String, String> settle(Account account) {
         return Await.valueWithBackoff("the background work of " + account + " is done", () -> {
-            // A query starts the compaction of live data.
-            account.own("GET /api/summary");
             // Listing the audit log writes the entries that are waiting.
             account.own("GET /api/audit?limit=1");
-            if (!storage.backlog(account).isEmpty()) {
+            if (!workOf(account).findPending().isEmpty()) {
                 return Optional.empty();
             }
             Map<String, String> checksums = storage.checksums(account);
-            boolean settled = !account.own("GET /api/mail/labels").json().getBoolean("indexing")
-                    && account.own("GET /api/search/status").json().getLong("pending") == 0
-                    && hasMediaReady(account)
-                    && storage.backlog(account).isEmpty()
+            boolean settled = workOf(account).findPending().isEmpty()
                     && storage.changedSince(checksums, account).isEmpty();
             return settled ? Optional.of(checksums) : Optional.empty();
         });
     }
 
-    private static boolean hasMediaReady(Account account) {
-        var status = account.own("GET /api/media/status").json();
-        return !status.getBoolean("locating")
-                && status.getLong("thumbnailsPending") + status.getLong("unsavedUploads") == 0
-                && status.getJsonObject("copy").getString("state").equals("none");
+    BackgroundWork workOf(Account account) {
+        return new BackgroundWork(
+                database(), account.number, path -> account.own("GET " + path).json());
     }
 
     @Override

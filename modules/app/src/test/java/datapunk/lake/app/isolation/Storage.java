@@ -31,24 +31,6 @@ final class Storage implements AutoCloseable {
             where c.relkind in ('r', 'p') and pg_table_is_visible(c.oid)
             """;
 
-    /** The kinds of work that are left. A derivation that is due later is brought forward. */
-    private static final String BACKLOG = """
-            with asked as (select ?::int as shard_key),
-                 hurried as (update timeline set due = now() where shard_key in (table asked) and due > now())
-            select 'live', '' from tail natural join asked
-            union select 'map', '' from pending natural join asked
-            union select 'timeline', '' from timeline natural join asked where due is not null
-            union select 'originals', '' from original_lock natural join asked where deleting
-            union select 'imports', '' from import natural join asked
-                  where status in ('queued', 'running', 'waiting') and (cancelled or not paused)
-            union select 'consumers', '' from consumer c natural join asked
-                  where name <> 'map' and gen < (select max(gen) from day_change d where d.shard_key = c.shard_key)
-            union select 'media', '' from media_source natural join asked where dirty
-            union select 'media', '' from day_change d natural join asked
-                  join stream s on s.shard_key = d.shard_key and s.id = d.stream and s.feed in ('media', 'mail')
-                  where d.gen > coalesce((select gen from media_state m where m.shard_key = d.shard_key), 0)
-            """;
-
     private final Connection connection;
     private final Path uploads;
     private final String checksums;
@@ -82,11 +64,6 @@ final class Storage implements AutoCloseable {
         } catch (SQLException e) {
             throw new AssertionError(e);
         }
-    }
-
-    /** The kinds of background work that the database shows to be left for an account. */
-    Set<String> backlog(Account account) {
-        return query(BACKLOG, account.number).keySet();
     }
 
     /** The row of each account, by its number. */

@@ -49,7 +49,9 @@ final class WriteCheck {
     private void sendWithEffect(Account sender, Request request, String table) {
         Storage storage = household.storage;
         // Some writes are refused while an import runs.
-        Await.until("the imports have ended", () -> !storage.backlog(sender).contains("imports"));
+        Await.until(
+                "the imports have ended",
+                () -> !household.workOf(sender).readBacklog().contains("imports"));
         Map<String, String> before = storage.checksums(sender);
         household.send(sender, request).succeeded();
         if (!table.isEmpty()) {
