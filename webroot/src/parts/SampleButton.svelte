@@ -10,7 +10,7 @@
   async function start() {
     busy = true
     try {
-      imports.follow(await api.importSample())
+      await imports.start(api.importSample)
       await imports.load()
     } catch (e) {
       lake.report(e, () => void start())

@@ -17,6 +17,14 @@ interface ImportEntry {
 /** An import that has ended never runs again, so a message that says otherwise was overtaken on its way. */
 const isOver = (entry: ImportEntry | undefined): boolean => !!entry?.ledger && hasEnded(entry.ledger.status)
 
+/** `from` ≤ day < `to`. */
+interface Days {
+  from: string
+  to: string
+}
+
+const joinDays = (a: Days, b: Days = a): Days => ({ from: a.from < b.from ? a.from : b.from, to: a.to > b.to ? a.to : b.to })
+
 /** All imports, newest first. */
 class Imports {
   list = $state.raw<ImportEntry[]>([])
@@ -34,8 +42,10 @@ class Imports {
   samples = $derived(this.list.filter((entry) => entry.ledger?.sample && canUndo(entry.ledger)))
   /** The imports that run or ran together since this page was opened. */
   recent = $derived(this.list.filter((entry) => this.#recent.includes(entry.id)).reverse())
-  /** The days on which they have changed something: `from` ≤ day < `to`. */
-  changed = $state.raw<{ from: string; to: string } | undefined>()
+  /** The days on which they have changed something. */
+  changed = $state.raw<Days | undefined>()
+  /** Set while an import was requested but is not known yet, with the days that have changed meanwhile. */
+  #requested: { days?: Days } | undefined
   #recent = $state.raw<ImportId[]>([])
   #sentRequest = 0
   #shownRequest = 0
@@ -59,9 +69,19 @@ class Imports {
     this.loaded = true
   }
 
+  /** Requests an import and follows it. Its first messages can overtake the response. */
+  async start(request: () => Promise<ImportId>, handed: HandedFile[] = []): Promise<void> {
+    this.#requested ??= {}
+    try {
+      this.follow(await request(), handed)
+    } finally {
+      this.#requested = undefined
+    }
+  }
+
   /** Reads the files of an import again. Its new reading takes the place of the earlier one when it is complete. */
   async readAgain(id: ImportId, acceptFewer = false, kinds: string[] = [], options: Record<string, string> = {}): Promise<void> {
-    this.follow(await api.readAgain(id, acceptFewer, kinds, options))
+    await this.start(() => api.readAgain(id, acceptFewer, kinds, options))
     await this.load()
   }
 
@@ -78,7 +98,8 @@ class Imports {
   follow(id: ImportId, handed: HandedFile[] = []): void {
     if (!this.#recent.includes(id)) {
       const goesOn = this.recent.some((entry) => this.running.includes(entry))
-      if (!goesOn) this.changed = undefined
+      if (!goesOn) this.changed = this.#requested?.days
+      this.#requested = undefined
       this.#recent = goesOn ? [...this.#recent, id] : [id]
     }
     const known = this.#find(id)
@@ -91,18 +112,20 @@ class Imports {
   }
 
   receive(f: Exclude<Frame, { type: 'pong' }>): void {
-    if (f.type === 'changed') this.#change(f.from, f.to)
+    if (f.type === 'changed') this.#change(f)
     else if (f.type === 'hello') for (const p of f.imports) this.#progress(p)
     else if (f.type === 'progress') this.#progress(f)
     else this.#put({ id: f.ledger.id, ledger: f.ledger, handed: this.#find(f.ledger.id)?.handed ?? [] })
   }
 
   /** After the last record is stored, only what is worked out from it changes. */
-  #change(from: string | null, to: string | null): void {
-    const isStored = this.running.every(({ progress: p }) => p && p.records > 0 && p.read >= p.records)
-    if (!from || !to || isStored) return
-    const known = this.changed ?? { from, to }
-    this.changed = { from: from < known.from ? from : known.from, to: to > known.to ? to : known.to }
+  #change({ from, to, generation }: Extract<Frame, { type: 'changed' }>): void {
+    if (!from || !to) return
+    if (this.#requested) this.#requested.days = joinDays({ from, to }, this.#requested.days)
+    const isStored = this.running.every(({ progress: p }) => p && p.records > 0 && p.read >= p.records && p.bytes >= p.totalBytes)
+    // The last progress and the end of a small import can overtake its only change.
+    const isLate = !this.changed && this.recent.some((entry) => !isOver(entry) || generation <= (entry.ledger?.generation ?? 0))
+    if (!isStored || isLate) this.changed = joinDays({ from, to }, this.changed)
   }
 
   #progress(p: Progress): void {

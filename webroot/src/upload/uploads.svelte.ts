@@ -204,8 +204,8 @@ class Uploads {
     for (const u of ready) u.phase = 'starting'
     const ids = ready.map((u) => u.id)
     try {
-      const id = await persist(ready, () => api.importUploads(ids, this.keep, kinds.without))
-      imports.follow(id, ready.map((u) => ({ name: u.name, bytes: u.file.size })))
+      const handed = ready.map((u) => ({ name: u.name, bytes: u.file.size }))
+      await persist(ready, () => imports.start(() => api.importUploads(ids, this.keep, kinds.without), handed))
       this.#begun.forget(ids)
       this.list = this.list.filter((u) => !ready.includes(u))
       await imports.load()

@@ -3,6 +3,7 @@ package datapunk.lake.app.browser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Route;
 import datapunk.lake.app.client.LakeClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,6 +41,12 @@ class ReadOptionsPageIT extends BrowserTestCase {
 
             form.getByLabel("Time zone").fill("Asia/Tokyo");
             form.getByLabel("Date order").selectOption("mdy");
+            // As on a busy machine, the messages about the new import arrive before the response that names it.
+            session.page.route("**/reread?*", route -> {
+                var response = route.fetch();
+                lake.settle();
+                route.fulfill(new Route.FulfillOptions().setResponse(response));
+            });
             session.button("Apply").click();
             session.awaitText("Import options: Month/day/year, Asia/Tokyo");
             session.page
