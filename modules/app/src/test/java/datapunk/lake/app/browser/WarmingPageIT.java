@@ -30,6 +30,7 @@ class WarmingPageIT extends BrowserTestCase {
                     request -> paths.add(request.url().substring(request.url().indexOf('/', 8))));
 
             session.go("#/day/2025-05-11");
+            session.page.waitForCondition(() -> paths.stream().anyMatch(path -> path.startsWith("/api/ways/")));
 
             List<String> queries = paths.stream()
                     .filter(path -> path.matches("/api/(diary|entries|vitals/series|outliers)\\?.*"))

@@ -79,6 +79,9 @@ public final class Visit {
         }
         opened.ifPresent(
                 values -> predictAdjacentDays(values.dates().firstDay()).forEach(all::add));
+        if (opened.isEmpty()) {
+            step.stream().distinct().flatMap(this::predictFromAdjacentDiary).forEach(all::add);
+        }
         findLast(Question.Life.class, Visit::isTrip)
                 .ifPresent(trip -> predictTrip(trip).forEach(all::add));
         findLast(Question.Overview.class, _ -> true)
@@ -102,7 +105,10 @@ public final class Visit {
 
     /** What can be predicted now that a result has been prefetched. */
     public List<Prediction> afterPrefetch(Question question) {
-        return question.equals(today) ? predictDay(question, PageRule.TODAY).toList() : List.of();
+        return Stream.concat(
+                        predictFromAdjacentDiary(question),
+                        question.equals(today) ? predictDay(question, PageRule.TODAY) : Stream.of())
+                .toList();
     }
 
     /** A click opens one page. Using only the last such query also bounds the work for a flood of them. */
@@ -127,10 +133,18 @@ public final class Visit {
             direction = opened == day + 1 || opened == day - 1 ? opened - day : 0;
             day = opened;
         }
+        return Stream.of(-1, 1).flatMap(this::predictAdjacentDay);
+    }
+
+    private Stream<Prediction> predictAdjacentDay(int by) {
+        return predictDay(DayPage.diary(owner, day + by), by == direction ? PageRule.NEXT_DAY : PageRule.ADJACENT_DAY);
+    }
+
+    /** The diary of an adjacent day may arrive after the click that opened the day has ended. */
+    private Stream<Prediction> predictFromAdjacentDiary(Question arrived) {
         return Stream.of(-1, 1)
-                .flatMap(by -> predictDay(
-                        DayPage.diary(owner, opened + by),
-                        by == direction ? PageRule.NEXT_DAY : PageRule.ADJACENT_DAY));
+                .filter(by -> day != Integer.MIN_VALUE && arrived.equals(DayPage.diary(owner, day + by)))
+                .flatMap(this::predictAdjacentDay);
     }
 
     /** The diary of a day decides the other queries of its page, so without it only the diary can be predicted. */

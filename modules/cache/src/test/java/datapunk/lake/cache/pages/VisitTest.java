@@ -76,6 +76,17 @@ class VisitTest {
     }
 
     @Test
+    void aDiaryThatArrivesAfterTheClickStillLeadsToItsDay() {
+        Question next = DayPage.diary(OWNER, DAY + 1);
+        assertEquals(2, click(values(DAY)).size());
+        keep(next, SHORT_DAY);
+
+        assertEquals(PageRule.ADJACENT_DAY, rules(visit.afterPrefetch(next)).get(ENTRIES));
+        assertEquals(PageRule.ADJACENT_DAY, click(next).get(ENTRIES));
+        assertEquals(List.of(), visit.afterPrefetch(DayPage.diary(OWNER, DAY + 2)));
+    }
+
+    @Test
     void aTripLeadsToItsDays() {
         var trip = new Question.Life(OWNER, LifePart.DIARY, Period.days(DAY + 1, DAY + 4), 1000, Optional.empty());
         keep(trip, SHORT_DAY);
