@@ -603,6 +603,7 @@
           <runOrder>alphabetical</runOrder>
           <excludedGroups>${lake.test.excluded}</excludedGroups>
           <environmentVariables>
+            <TZ>UTC</TZ>
             <DJL_OFFLINE>true</DJL_OFFLINE>
             <OPT_OUT_TRACKING>true</OPT_OUT_TRACKING>
             <ORT_DISABLE_TELEMETRY>1</ORT_DISABLE_TELEMETRY>

@@ -20,7 +20,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -223,7 +224,7 @@ class RereadingIT {
     @Test
     void whatAClockThatWasBehindRejectedIsAcceptedOnceItIsRight() throws Exception {
         Path file = diary("diary.txt", 7, LINES);
-        Clock behind = Clock.offset(Clock.systemUTC(), Duration.ofDays(-8 * 365));
+        Clock behind = Clock.fixed(Instant.parse("2018-01-01T00:00:00Z"), ZoneOffset.UTC);
         FormatReaders readers = DiaryReader.readers(2);
         UUID id;
         try (var lake = new RealLake(database, readers, behind)) {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /** The audit log, and the expiry of API keys. */
 class AuditPageIT extends BrowserTestCase {
     AuditPageIT() {
-        super(With.TOKEN);
+        super(With.TOKEN, With.CURRENT_DATE);
     }
 
     @Test

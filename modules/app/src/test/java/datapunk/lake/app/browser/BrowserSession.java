@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,6 +28,20 @@ import java.util.List;
  * the lake.
  */
 final class BrowserSession implements AutoCloseable {
+    /** Noon in the browser's zone, on a date for which the sample has photos "on this day". */
+    static final Instant FIXED_NOON = Instant.parse("2026-01-11T11:00:00Z");
+
+    /** Playwright's own clock would also replace timers and animation frames. */
+    private static final String SHIFT_DATE = """
+            Date = (Real => {
+              const now = () => Real.now() + %d
+              return new Proxy(Real, {
+                construct: (_, given) => given.length ? new Real(...given) : new Real(now()),
+                get: (_, name) => name === 'now' ? now : Real[name],
+              })
+            })(Date)
+            """;
+
     /** Waits for the next frame: the page reacts to a new address shortly after the browser has opened it. */
     private static final String DRAWN_AGAIN =
             "() => new Promise(done => requestAnimationFrame(() => setTimeout(done)))";
@@ -81,6 +96,12 @@ final class BrowserSession implements AutoCloseable {
     /** Makes the pages of this tab see a browser without WebGL 2. */
     BrowserSession disableWebGl() {
         context.addInitScript("delete window.WebGL2RenderingContext");
+        return this;
+    }
+
+    /** Lets the clock of this tab run from {@link #FIXED_NOON}. */
+    BrowserSession fixDate() {
+        context.addInitScript(SHIFT_DATE.formatted(FIXED_NOON.toEpochMilli() - System.currentTimeMillis()));
         return this;
     }
 

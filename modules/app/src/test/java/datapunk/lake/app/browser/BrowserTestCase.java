@@ -25,6 +25,8 @@ abstract class BrowserTestCase {
     /** How the lake differs from an empty one that needs no sign-in. */
     enum With {
         TOKEN,
+        /** Tabs have the server's date instead of a fixed one, as live points and expiry dates need. */
+        CURRENT_DATE,
         SEARCH_BY_MEANING,
         /** The sample year is already imported. */
         SAMPLE,
@@ -99,7 +101,9 @@ abstract class BrowserTestCase {
     BrowserSession openWithWebGl(Screen screen) {
         dispose(sessions.stream().filter(BrowserSession::isClosed).toList());
         sessions.add(Chromium.shared().open(lake.url(), screen));
-        return sessions.getLast();
+        return options.contains(With.CURRENT_DATE)
+                ? sessions.getLast()
+                : sessions.getLast().fixDate();
     }
 
     private void dispose(List<BrowserSession> ended) {

@@ -32,7 +32,7 @@ class CachePageIT extends BrowserTestCase {
     private static final String SCROLLED = "() => document.querySelector('.page').scrollTop";
 
     CachePageIT() {
-        super(With.SAMPLE);
+        super(With.SAMPLE, With.CURRENT_DATE);
     }
 
     @Test

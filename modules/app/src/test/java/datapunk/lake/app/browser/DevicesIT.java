@@ -13,6 +13,7 @@ import com.google.zxing.qrcode.QRCodeReader;
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.options.RequestOptions;
 import datapunk.lake.app.client.LakeClient;
+import datapunk.lake.app.e2e.ServerAtNoon;
 import datapunk.lake.app.output.DevicePrinter;
 import datapunk.lake.app.output.Terminal;
 import datapunk.lake.bus.store.live.DeviceKeys;
@@ -31,10 +32,16 @@ import java.util.Map;
 import java.util.Properties;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** From an empty lake to a phone on the map, and back. */
+@ExtendWith(ServerAtNoon.class)
 class DevicesIT extends BrowserTestCase {
     private static final String UNREACHABLE = "Phones cannot reach this server yet";
+
+    DevicesIT() {
+        super(With.CURRENT_DATE);
+    }
 
     @Test
     void aPhoneIsConnectedByItsCodeFollowedAndForgotten() throws IOException, ReaderException {

@@ -21,7 +21,7 @@ class FamilyPageIT extends BrowserTestCase {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
     FamilyPageIT() {
-        super(With.TOKEN);
+        super(With.TOKEN, With.CURRENT_DATE);
     }
 
     private LakeClient addMember(LakeClient administrator) {

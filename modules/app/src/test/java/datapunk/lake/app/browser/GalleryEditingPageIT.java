@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -120,8 +121,7 @@ class GalleryEditingPageIT extends BrowserTestCase {
             }
             session.assertAccessible();
 
-            // A leap year has every date.
-            LocalDate day = LocalDate.parse((String) session.page.evaluate("() => new Date().toLocaleDateString('sv')"))
+            LocalDate day = LocalDate.ofInstant(BrowserSession.FIXED_NOON, ZoneOffset.UTC)
                     .withYear(2012);
             session.byTestId("photo-info").getByText("Correct date").click();
             assertThat(session.byTestId("photo-time")).hasValue("2020-03-01T13:00");

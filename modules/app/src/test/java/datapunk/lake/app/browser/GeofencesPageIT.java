@@ -45,7 +45,7 @@ class GeofencesPageIT extends BrowserTestCase {
     private GeofenceClient geofences;
 
     GeofencesPageIT() {
-        super(With.SAMPLE);
+        super(With.SAMPLE, With.CURRENT_DATE);
     }
 
     @BeforeAll

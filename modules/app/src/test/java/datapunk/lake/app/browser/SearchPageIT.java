@@ -206,6 +206,10 @@ class SearchPageIT extends BrowserTestCase {
             session.assertAccessible();
             assertEquals(200, searchWith(session, key));
 
+            // The recorded use is moved to the browser's date.
+            lake.database()
+                    .execute("update api_key set last_used = last_used + (timestamptz '%s' - now())"
+                            .formatted(BrowserSession.FIXED_NOON));
             session.page.reload();
             assertThat(session.byTestId("api-key")).containsText("Assistant Emails");
             assertThat(session.byTestId("api-key")).containsText("Last used today");

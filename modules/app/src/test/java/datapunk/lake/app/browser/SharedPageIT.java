@@ -32,7 +32,7 @@ class SharedPageIT extends BrowserTestCase {
     private ShareClient shares;
 
     SharedPageIT() {
-        super(With.TOKEN);
+        super(With.TOKEN, With.CURRENT_DATE);
     }
 
     @BeforeAll

@@ -30,6 +30,10 @@ class SharingIT extends BrowserTestCase {
             addEventListener('copy', () => (window.copied = String(getSelection())))
             """;
 
+    SharingIT() {
+        super(With.CURRENT_DATE);
+    }
+
     @BeforeAll
     void fill(@TempDir Path folder) throws IOException {
         lake.load(PhotoLibrary.write(folder));

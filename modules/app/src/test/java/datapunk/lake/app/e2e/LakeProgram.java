@@ -34,6 +34,7 @@ final class LakeProgram implements AutoCloseable {
         environment.put("LAKE_DATA", data.toString());
         environment.put("LAKE_PORT", "0");
         environment.put("LAKE_SEARCH_MEANING", "false");
+        environment.put("LAKE_BACKUP_KEEP", "0");
         environment.put("LAKE_DATABASE_URL", databaseUrl);
         environment.put("LAKE_REDIS_URL", LakeUnderTest.NO_REDIS);
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import datapunk.lake.app.e2e.ServerAtNoon;
 import datapunk.lake.app.isolation.Case.Impersonal;
 import datapunk.lake.app.isolation.Case.Read;
 import datapunk.lake.app.isolation.Case.Write;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -41,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * share one lake, so those that expect exact counts come first, and those that destroy data come last.
  */
 @TestMethodOrder(OrderAnnotation.class)
+@ExtendWith(ServerAtNoon.class)
 class IsolationIT {
     private static final ByteArrayOutputStream LOGGED = new ByteArrayOutputStream();
     private static final StreamHandler LOG_COPY = new StreamHandler(LOGGED, new SimpleFormatter());
