@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import com.sun.management.ThreadMXBean;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -29,8 +31,10 @@ final class ReaderProperties {
     private static final Duration GUARD = Duration.ofMinutes(10L * Integer.getInteger("lake.timeoutFactor", 1));
 
     private static final FormatReaders READERS = FormatReaders.standard();
-    /** Nanoseconds for one input; it is only reached when something is wrong. */
-    private static final long LONGEST = 5_000_000_000L;
+    /** Bytes that reading one input may allocate: a count of its work that does not depend on the machine's speed. */
+    private static final long MAX_ALLOCATED = 64L << 20;
+
+    private static final ThreadMXBean THREADS = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
 
     private static final byte[] RECORDS = SampleFiles.of("google-records");
     private static final byte[] GPX = SampleFiles.of("gpx");
@@ -84,15 +88,17 @@ final class ReaderProperties {
                 .map(sample -> dynamicTest(sample.getKey(), () -> {
                     byte[] whole = sample.getValue();
                     FormatReader reader = reader(whole);
+                    CollectingSink.of(reader, whole); // Loads the classes and tables of the reader.
                     assertTimeoutPreemptively(GUARD, () -> {
                         for (int seed = 0; seed < MUTATIONS; seed++) {
                             byte[] bytes = mutated(whole, new Random(seed));
                             var head = new ContentHead(bytes);
                             READERS.all().forEach(r -> r.certainty(head));
-                            long start = System.nanoTime();
+                            long before = THREADS.getCurrentThreadAllocatedBytes();
                             CollectingSink sink = CollectingSink.of(reader, bytes);
                             String input = "mutation " + seed;
-                            assertTrue(System.nanoTime() - start < LONGEST, input);
+                            long allocated = THREADS.getCurrentThreadAllocatedBytes() - before;
+                            assertTrue(allocated < MAX_ALLOCATED, input + " allocated " + allocated);
                             assertTrue(
                                     sink.fragments().stream().allMatch(f -> f.length() <= 400 && f.indexOf('\0') < 0),
                                     input);

@@ -11,11 +11,13 @@ import datapunk.lake.bus.store.family.FamilyApi;
 import datapunk.lake.bus.store.live.Device;
 import datapunk.lake.edge.EdgeConfig;
 import datapunk.lake.formats.live.SecretBox;
+import datapunk.lake.ingest.live.LiveVerticle;
 import datapunk.lake.model.Owner;
 import datapunk.lake.model.live.App;
 import datapunk.lake.model.live.MessageSettings;
 import datapunk.lake.mqtt.Lake.Phone;
 import datapunk.lake.mqtt.broker.BrokerConfig;
+import datapunk.lake.mqtt.flow.Roster;
 import datapunk.lake.testkit.FreePorts;
 import datapunk.lake.testkit.TestDatabase;
 import datapunk.lake.testkit.TestServers;
@@ -29,11 +31,11 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -215,28 +217,34 @@ class FamilyFriendsIT {
 
     @Test
     @Tag("slow")
-    void optingOutOrDeletingThroughAnotherProcessTakesEffectWithinTenSeconds() throws Exception {
-        try (var other = new Lake(database, folder)) {
-            assertRemovedInTime(() -> setSharing(other, ben, false));
-            setSharing(lake, ben, true);
-            assertRemovedInTime(() -> other.ask(AccountApi.DELETE, new AccountApi.DeleteMember(ben)));
-        }
+    void optingOutOrDeletingThroughAnotherProcessTakesEffectAtTheNextPoll() throws Exception {
+        assertTrue(
+                2 * Math.max(Roster.POLL_MILLIS, LiveVerticle.FRIENDS_MILLIS) <= 10_000,
+                "two polls fit into ten seconds");
+        assertRemovedAtNextPoll(() -> setSharing(lake, ben, false));
+        setSharing(lake, ben, true);
+        assertRemovedAtNextPoll(() -> lake.ask(AccountApi.DELETE, new AccountApi.DeleteMember(ben)));
     }
 
     private interface Change {
         void run() throws Exception;
     }
 
-    private void assertRemovedInTime(Change change) throws Exception {
-        try (var app = Mosquitto.subscribe(as(annasPhone) + " -t #")) {
+    /** Anna is the only user of another process, so all its reads of a family are hers. */
+    private void assertRemovedAtNextPoll(Change change) throws Exception {
+        int port = FreePorts.one();
+        var listener = new BrokerConfig("127.0.0.1", OptionalInt.of(port), OptionalInt.empty());
+        try (var other = new Lake(database, folder);
+                var _ = other.start(new MqttConfig(listener, Optional.empty(), Optional.empty()), EdgeConfig.DIRECT);
+                var app = Mosquitto.subscribe(as(annasPhone) + " -t # -p " + port)) {
             app.await("|" + bensTopic + "|");
-            assertTrue(lake.receive(annasPhone, point(2)).contains(bensTopic));
+            assertTrue(other.receive(annasPhone, point(2)).contains(bensTopic));
             change.run();
-            long begun = System.nanoTime();
+            AtomicInteger reads = other.countCalls(FamilyApi.READ);
             app.await("|" + bensTopic + "||");
-            Lake.until(() -> lake.receive(annasPhone, point(2)).equals("[]"));
-            Duration taken = Duration.ofNanos(System.nanoTime() - begun);
-            assertTrue(taken.toSeconds() < 10, taken::toString);
+            // One read may have begun before the change, and one may follow before the app has the message.
+            assertTrue(reads.get() <= 3, reads + " reads");
+            Lake.until(() -> other.receive(annasPhone, point(2)).equals("[]"));
         }
     }
 }

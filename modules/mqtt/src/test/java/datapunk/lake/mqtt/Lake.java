@@ -42,6 +42,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /** One process of a lake with a real store, in which MQTT can be started and stopped. */
@@ -93,6 +94,13 @@ final class Lake implements AutoCloseable {
 
     <Q extends BusMessage, A extends BusMessage> A ask(Call<Q, A> call, Q question) throws Exception {
         return await(bus.ask(call, question));
+    }
+
+    /** Counts the answers to a call from now on. */
+    AtomicInteger countCalls(Call<?, ?> call) {
+        var count = new AtomicInteger();
+        bus.addCallListener((address, _, _) -> count.addAndGet(address.equals(call.address()) ? 1 : 0));
+        return count;
     }
 
     Owner account() throws Exception {

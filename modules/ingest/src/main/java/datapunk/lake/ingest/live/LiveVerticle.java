@@ -16,7 +16,9 @@ import java.util.function.Supplier;
 /** Answers the calls of {@link LiveApi}. */
 public final class LiveVerticle extends VerticleBase {
     private static final long GATEWAYS_MILLIS = 3_000;
-    private static final long FRIENDS_MILLIS = 2_000;
+    /** How long the friends in replies are cached. */
+    public static final long FRIENDS_MILLIS = 2_000;
+
     private static final long FIRST_REREAD_MILLIS = 10_000;
     private static final long REREAD_MILLIS = 3_600_000;
 

@@ -2,9 +2,7 @@ package datapunk.lake.ingest.transform;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -35,11 +33,10 @@ class SecretMaskTest {
 
     /** Each of them would take hours if every word were followed to the end. */
     @Test
-    void aTextFullOfWordsForSecretsIsReadOnce() {
+    void aTextFullOfWordsForSecretsIsReadOnce() throws ReflectiveOperationException {
         for (String word :
                 List.of("pin=", "token=", "cookie://", "password://", "sk-", "-----BEGIN ", "sig='", "eyJ.")) {
-            String text = word.repeat(1_000_000 / word.length());
-            assertTimeoutPreemptively(Duration.ofSeconds(30), () -> SecretMask.text(text), word);
+            MaskingSteps.assertLinear(word);
         }
     }
 

@@ -2,9 +2,7 @@ package datapunk.lake.ingest.transform;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -180,7 +178,7 @@ class SecretsEverywhereTest {
 
     /** Each of them would take hours if every part were followed to the end. */
     @Test
-    void aTextFullOfBeginningsIsReadOnce() {
+    void aTextFullOfBeginningsIsReadOnce() throws ReflectiveOperationException {
         for (String part : List.of(
                 "?key=",
                 "://a?code=1&",
@@ -193,8 +191,7 @@ class SecretsEverywhereTest {
                 "{\"cookies\":",
                 "{\"value\":\"a\",",
                 "<password>")) {
-            String text = part.repeat(1_000_000 / part.length());
-            assertTimeoutPreemptively(Duration.ofSeconds(30), () -> SecretMask.text(text), part);
+            MaskingSteps.assertLinear(part);
         }
     }
 }

@@ -21,6 +21,9 @@ public final class Roster {
     private static final long TICK_MILLIS = 500;
     private static final int QUIET_TICKS = 10;
 
+    /** The time between two lists while nothing changes in this process. */
+    public static final long POLL_MILLIS = QUIET_TICKS * TICK_MILLIS;
+
     private final Bus bus;
     private final Owner owner;
     private final Consumer<List<DeviceStatus>> listener;

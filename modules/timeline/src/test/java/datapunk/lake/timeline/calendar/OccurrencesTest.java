@@ -2,8 +2,11 @@ package datapunk.lake.timeline.calendar;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
 import datapunk.lake.model.Span;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -14,6 +17,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class OccurrencesTest {
+    private static final Duration GUARD = Duration.ofMinutes(10L * Integer.getInteger("lake.timeoutFactor", 1));
+    private static final ThreadMXBean THREADS = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
     private static final ZoneId VIENNA = ZoneId.of("Europe/Vienna");
 
     private static long millis(String time) {
@@ -202,6 +207,15 @@ final class OccurrencesTest {
                         "2025-01-01T00:00:00Z"));
     }
 
+    /** Each step through a rule creates a date, so this counts the work for ten occurrences in one month. */
+    private static long countAllocatedBytes(Series series) {
+        long before = THREADS.getCurrentThreadAllocatedBytes();
+        var _ = between(series, millis("2024-01-01T00:00:00Z"), millis("2024-02-01T00:00:00Z"))
+                .limit(10)
+                .toList();
+        return THREADS.getCurrentThreadAllocatedBytes() - before;
+    }
+
     @Test
     void noRuleTakesLongHoweverOldOrAbsurdItIs() {
         for (String rule : List.of(
@@ -221,12 +235,8 @@ final class OccurrencesTest {
                 "FREQ=DAILY;BYHOUR=" + "1,".repeat(500),
                 "rubbish")) {
             Series old = series("1900-01-01T00:00:00Z", VIENNA, rule);
-            assertTimeoutPreemptively(
-                    Duration.ofSeconds(20),
-                    () -> between(old, millis("2024-01-01T00:00:00Z"), millis("2024-02-01T00:00:00Z"))
-                            .limit(10)
-                            .count(),
-                    rule);
+            long allocated = assertTimeoutPreemptively(GUARD, () -> countAllocatedBytes(old), rule);
+            assertTrue(allocated < 128L << 20, rule + " allocated " + allocated);
         }
         assertEquals(
                 List.of("2024-01-01T00:00:00Z", "2024-01-01T00:00:01Z"),
